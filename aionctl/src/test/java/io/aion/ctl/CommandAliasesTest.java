@@ -52,8 +52,8 @@ class CommandAliasesTest extends CommandTest {
         assertThat(run("get", "service").out()).contains("watch", "sensor");
         assertThat(run("get", "device", "edge-2").out()).contains("edge-2").doesNotContain("edge-1");
         assertThat(run("get", "services", "wtach"))
-                .isEqualTo(
-                        new CommandResult(5, "", "aionctl: 'wtach' was not found; 'aionctl get services' lists all names\n"));
+                .isEqualTo(new CommandResult(
+                        5, "", "aionctl: 'wtach' was not found; 'aionctl get services' lists all names\n"));
     }
 
     @Test

@@ -45,7 +45,8 @@ class DeviceCommandsTest extends CommandTest {
         aion.on("PUT /api/trust/edge-1", 200, "{\"name\":\"edge-1\",\"allowed\":[\"recorder\",\"siren\"]}")
                 .on("DELETE /api/trust/edge-1", 200, "");
         assertThat(run("device", "allow", "edge-1", "siren"))
-                .isEqualTo(new CommandResult(0, "edge-1 may send to these microservices on this device: recorder, siren\n", ""));
+                .isEqualTo(new CommandResult(
+                        0, "edge-1 may send to these microservices on this device: recorder, siren\n", ""));
         assertThat(run("device", "allow", "edge-1").code()).isEqualTo(2);
         run("device", "allow", "edge-1", "--only");
         assertThat(run("device", "remove", "edge-1").out()).isEqualTo("removed edge-1\n");

@@ -184,7 +184,9 @@ class NewServiceTest {
                 .contains("services.yml already has a microservice 'watch'");
         run = run(Map.of(), "-watch", "rust");
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("letters, digits, '-', '_' and '.'", "no client library for the language 'rust'; --lang takes");
+        assertThat(run.err())
+                .contains(
+                        "letters, digits, '-', '_' and '.'", "no client library for the language 'rust'; --lang takes");
         run = run(Map.of(), "other", "java");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("AION_CLIENTS", "scripts/clients pack java");

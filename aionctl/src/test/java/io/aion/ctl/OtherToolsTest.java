@@ -49,7 +49,9 @@ class OtherToolsTest extends CommandTest {
     void anotherKindIsNotSentAsAName() {
         assertThat(typed("describe node/a"))
                 .isEqualTo(new CommandResult(
-                        2, "", "aionctl: 'node/a' is not a microservice name; 'aionctl get services' lists the names\n"));
+                        2,
+                        "",
+                        "aionctl: 'node/a' is not a microservice name; 'aionctl get services' lists the names\n"));
         assertThat(aion.calls()).isEmpty();
     }
 

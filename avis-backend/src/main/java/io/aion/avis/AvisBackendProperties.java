@@ -113,7 +113,8 @@ public record AvisBackendProperties(
         public Forward {
             requirePositive("aion.avis-backend.forward.max-connections", maxConnections);
             if (users.stream().anyMatch(user -> user.indexOf(':') < 1)) {
-                throw new IllegalArgumentException("each entry of aion.avis-backend.forward.users must have the form NAME:PASSWORD");
+                throw new IllegalArgumentException(
+                        "each entry of aion.avis-backend.forward.users must have the form NAME:PASSWORD");
             }
             if (!users.isEmpty() && sharedKey.isEmpty()) {
                 throw new IllegalArgumentException(

@@ -305,7 +305,8 @@ class PicksTest {
         assertProblem(service.get("/api/picks?from=1h&to=2h"), 400, "'from' must be earlier than 'to'");
         assertProblem(send("POST", "/api/picks/ab-1/acknowledge", ""), 404, "there is no pick ab-1");
         assertProblem(send("POST", "/api/picks/ab-1/mute", "{\"for\":\"soon\"}"), 400, "90s, 30m, 12h or 7d");
-        assertProblem(send("POST", "/api/picks/groups/merge", "{\"groups\":[\"ab-1\"]}"), 400, "two or more existing groups");
+        assertProblem(
+                send("POST", "/api/picks/groups/merge", "{\"groups\":[\"ab-1\"]}"), 400, "two or more existing groups");
         assertProblem(send("POST", "/api/picks/groups/ab-1/split", ""), 400, "there is no group ab-1");
         assertThat(Service.send(service.post("/api/picks/ab-1/mute", "")).statusCode())
                 .isEqualTo(401);

@@ -109,8 +109,9 @@ public final class Attachment {
                     + CacheSettings.MAX_VALUE + " at most; leave its location unset, or store it in a file");
         }
         if (payload.readers() < 1 || payload.readers() > Payload.MAX_READERS) {
-            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers; readers must be 1 to "
-                    + Payload.MAX_READERS + ": the number of microservices that will handle the payload");
+            throw new BadKanban(
+                    "the payload '" + name + "' has " + payload.readers() + " readers; readers must be 1 to "
+                            + Payload.MAX_READERS + ": the number of microservices that will handle the payload");
         }
         return new PayloadReference(
                 choosePlace(payload.place(), size, cacheLimitBytes),

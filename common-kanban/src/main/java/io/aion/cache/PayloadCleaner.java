@@ -87,7 +87,10 @@ final class PayloadCleaner implements AutoCloseable {
 
     private void logFailure(String action, String reason) {
         if (throttle.shouldLog()) {
-            LOG.warn("could not {}: {}. The payload data will expire later (logged at most once a minute)", action, reason);
+            LOG.warn(
+                    "could not {}: {}. The payload data will expire later (logged at most once a minute)",
+                    action,
+                    reason);
         }
     }
 

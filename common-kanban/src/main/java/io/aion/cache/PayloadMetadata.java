@@ -88,7 +88,8 @@ final class PayloadMetadata {
         asMap(rawReferences(kanban)).forEach((name, value) -> merged.putIfAbsent(String.valueOf(name), value));
         for (String name : added.keySet()) {
             if (!NAME_PATTERN.matcher(name).matches()) {
-                throw new BadKanban("the payload name '" + name + "' is not valid; use 1 to 64 letters, digits, dots, underscores and hyphens");
+                throw new BadKanban("the payload name '" + name
+                        + "' is not valid; use 1 to 64 letters, digits, dots, underscores and hyphens");
             }
         }
         if (merged.size() > Payload.MAX_COUNT) {

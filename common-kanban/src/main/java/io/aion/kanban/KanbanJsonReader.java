@@ -71,8 +71,8 @@ final class KanbanJsonReader {
             }
             T decoded = readAction.apply(new KanbanJsonReader(in, limits, exactDecimals));
             if (in.nextToken() != null) {
-                throw new NotJsonException(
-                        "the body has extra data after its JSON value, at " + describeLocation(in.currentTokenLocation()));
+                throw new NotJsonException("the body has extra data after its JSON value, at "
+                        + describeLocation(in.currentTokenLocation()));
             }
             return decoded;
         } catch (StreamConstraintsException e) {

@@ -34,8 +34,8 @@ public record Trail(
 
     public Trail {
         if (parents.size() > MAX_PARENTS) {
-            throw new IllegalArgumentException("a kanban can have at most " + MAX_PARENTS + " parents, not " + parents.size()
-                    + "; finish some of them without an output of their own");
+            throw new IllegalArgumentException("a kanban can have at most " + MAX_PARENTS + " parents, not "
+                    + parents.size() + "; finish some of them without an output of their own");
         }
         parents = List.copyOf(parents);
     }

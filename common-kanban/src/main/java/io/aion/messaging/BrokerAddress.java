@@ -37,8 +37,9 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
 
     public BrokerAddress {
         if (ADDRESS_LIST.matcher(uri).matches()) {
-            throw new IllegalArgumentException("RabbitMQ's address lists several hosts, but AION accepts only one. For a"
-                    + " cluster, use the address of a load balancer or of a Kubernetes Service");
+            throw new IllegalArgumentException(
+                    "RabbitMQ's address lists several hosts, but AION accepts only one. For a"
+                            + " cluster, use the address of a load balancer or of a Kubernetes Service");
         }
         URI parsed = parse(uri);
         String scheme = parsed.getScheme();
@@ -47,8 +48,7 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
                     "the broker's address " + redact(uri) + " must begin with amqp:// or amqps://");
         }
         if (parsed.getHost() == null) {
-            throw new IllegalArgumentException(
-                    "the broker's address " + redact(uri) + " has no host" + ENCODING_HINT);
+            throw new IllegalArgumentException("the broker's address " + redact(uri) + " has no host" + ENCODING_HINT);
         }
         if ("amqp".equals(scheme) && BrokerTls.caFile(parsed).isPresent()) {
             throw new IllegalArgumentException("the broker's address " + redact(uri)

@@ -50,8 +50,8 @@ public record ReaderSettings(
                     "the first prefetch must be 1 to " + maxPrefetch + ", not " + firstPrefetch);
         }
         if (number < 0 || remembered < 0) {
-            throw new IllegalArgumentException(
-                    "the reader settings 'number' (" + number + ") and 'remembered' (" + remembered + ") must not be negative");
+            throw new IllegalArgumentException("the reader settings 'number' (" + number + ") and 'remembered' ("
+                    + remembered + ") must not be negative");
         }
     }
 

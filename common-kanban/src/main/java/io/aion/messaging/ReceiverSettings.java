@@ -40,8 +40,9 @@ public record ReceiverSettings(
 
     public ReceiverSettings {
         if (service.isEmpty() || number < 1 || scale < 0) {
-            throw new IllegalArgumentException("a receiver needs a service name and an instance number of 1 or more; got service '"
-                    + service + "', number " + number + ", scale " + scale);
+            throw new IllegalArgumentException(
+                    "a receiver needs a service name and an instance number of 1 or more; got service '" + service
+                            + "', number " + number + ", scale " + scale);
         }
         if (attempts < 1 || maxOutputs < 1) {
             throw new IllegalArgumentException(

@@ -51,7 +51,8 @@ public record SenderSettings(
                     + ") must not be negative or longer than the longest (" + longestPause + ")");
         }
         if (widenAfter < 1) {
-            throw new IllegalArgumentException("the sender setting widenAfter must be at least 1 confirm, not " + widenAfter);
+            throw new IllegalArgumentException(
+                    "the sender setting widenAfter must be at least 1 confirm, not " + widenAfter);
         }
     }
 

@@ -86,8 +86,8 @@ final class AlarmTrigger {
                     : withoutDirection(limit);
         }
         if (isModeUnknown) {
-            warnings.accept("AION does not understand the condition '" + modeCell + "', so the alarm uses only the limit '" + cell
-                    + "'");
+            warnings.accept("AION does not understand the condition '" + modeCell
+                    + "', so the alarm uses only the limit '" + cell + "'");
         }
         String side = limit.meaning().side;
         return side.isEmpty() || mode.meaning().side.isEmpty() || side.equals(mode.meaning().side)
@@ -122,7 +122,8 @@ final class AlarmTrigger {
             return contradiction(number);
         }
         if (kind == Meaning.BIT && !isState) {
-            return error("'" + number + "' beside '" + modeCell + "' is ambiguous: it may be a mask, or a bit number counted from 0 or from 1 (remove"
+            return error("'" + number + "' beside '" + modeCell
+                    + "' is ambiguous: it may be a mask, or a bit number counted from 0 or from 1 (remove"
                     + " it, and add the bit number to the tag, counted from 0, as in '" + tag + " bit 2')");
         }
         String name = cells.getOrDefault("name", tag);
@@ -139,8 +140,8 @@ final class AlarmTrigger {
                 && suffix.find()
                 && (suffix.group(1).length() > 1 || !name.equals(tag))) {
             if (isValue) {
-                warnings.accept("because of the name '" + name + "', AION reads " + number + " as a limit (for a fault code, write = "
-                        + number + ")");
+                warnings.accept("because of the name '" + name + "', AION reads " + number
+                        + " as a limit (for a fault code, write = " + number + ")");
             }
             compare(ConditionPhrase.of(suffix.group(1), tag).meaning(), limit);
             return Comparison.NAMED_LEVEL;

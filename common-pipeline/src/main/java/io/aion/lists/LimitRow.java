@@ -194,7 +194,8 @@ final class LimitRow {
                 return null;
             }
             if (format.decimalSeparators.size() > 1) {
-                warnings.add("the file uses both decimal points and decimal commas, so '" + cell + "' is ambiguous. AION reads it as "
+                warnings.add("the file uses both decimal points and decimal commas, so '" + cell
+                        + "' is ambiguous. AION reads it as "
                         + number.stripTrailingZeros().toPlainString() + fix);
             }
         } else if (matcher.group(1) != null) {

@@ -43,8 +43,9 @@ public final class LimitsFile extends ListFile {
     /** The number of leading bytes that {@link #of} examines to tell a list of limits from an alarm list. */
     private static final int PROBE_BYTES = 8 << 10;
 
-    private static final String NO_TRIGGER_WARNING = "these lines have no condition or limit, so they raise an alarm while their"
-            + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column Condition)";
+    private static final String NO_TRIGGER_WARNING =
+            "these lines have no condition or limit, so they raise an alarm while their"
+                    + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column Condition)";
 
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
     private final Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
@@ -182,7 +183,9 @@ public final class LimitsFile extends ListFile {
                 reject(source, limit.tag(), List.of(AlarmTrigger.noDirection(number) + bitHint));
             } else if (!sides.isEmpty()) {
                 String reason = Coverage.unreachableReason(sides);
-                warning(source.line(), "'" + limit.key() + "' is not monitored: " + reason + " (correct the row or the type)");
+                warning(
+                        source.line(),
+                        "'" + limit.key() + "' is not monitored: " + reason + " (correct the row or the type)");
             } else if (limit.terms().comparison() == Comparison.UNEQUAL
                     && limit.high() == 0
                     && ranges.isNumber(limit.field())) {

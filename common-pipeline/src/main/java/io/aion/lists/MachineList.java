@@ -92,9 +92,7 @@ public final class MachineList extends ListFile {
         for (Object identity : new Object[] {row.remove("name"), row}) {
             Integer firstLine = firstLines.putIfAbsent(identity, line);
             if (firstLine != null) {
-                error(
-                        line,
-                        "line " + firstLine + " has the same " + (identity instanceof Map ? "address" : "name"));
+                error(line, "line " + firstLine + " has the same " + (identity instanceof Map ? "address" : "name"));
             }
         }
     }

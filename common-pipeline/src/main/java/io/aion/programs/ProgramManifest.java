@@ -57,8 +57,8 @@ public record ProgramManifest(List<ProgramFile> files) {
         for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
             Matcher matcher = LINE.matcher(line);
             if (!matcher.matches() || !isValidPath(matcher.group(4))) {
-                throw new IOException(
-                        "line " + (files.size() + 1) + " of the program's file list is not a valid entry for a file inside the folder");
+                throw new IOException("line " + (files.size() + 1)
+                        + " of the program's file list is not a valid entry for a file inside the folder");
             }
             files.add(new ProgramFile(
                     matcher.group(4),

@@ -61,7 +61,8 @@ final class Cron {
         matchesDayOrWeekday =
                 !fields.get(2).group().startsWith("*") && !fields.get(4).group().startsWith("*");
         if (CALENDAR_CYCLE_START.datesUntil(CALENDAR_CYCLE_START.plusYears(28)).noneMatch(this::matches)) {
-            throw new InvalidTextException(fields.get(2).start(), "specifies a day that does not exist in the given month", "");
+            throw new InvalidTextException(
+                    fields.get(2).start(), "specifies a day that does not exist in the given month", "");
         }
     }
 
@@ -143,7 +144,9 @@ final class Cron {
             }
             if (from < min || to > max || to < from) {
                 throw new InvalidTextException(
-                        offset, "has '" + part + "' as " + fieldName + ", but the allowed range is " + min + " to " + max, FORMAT_HINT);
+                        offset,
+                        "has '" + part + "' as " + fieldName + ", but the allowed range is " + min + " to " + max,
+                        FORMAT_HINT);
             }
             int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
             if (step > max) {

@@ -156,7 +156,9 @@ final class EvaluationGuard {
             checkUndefined(node, parent);
         }
         switch (result) {
-            case String text when text.length() > MAX_TEXT_LENGTH -> fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
+            case String text
+            when text.length() > MAX_TEXT_LENGTH ->
+                fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
             case List<?> list -> checkList(list, parent);
             case Number number -> checkNumber(number, node, parent);
             case null, default -> {}
@@ -236,7 +238,8 @@ final class EvaluationGuard {
         boolean isBeyondExactRange = number instanceof BigInteger
                 || (number instanceof Long integer && (integer > MAX_EXACT_INTEGER || integer < -MAX_EXACT_INTEGER));
         if (isBeyondExactRange && (isOperator(parent, EXACT_OPERATORS) || producesNumber(node))) {
-            fail("JSONata would round a whole number above 2^53; leave the number unchanged, or convert it with $string(...) to compare it");
+            fail(
+                    "JSONata would round a whole number above 2^53; leave the number unchanged, or convert it with $string(...) to compare it");
         }
         if (Math.abs(number.doubleValue()) >= 0x1p63
                 && Set.of("formatInteger", "formatBase").contains(SyntaxTree.calledName(parent))) {

@@ -76,7 +76,8 @@ final class FieldKeeper {
         }
         if (initialValues.containsKey(series.by())) {
             settings.addError(
-                    "'" + series.by() + "' is the 'by' field, which every kanban must contain, so it can't be in 'keep'",
+                    "'" + series.by()
+                            + "' is the 'by' field, which every kanban must contain, so it can't be in 'keep'",
                     "remove it from 'keep'",
                     "keep",
                     series.by());

@@ -144,12 +144,14 @@ final class FieldTally {
                 || value instanceof List
                 || value.toString().length() > SeriesGrouping.MAX_KEY_LENGTH) {
             throw new RuleRefusalException(field + " is " + Metadata.describeType(value)
-                    + ", but the function 'seconds' needs a number, true, false, or a text of at most " + SeriesGrouping.MAX_KEY_LENGTH
+                    + ", but the function 'seconds' needs a number, true, false, or a text of at most "
+                    + SeriesGrouping.MAX_KEY_LENGTH
                     + " characters");
         }
         if (copyOfStateMillis().size() >= MAX_STATES && !copyOfStateMillis().containsKey(Metadata.toText(value))) {
-            throw new RuleRefusalException(field + " has had " + MAX_STATES
-                    + " different values in this window, the limit for 'seconds'; use a compute rule to map them to a few states");
+            throw new RuleRefusalException(
+                    field + " has had " + MAX_STATES
+                            + " different values in this window, the limit for 'seconds'; use a compute rule to map them to a few states");
         }
     }
 

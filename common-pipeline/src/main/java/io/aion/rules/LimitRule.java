@@ -72,7 +72,9 @@ final class LimitRule extends AlarmRule {
         for (String key : List.of("when", Expiry.SETTING)) {
             if (ruleSettings.has(key)) {
                 ruleSettings.addError(
-                        "'" + key + "' can't be combined with 'limits'", "remove it, or move it to a separate alarm", key);
+                        "'" + key + "' can't be combined with 'limits'",
+                        "remove it, or move it to a separate alarm",
+                        key);
             }
         }
     }

@@ -140,10 +140,12 @@ final class WindowSettings {
             List<?> names = functions instanceof List<?> list ? list : List.of();
             functionsByField.put(field, names.stream().map(Object::toString).toList());
             if (names.isEmpty()) {
-                settings.addError("'" + field + "' has no aggregate function", "as in: [min, mean, max]", "fields", field);
+                settings.addError(
+                        "'" + field + "' has no aggregate function", "as in: [min, mean, max]", "fields", field);
             }
             if (field.equals(series.by()) || field.equals("window")) {
-                settings.addError("the output already has a field '" + field + "'", "choose another field", "fields", field);
+                settings.addError(
+                        "the output already has a field '" + field + "'", "choose another field", "fields", field);
             }
         });
         if (settings.has("fields") && functionsByField.isEmpty()) {

@@ -58,8 +58,9 @@ public final class WorkBudget {
                     + " kanban, here and in the rules that follow; send shorter lists, or filter with 'where'");
         }
         if (steps > MAX_STEPS) {
-            throw new RuleRefusalException("processing the kanban takes more than " + MAX_STEPS
-                    + " steps, here or in the rules that follow; compute the values that all elements share before 'split'");
+            throw new RuleRefusalException(
+                    "processing the kanban takes more than " + MAX_STEPS
+                            + " steps, here or in the rules that follow; compute the values that all elements share before 'split'");
         }
     }
 }

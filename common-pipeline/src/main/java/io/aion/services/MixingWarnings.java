@@ -105,7 +105,9 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .filter(node -> settings(node).get("drop") instanceof List<?> dropped
                         && (!Collections.disjoint(dropped, needed) || (isNamed && dropped.contains("machine"))))
                 .findFirst()
-                .map(node -> mixes("the origins whose names '" + node.name() + "' drops", "drop those fields only after the alarm"));
+                .map(node -> mixes(
+                        "the origins whose names '" + node.name() + "' drops",
+                        "drop those fields only after the alarm"));
     }
 
     /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs no change. */

@@ -124,7 +124,8 @@ class LimitRuleTest {
         bench.live(8_000, of("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
         bench.take();
 
-        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10"))).hasMessageStartingWith("the kanban is late");
+        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10")))
+                .hasMessageStartingWith("the kanban is late");
         bench.old(4_000, of("q", "bar: 10"));
 
         assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");

@@ -32,7 +32,8 @@ class RuleChecksTest {
     void aBadScheduleSaysWhichField() {
         assertThat(faults("schedule: {cron: 0 24 * * *, timeZone: Tokyo}"))
                 .satisfiesExactly(
-                        fault -> assertThat(fault).startsWith("4:26 'cron' has '24' as hour, but the allowed range is 0 to 23"),
+                        fault -> assertThat(fault)
+                                .startsWith("4:26 'cron' has '24' as hour, but the allowed range is 0 to 23"),
                         fault -> assertThat(fault).startsWith("4:46 'timeZone' is not a time zone"));
         assertThat(faults("schedule: {cron: 0 0 6 * * *}").toString()).contains("needs 5 fields, but has 6");
         assertThat(faults("schedule: {cron: 0 6 30 2 *}").toString()).contains("a day that does not exist");

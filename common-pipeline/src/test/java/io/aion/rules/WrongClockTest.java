@@ -76,7 +76,8 @@ class WrongClockTest {
     void aMachineWhoseClockWasSetBackIsFollowedAfterFiveSeconds() {
         RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}").live(0, at(0).replace("v: 1", "v: 0"));
         for (long time : new long[] {1_000, 5_000}) {
-            assertThatThrownBy(() -> bench.live(time, at(time - 60 * MINUTE))).hasMessageContaining("the kanban is late");
+            assertThatThrownBy(() -> bench.live(time, at(time - 60 * MINUTE)))
+                    .hasMessageContaining("the kanban is late");
         }
 
         assertThat(bench.live(6_000, at(6_000 - 60 * MINUTE)).raised()).hasSize(1);

@@ -27,7 +27,13 @@ public enum AionMeter {
             "Kanban in the queue of an instance, including those it is handling; NaN while unknown",
             Tag.SERVICE,
             Tag.NUMBER),
-    AGE("aion.kanban.age", Kind.GAUGE, "seconds", "Time since the instance last received or sent a kanban", Tag.SERVICE, Tag.NUMBER),
+    AGE(
+            "aion.kanban.age",
+            Kind.GAUGE,
+            "seconds",
+            "Time since the instance last received or sent a kanban",
+            Tag.SERVICE,
+            Tag.NUMBER),
     HOP(
             "aion.kanban.hop",
             Kind.GAUGE,
@@ -60,7 +66,11 @@ public enum AionMeter {
             "Kanban in the queue `unrouted`, because their connection key leads to no next service"),
     LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of alarm limits: one per machine, tag and level", Tag.SERVICE),
     LIMITS_CHECKED(
-            "aion.alarm.limits.checked", Kind.GAUGE, "", "Alarm limits that are being checked against valid readings", Tag.SERVICE),
+            "aion.alarm.limits.checked",
+            Kind.GAUGE,
+            "",
+            "Alarm limits that are being checked against valid readings",
+            Tag.SERVICE),
     CYCLE_ON_TIME(
             "aion.cycle.on.time",
             Kind.GAUGE,
@@ -117,7 +127,12 @@ public enum AionMeter {
                     + " are left"),
     CACHE_EVICTED("aion.cache.evicted", Kind.COUNTER, "", "Keys that Redis evicted because it was full"),
 
-    INSTANCES("aion.instances", Kind.GAUGE, "", "Microservice instances in the state given by the `state` tag", Tag.STATE),
+    INSTANCES(
+            "aion.instances",
+            Kind.GAUGE,
+            "",
+            "Microservice instances in the state given by the `state` tag",
+            Tag.STATE),
     RUNNING(
             "aion.instance.running",
             Kind.GAUGE,
@@ -139,8 +154,13 @@ public enum AionMeter {
             "Time to compare the running state with services.yml and to correct it (part=topology: RabbitMQ; part=instances:"
                     + " processes and queues)",
             Tag.PART),
-    REACHABLE("aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while the service broker can reach RabbitMQ, else 0"),
-    REFUSED("aion.broker.refused", Kind.GAUGE, "", "RabbitMQ topology changes that AION can't apply; see the log for the cause"),
+    REACHABLE(
+            "aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while the service broker can reach RabbitMQ, else 0"),
+    REFUSED(
+            "aion.broker.refused",
+            Kind.GAUGE,
+            "",
+            "RabbitMQ topology changes that AION can't apply; see the log for the cause"),
 
     QUEUE_WAITING(
             "aion.queue.waiting",
@@ -149,7 +169,13 @@ public enum AionMeter {
             "Messages, including unacknowledged ones, in a queue listed under `env` in services.yml",
             Tag.HOST,
             Tag.QUEUE),
-    QUEUE_CONSUMERS("aion.queue.consumers", Kind.GAUGE, "", "Consumers of a queue listed under `env` in services.yml", Tag.HOST, Tag.QUEUE),
+    QUEUE_CONSUMERS(
+            "aion.queue.consumers",
+            Kind.GAUGE,
+            "",
+            "Consumers of a queue listed under `env` in services.yml",
+            Tag.HOST,
+            Tag.QUEUE),
     QUEUE_IN(
             "aion.queue.in.rate",
             Kind.GAUGE,
@@ -174,14 +200,22 @@ public enum AionMeter {
             Kind.COUNTER,
             "",
             "Entries that the stream dropped before the replicator read them"),
-    ATTEMPTS("aion.replicator.attempts", Kind.COUNTER, "", "Times that the replicator had to restart reading the stream"),
+    ATTEMPTS(
+            "aion.replicator.attempts",
+            Kind.COUNTER,
+            "",
+            "Times that the replicator had to restart reading the stream"),
     BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban per batch that the replicator reads from the stream"),
     BEHIND(
             "aion.replicator.behind",
             Kind.GAUGE,
             "seconds",
             "Lag of the stored kanban log. The lag also grows while the replicator can't store kanban"),
-    REMOVED("aion.replicator.removed", Kind.COUNTER, "", "Kanban deleted from the log by the retention limits on age, count or size"),
+    REMOVED(
+            "aion.replicator.removed",
+            Kind.COUNTER,
+            "",
+            "Kanban deleted from the log by the retention limits on age, count or size"),
     SPANS_SENT("aion.traces.sent", Kind.COUNTER, "", "Spans that the collector accepted"),
     SPANS_DROPPED(
             "aion.traces.dropped",
@@ -262,7 +296,9 @@ public enum AionMeter {
         WORKER("worker", "the worker that has the alert; empty for this device"),
         PART("part", "the component of the AION service"),
         DEVICE("device", "the other device"),
-        REASON("reason", "why the file was not deleted: `used` by a kanban, a process or a database, or `kept` by a user");
+        REASON(
+                "reason",
+                "why the file was not deleted: `used` by a kanban, a process or a database, or `kept` by a user");
 
         private final String key;
         private final String description;

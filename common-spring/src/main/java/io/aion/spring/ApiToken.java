@@ -34,8 +34,8 @@ public final class ApiToken {
                     .strip());
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "the token file " + home.tokenFile() + " can't be created or read; the user that runs AION must own "
-                            + home.root(),
+                    "the token file " + home.tokenFile()
+                            + " can't be created or read; the user that runs AION must own " + home.root(),
                     e);
         }
     }

@@ -52,7 +52,10 @@ public enum PipelineTrouble {
     /** A microservice too often misses its cycle, the period within which it must send or handle each kanban. */
     CYCLE("note", "misses its cycle deadline", "'aionctl explain %s' shows the causes."),
     PAGE("note", "can't be served", "Correct its entry in services.yml."),
-    DISK_FILLS("note", "its disk will be full within a day", "'aionctl sweep plan' shows which files the cleanup will not delete."),
+    DISK_FILLS(
+            "note",
+            "its disk will be full within a day",
+            "'aionctl sweep plan' shows which files the cleanup will not delete."),
     LOG_BEHIND("note", "the log is behind", "Check the log store and its disk."),
     DEAD("note", "has dead or unrouted kanban", "Resend or drop them with 'aionctl dead'."),
     BACKUP_FAILED("note", "the backup has failed", "Fix the cause of the failure before the next backup."),

@@ -81,7 +81,8 @@ public final class ServiceResponse implements AutoCloseable {
         try {
             return JsonMapper.shared().readValue(body.readAllBytes(), type);
         } catch (JacksonException e) {
-            throw new IOException("could not read the response; the called service may run a different version of AION", e);
+            throw new IOException(
+                    "could not read the response; the called service may run a different version of AION", e);
         }
     }
 

@@ -38,7 +38,8 @@ final class DamagedFile {
         try {
             Files.move(file, damagedPath, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new StoreUnavailableException(file + " is damaged and can't be renamed (" + e + "). Move the file out of the data folder.", e);
+            throw new StoreUnavailableException(
+                    file + " is damaged and can't be renamed (" + e + "). Move the file out of the data folder.", e);
         }
         Throwable cause = failure instanceof StoreUnavailableException ? failure.getCause() : failure;
         log.error(

@@ -40,7 +40,8 @@ public record StoreOptions(
             throw new IllegalArgumentException("--cache must be 1 to 1024 (MB), not " + cacheMegabytes);
         }
         if (commitInterval.toMillis() < 10 || commitInterval.toMillis() > 1000) {
-            throw new IllegalArgumentException("the commit interval must be between 10 ms and 1 s, not " + commitInterval);
+            throw new IllegalArgumentException(
+                    "the commit interval must be between 10 ms and 1 s, not " + commitInterval);
         }
     }
 

@@ -93,8 +93,8 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         // The port is 0 until the receiver is listening.
         while (receiver.port() == 0) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException(
-                        "other devices can't reach this device yet (" + receiver.portError() + "); try again in a moment");
+                throw new IOException("other devices can't reach this device yet (" + receiver.portError()
+                        + "); try again in a moment");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }

@@ -219,7 +219,8 @@ class DeviceDeliveryTest {
             GetResponse parked = channel.basicGet(Names.DEAD, true);
             DeadHeaders.FailureInfo dead = DeadHeaders.read(parked.getProps().getHeaders());
             assertThat(dead.queue()).isEqualTo(DevicePair.MISSPELT);
-            assertThat(dead.reason()).contains("'edge-2'", "no microservice 'recoder'", "add it to that device's services.yml");
+            assertThat(dead.reason())
+                    .contains("'edge-2'", "no microservice 'recoder'", "add it to that device's services.yml");
             assertThat(parked.getProps().getMessageId()).isEqualTo("k0");
         }
     }

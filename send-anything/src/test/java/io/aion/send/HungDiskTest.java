@@ -41,7 +41,8 @@ class HungDiskTest extends FileTransferFixture {
                         "report",
                         files.kanban(files.write("report", 5)).withConnectionKey("alert"));
                 soon().until(() -> arrived.size() == 1);
-                soon().until(() -> devices.fault().contains("Data/recorder_1 on the receiving device has not responded"));
+                soon().until(() ->
+                        devices.fault().contains("Data/recorder_1 on the receiving device has not responded"));
             } finally {
                 run("fsfreeze", "--unfreeze", disk);
             }

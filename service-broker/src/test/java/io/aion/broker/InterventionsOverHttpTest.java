@@ -117,8 +117,10 @@ class InterventionsOverHttpTest {
             await().until(() -> call("POST", "/api/services/hangs/drain?to=keeper", "")
                     .body()
                     .contains("hangs-001"));
-            await().until(() ->
-                    instance("hangs").path("reason").asString().contains("no instance is processing the 1 kanban left"));
+            await().until(() -> instance("hangs")
+                    .path("reason")
+                    .asString()
+                    .contains("no instance is processing the 1 kanban left"));
         }
         assertThat(json(call("GET", "/api/services/hangs", "")).path("removed").asBoolean())
                 .isTrue();

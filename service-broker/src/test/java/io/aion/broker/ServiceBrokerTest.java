@@ -141,7 +141,8 @@ class ServiceBrokerTest {
                 .isEqualTo("{\"default\":[\"report\"],\"alert\":[\"report@far\"]}");
         await().until(() ->
                 call("GET", "/api/services/clock/1/log?lines=5", "").body().equals("started\n"));
-        assertThat(call("GET", "/api/services/clock/1/log/previous", "").body()).contains("clock instance 1 has no previous run");
+        assertThat(call("GET", "/api/services/clock/1/log/previous", "").body())
+                .contains("clock instance 1 has no previous run");
         await().until(() ->
                 call("GET", "/api/services/lost/1/log/previous", "").body().contains("/nowhere/program"));
         try (OriginalClient original =

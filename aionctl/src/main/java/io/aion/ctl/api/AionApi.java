@@ -309,7 +309,8 @@ public final class AionApi {
                     "Accept", "application/json, application/problem+json, text/plain, */*;q=0.1");
             return connection;
         } catch (URISyntaxException | MalformedURLException | IllegalArgumentException | ClassCastException e) {
-            throw CommandFailedException.usage("'" + address + "' is not a valid address. Use a URL such as http://127.0.0.1:11080");
+            throw CommandFailedException.usage(
+                    "'" + address + "' is not a valid address. Use a URL such as http://127.0.0.1:11080");
         } catch (IOException e) {
             throw unreachable(address, e);
         }

@@ -126,8 +126,8 @@ final class RedisExport {
             case "zset" -> scan(List.of("ZSCAN", key), scores -> writeCommand("ZADD", key, scores.reversed()));
             case "stream" -> exportStream(key);
             case String otherType ->
-                throw new IOException(
-                        "can't back up the Redis key " + key + " of type " + otherType + ". Set an expiry on the key, so that backups skip it");
+                throw new IOException("can't back up the Redis key " + key + " of type " + otherType
+                        + ". Set an expiry on the key, so that backups skip it");
         }
         exportExpiry(key);
     }

@@ -166,8 +166,8 @@ public final class Restore {
                 header = JsonReader.read(new String(content.readAllBytes(), UTF_8));
                 String version = header.text("version");
                 if (BackupFormat.isNewerThanAionctl(version)) {
-                    throw BackupFormat.invalidBackup(
-                            "this backup was written by a newer AION version (" + version + "); install that version first");
+                    throw BackupFormat.invalidBackup("this backup was written by a newer AION version (" + version
+                            + "); install that version first");
                 }
                 for (Json part : header.items("parts")) {
                     parts.add(device.pathOf(part.text()));
@@ -203,8 +203,8 @@ public final class Restore {
         for (Path part : parts) {
             Path folder = part.resolve("..").normalize();
             if (!Files.isWritable(existingAncestor(folder))) {
-                problems.add(
-                        "the user " + user + " can't write to " + folder + ". To fix this, run: sudo install -d -o " + user + " " + folder);
+                problems.add("the user " + user + " can't write to " + folder
+                        + ". To fix this, run: sudo install -d -o " + user + " " + folder);
             }
         }
         if (Files.getFileStore(existingAncestor(device.home())).getUsableSpace() < unpackedBytes) {

@@ -15,7 +15,8 @@ public final class Durations {
     public static Duration parse(String text) {
         Matcher matcher = PATTERN.matcher(text);
         if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a valid duration. Use a value such as 500ms, 20s, 5m or 2h");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a valid duration. Use a value such as 500ms, 20s, 5m or 2h");
         }
         long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2) == null ? "s" : matcher.group(2)) {

@@ -32,7 +32,7 @@ public enum Language {
 
     /** Returns the error message for an unknown language, with a spelling suggestion. */
     public static String unknownMessage(String label) {
-        return "there is no client library for the language '" + label + "'" + Spelling.suggestion(label, labels()) + "; --lang takes "
-                + String.join(", ", labels());
+        return "there is no client library for the language '" + label + "'" + Spelling.suggestion(label, labels())
+                + "; --lang takes " + String.join(", ", labels());
     }
 }

@@ -33,8 +33,8 @@ final class ReadyMadeCopy {
         }
         if (!names.contains(readyMade)) {
             String hint = Spelling.suggestion(readyMade, names);
-            return List.of(
-                    "there is no built-in connector '" + readyMade + "'" + hint + "; --from takes " + String.join(", ", names));
+            return List.of("there is no built-in connector '" + readyMade + "'" + hint + "; --from takes "
+                    + String.join(", ", names));
         }
         return template.isEmpty() && (language.isEmpty() || language.equals(Language.PYTHON.label()))
                 ? List.of()

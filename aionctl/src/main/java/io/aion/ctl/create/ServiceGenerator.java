@@ -192,7 +192,8 @@ public final class ServiceGenerator {
     }
 
     private static String missingClientError(String clientsDir, Language language) {
-        String buildHint = "To build the library, run 'scripts/clients pack " + language.label() + "' in a clone of AION";
+        String buildHint =
+                "To build the library, run 'scripts/clients pack " + language.label() + "' in a clone of AION";
         return clientsDir.isEmpty()
                 ? "the variable AION_CLIENTS (the folder of the client libraries) is not set. scripts/aionctl sets it. "
                         + buildHint

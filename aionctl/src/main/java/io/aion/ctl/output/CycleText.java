@@ -70,8 +70,9 @@ public final class CycleText {
         List<Json> causes = cycle.items("causes");
         causes.forEach(cause -> lines.add("  " + cause.text("late") + " " + causeText(cause.text("cause"), cycle)));
         if (!causes.isEmpty() && !cycle.at("processSeen").isTrue()) {
-            lines.add("AION can't monitor the microservice's process, so it can't detect garbage collection pauses or a lack of"
-                    + " CPU time.");
+            lines.add(
+                    "AION can't monitor the microservice's process, so it can't detect garbage collection pauses or a lack of"
+                            + " CPU time.");
         }
         if (!cycle.at("clockJumpedAt").isNull()) {
             lines.add("A clock jumped at "
@@ -142,9 +143,11 @@ public final class CycleText {
                         + " cycle, or configure a longer cycle.";
             case "standstill" ->
                 "Check the microservice's logs for an exit or a hang, and check whether the queue of a next microservice was full.";
-            case "core" -> "Give the microservice a dedicated CPU core, or run the competing program on another device.";
+            case "core" ->
+                "Give the microservice a dedicated CPU core, or run the competing program on another device.";
             // The remaining cause is "collector".
-            default -> "Allocate less memory in each cycle, or choose a garbage collector with shorter pauses, such as -XX:+UseZGC.";
+            default ->
+                "Allocate less memory in each cycle, or choose a garbage collector with shorter pauses, such as -XX:+UseZGC.";
         };
     }
 

@@ -21,8 +21,9 @@ final class ActiveRequests {
             throw ProblemException.unavailable("avis-backend is stopping");
         }
         if (threads.size() == limit) {
-            throw ProblemException.unavailable("avis-backend is already forwarding " + limit
-                    + " calls, which is the limit of aion.avis-backend.gateway.calls. Close a browser tab that shows AION.");
+            throw ProblemException.unavailable(
+                    "avis-backend is already forwarding " + limit
+                            + " calls, which is the limit of aion.avis-backend.gateway.calls. Close a browser tab that shows AION.");
         }
         threads.add(Thread.currentThread());
     }

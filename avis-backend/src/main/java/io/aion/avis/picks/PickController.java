@@ -133,7 +133,8 @@ public final class PickController {
     private void updatePick(String id, PickUpdate change) {
         requireLoaded();
         if (!picker.change(picks -> change.apply(picks.changes()))) {
-            throw ProblemException.notFound("there is no pick (important log line) with the ID " + id + "; it may have expired");
+            throw ProblemException.notFound(
+                    "there is no pick (important log line) with the ID " + id + "; it may have expired");
         }
     }
 
@@ -149,7 +150,8 @@ public final class PickController {
     void merge(@RequestBody Merge body) {
         List<String> groups = Objects.requireNonNullElse(body.groups(), List.of());
         if (groups.size() > MAX_MERGED_GROUPS) {
-            throw ProblemException.badRequest("at most " + MAX_MERGED_GROUPS + " groups of log lines can be merged at once");
+            throw ProblemException.badRequest(
+                    "at most " + MAX_MERGED_GROUPS + " groups of log lines can be merged at once");
         }
         regroup(changes -> changes.merge(groups));
     }

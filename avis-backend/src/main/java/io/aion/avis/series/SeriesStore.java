@@ -86,8 +86,8 @@ public final class SeriesStore {
     public synchronized Curve curve(FieldPath field, String span) {
         TimeSeries timeSeries = seriesByField.get(field);
         if (timeSeries == null) {
-            throw ProblemException.notFound(
-                    "AION keeps no history of " + field + ". To record it, add it as a 'curve' to a page's 'show' list in services.yml.");
+            throw ProblemException.notFound("AION keeps no history of " + field
+                    + ". To record it, add it as a 'curve' to a page's 'show' list in services.yml.");
         }
         long spanMillis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
         if (spanMillis < 1_000 || spanMillis > TimeSeries.RETENTION.toMillis()) {

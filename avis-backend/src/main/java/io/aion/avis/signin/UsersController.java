@@ -82,7 +82,8 @@ public final class UsersController {
     public void remove(@PathVariable String name) {
         String userName = User.name(name).orElse(name);
         if (!users.remove(userName)) {
-            throw ProblemException.notFound("there is no user " + userName + "; 'aionctl web user list' shows all users");
+            throw ProblemException.notFound(
+                    "there is no user " + userName + "; 'aionctl web user list' shows all users");
         }
         sessions.endSessionsOf(userName);
         pageSignIn.endSessionsOf(userName);

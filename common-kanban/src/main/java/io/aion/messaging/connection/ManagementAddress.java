@@ -23,8 +23,9 @@ public record ManagementAddress(URI url) {
      */
     public ManagementAddress {
         if (url.toString().matches("https?://(.*,https?://.*|(.*@)?[^@/?]*,[^@]*)")) {
-            throw new IllegalArgumentException("aion.rabbitmq.management-url lists several hosts, but AION accepts only one."
-                    + " For a cluster, use the address of a load balancer or of a Kubernetes Service");
+            throw new IllegalArgumentException(
+                    "aion.rabbitmq.management-url lists several hosts, but AION accepts only one."
+                            + " For a cluster, use the address of a load balancer or of a Kubernetes Service");
         }
     }
 

@@ -66,7 +66,8 @@ final class DurableState {
     /** Returns the stored values as JSON. */
     Map<String, String> entries() {
         if (journal == null) {
-            throw new IllegalStateException("this receiver has no folder to store its state in; set one with ReceiverSettings.withMarks");
+            throw new IllegalStateException(
+                    "this receiver has no folder to store its state in; set one with ReceiverSettings.withMarks");
         }
         return storedState.entries();
     }

@@ -132,7 +132,8 @@ final class LogBatchSender implements AutoCloseable {
 
     private static void complete(PendingBatch batch, @Nullable Throwable failure) {
         if (failure != null) {
-            LOG.warn("{} sent kanban may be missing from the kanban log: {}", batch.copies.size(), failure.getMessage());
+            LOG.warn(
+                    "{} sent kanban may be missing from the kanban log: {}", batch.copies.size(), failure.getMessage());
         }
         // A refused batch counts as logged, because RabbitMQ would refuse a retry too.
         if (failure == null || failure instanceof KanbanRefused) {

@@ -62,7 +62,8 @@ public final class StateChanges implements State {
             KanbanLimits.STANDARD.checkBytes(json.length);
             changedValues.put(name, new String(json, UTF_8));
         } catch (BadKanban e) {
-            throw new KanbanRefused("the state entry '" + name + "' must meet the same limits as a kanban: " + e.reason());
+            throw new KanbanRefused(
+                    "the state entry '" + name + "' must meet the same limits as a kanban: " + e.reason());
         }
     }
 

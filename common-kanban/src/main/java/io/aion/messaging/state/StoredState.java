@@ -142,7 +142,9 @@ public final class StoredState {
                 journal.append(record);
             }
         } catch (IOException e) {
-            LOG.warn("could not write the state, so the microservice may repeat a step after a restart: {}", e.toString());
+            LOG.warn(
+                    "could not write the state, so the microservice may repeat a step after a restart: {}",
+                    e.toString());
         }
     }
 

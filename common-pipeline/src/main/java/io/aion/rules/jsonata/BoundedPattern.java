@@ -37,7 +37,8 @@ final class BoundedPattern extends JFunction {
             case BoundedPattern bounded -> countingMatcher(bounded.pattern, text);
             case String literal -> Pattern.compile(literal, Pattern.LITERAL).matcher(text);
             case null, default ->
-                throw new UncomputableException("the search pattern must be a text or a regular expression such as /a+/");
+                throw new UncomputableException(
+                        "the search pattern must be a text or a regular expression such as /a+/");
         };
     }
 

@@ -105,8 +105,9 @@ public final class ListFunctions {
     private static boolean isAfter(Object first, Object second, @Nullable Object comparator) throws Throwable {
         return comparator == null
                 ? compare(first, second)
-                                .orElseThrow(() -> new UncomputableException(
-                                        "$sort needs a list of only numbers or only texts, or else a comparison function"))
+                                .orElseThrow(
+                                        () -> new UncomputableException(
+                                                "$sort needs a list of only numbers or only texts, or else a comparison function"))
                         > 0
                 : Jsonata.boolize(Functions.funcApply(comparator, Arrays.asList(first, second)));
     }

@@ -87,7 +87,8 @@ public final class PatternFunctions {
                 throw new UncomputableException("the function in $replace must return a text");
             }
             if (result.length() > MAX_RESULT_LENGTH) {
-                throw new UncomputableException("$replace would create a text longer than " + MAX_RESULT_LENGTH + " characters");
+                throw new UncomputableException(
+                        "$replace would create a text longer than " + MAX_RESULT_LENGTH + " characters");
             }
             previousEnd = match.end();
         }
@@ -116,8 +117,7 @@ public final class PatternFunctions {
         // Stop once a match has reached the end of the text, where only an empty match could follow.
         while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
             if (!matches.isEmpty() && matcher.start() == matcher.end()) {
-                throw new UncomputableException(
-                        "a pattern repeatedly matches the empty text; write + instead of *");
+                throw new UncomputableException("a pattern repeatedly matches the empty text; write + instead of *");
             }
             if (matches.size() == MAX_MATCHES) {
                 throw new UncomputableException("a pattern matches more than " + MAX_MATCHES + " times");

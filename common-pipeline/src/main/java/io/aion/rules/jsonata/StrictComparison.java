@@ -82,8 +82,10 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
             throw new UncomputableException(operandName(Jsonata.NULL_VALUE.equals(left)) + " is null");
         }
         return ListFunctions.compare(left, right)
-                .orElseThrow(() -> new UncomputableException(describeMismatch(left, right)
-                        + ", but only two numbers or two texts can be compared; $number(...) converts a text to a number"));
+                .orElseThrow(
+                        () -> new UncomputableException(
+                                describeMismatch(left, right)
+                                        + ", but only two numbers or two texts can be compared; $number(...) converts a text to a number"));
     }
 
     /** Describes a type mismatch without the values, which may be personal data. */

@@ -156,7 +156,8 @@ public record MovedEdges(
             return Fault.warning(
                     1,
                     "this change reroutes kanban around " + names + ", whose backlog " + outcome,
-                    "to bypass " + names + " and keep the backlog on its path, remove only the 'nextService' entry that leads to it,"
+                    "to bypass " + names
+                            + " and keep the backlog on its path, remove only the 'nextService' entry that leads to it,"
                             + " and keep its own 'nextService'");
         }
         if (sources.isEmpty()) {
@@ -167,7 +168,8 @@ public record MovedEdges(
         }
         return Fault.warning(
                 1,
-                "this change reroutes kanban, so it waits for the kanban that are still in " + String.join(", ", intermediates),
+                "this change reroutes kanban, so it waits for the kanban that are still in "
+                        + String.join(", ", intermediates),
                 "new kanban from " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
                         + " If a program in between stalls, its backlog moves to the dead-letter queue");
     }

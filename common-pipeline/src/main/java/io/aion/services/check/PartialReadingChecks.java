@@ -151,8 +151,8 @@ public final class PartialReadingChecks implements ServicesCheck {
                                     .toArray()),
                     "'" + path + "' of '" + target.name() + "' needs " + tag + ", which '" + connectorName
                             + "' omits while the value stays within its 'deadband'",
-                    (builtIn.has(Trait.WRITES_ROWS) ? "use 'perTag', or " : "") + "keep the last value with a rule, as in: "
-                            + exampleRule);
+                    (builtIn.has(Trait.WRITES_ROWS) ? "use 'perTag', or " : "")
+                            + "keep the last value with a rule, as in: " + exampleRule);
         }
 
         /** Returns the tags that the keys of a setting such as {@code keep} or {@code set} name. */

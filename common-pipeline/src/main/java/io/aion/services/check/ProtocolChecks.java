@@ -54,7 +54,10 @@ final class ProtocolChecks {
         if (machines.value() instanceof Fields inlineMachines
                 && inlineMachines.fields().isEmpty()
                 && inlineMachines.invalidKeys().isEmpty()) {
-            faults.errorIfNew(machines.keyPosition(), "'machines' has no entries", "list the machines, or give the name of a CSV file");
+            faults.errorIfNew(
+                    machines.keyPosition(),
+                    "'machines' has no entries",
+                    "list the machines, or give the name of a CSV file");
         }
         // For modbus, 'machines' excludes 'host', 'serial' and 'units'. Its JSON Schema can't express that: the schema
         // can have only one 'not', which already forbids 'host' together with 'serial'.
@@ -78,7 +81,8 @@ final class ProtocolChecks {
                 .filter(address -> NOT_OCTAL.matcher(address.value().toString()).matches())
                 .forEach(address -> faults.errorIfNew(
                         address.position(),
-                        "the address " + address.value() + " does not exist, because X and Y addresses are octal on the series " + series,
+                        "the address " + address.value()
+                                + " does not exist, because X and Y addresses are octal on the series " + series,
                         "correct the address or 'series'"));
     }
 
@@ -90,7 +94,9 @@ final class ProtocolChecks {
         Field field = settings.fields().get(key);
         if (field != null && FieldValues.group(settings, "read").isPresent()) {
             faults.errorIfNew(
-                    field.keyPosition(), "'" + key + "' has no effect unless 'read' is the file name of a tag list", "remove it");
+                    field.keyPosition(),
+                    "'" + key + "' has no effect unless 'read' is the file name of a tag list",
+                    "remove it");
         }
     }
 

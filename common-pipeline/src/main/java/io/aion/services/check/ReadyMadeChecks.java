@@ -112,7 +112,9 @@ public final class ReadyMadeChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionOf(service, READY_MADE_KEY),
                     "'" + service.name() + "' may mix the readings of several machines",
-                    (writesColumns ? "add this entry to 'columns' (and list it in 'key', if set): machine" : "write device")
+                    (writesColumns
+                                    ? "add this entry to 'columns' (and list it in 'key', if set): machine"
+                                    : "write device")
                             + ": \"{machine.name}\"");
         }
         if (service.withoutKanban()) {

@@ -121,7 +121,8 @@ public final class RuleChecks implements ServicesCheck {
                 && !service.nextService().containsKey(SO_FAR)) {
             faults.error(
                     draft.keyPositionOf(service, "nextService"),
-                    "'" + service.name() + "' also sends interim results with the key 'soFar', which must not be mistaken for final results",
+                    "'" + service.name()
+                            + "' also sends interim results with the key 'soFar', which must not be mistaken for final results",
                     "add that key to 'nextService', as in: soFar: [{name: display}], or soFar: []");
         }
     }

@@ -249,7 +249,9 @@ final class ShowChecks {
     private void checkWrite(Microservice service, Set<String> fields, FilePosition position) {
         if (!service.hasQueue()) {
             faults.error(
-                    position, "'show' sends to '" + service.name() + "', which does not accept kanban", "name another one");
+                    position,
+                    "'show' sends to '" + service.name() + "', which does not accept kanban",
+                    "name another one");
             return;
         }
         tagNames(service, "write")

@@ -41,8 +41,8 @@ final class GuessedKeys implements KeyHints {
     private static final Guess FAILURE = new Guess(
             "a failed kanban goes to the dead-letter queue; to route errors, let the handler choose a connection key of 'nextService'",
             "onerror onfailure fallback deadletter");
-    private static final Guess PLACEMENT =
-            new Guess("use 'targetNode' to choose where the microservice runs", "node nodename nodeselector device worker runon");
+    private static final Guess PLACEMENT = new Guess(
+            "use 'targetNode' to choose where the microservice runs", "node nodename nodeselector device worker runon");
     private static final Guess RULES = new Guess(
             "a rule is a microservice, as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
 

@@ -75,9 +75,22 @@ public final class ShowKeys {
                             new Text(TextRules.SERVICE_NAME),
                             "none",
                             "lists all fields of this microservice, each with its trend"),
-                    Key.of("input", SERVICE_FIELD, "none", "shows an input box, and sends the entered value in this field", "setpoint"),
-                    Key.of("text", new Bool(), "no", "makes the `input` send a text, such as `001002`, instead of a number"),
-                    Key.of("button", LABEL, "none", "shows a button with this text. A click sends the metadata in `send`"),
+                    Key.of(
+                            "input",
+                            SERVICE_FIELD,
+                            "none",
+                            "shows an input box, and sends the entered value in this field",
+                            "setpoint"),
+                    Key.of(
+                            "text",
+                            new Bool(),
+                            "no",
+                            "makes the `input` send a text, such as `001002`, instead of a number"),
+                    Key.of(
+                            "button",
+                            LABEL,
+                            "none",
+                            "shows a button with this text. A click sends the metadata in `send`"),
                     Key.of(
                             "send",
                             new MapOf(
@@ -129,12 +142,7 @@ public final class ShowKeys {
                     new ListOf(FIELD_PATH, MAX_FIELDS, "- serial"),
                     "none",
                     "for a `picture`: fields of its kanban that are shown beside it"),
-            Key.of(
-                    "tiles",
-                    FIELD_PATH,
-                    "none",
-                    "shows a tile for each value of this field, sorted by name",
-                    "cards"),
+            Key.of("tiles", FIELD_PATH, "none", "shows a tile for each value of this field, sorted by name", "cards"),
             Key.of(
                     "rows",
                     FIELD_PATH,

@@ -61,7 +61,9 @@ public final class UserPageKeys {
                             "path",
                             "root"),
                     Key.required(
-                            "port", new WholeNumber(1, 65_535, "ports are 16 bits"), "the port on which AION serves the page"),
+                            "port",
+                            new WholeNumber(1, 65_535, "ports are 16 bits"),
+                            "the port on which AION serves the page"),
                     Key.of(
                             "listen",
                             new Text(IP_ADDRESS),

@@ -135,7 +135,9 @@ final class DeviceLinks {
             faults.error(position, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
         } else {
             faults.warning(
-                    position, "'" + to + "' runs the original AION and has no address, so kanban for it stay queued", hint);
+                    position,
+                    "'" + to + "' runs the original AION and has no address, so kanban for it stay queued",
+                    hint);
         }
     }
 

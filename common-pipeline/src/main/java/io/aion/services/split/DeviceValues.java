@@ -85,11 +85,12 @@ public final class DeviceValues {
                                 .results()
                                 .map(reference -> reference.group(1))
                                 .filter(name -> !availableSecrets.contains(name))
-                                .forEach(name -> faults.error(
-                                        NodeInfo.positionOf(scalar),
-                                        "'" + device + "' has no secret '" + name + "'",
-                                        "write it to AION_HOME/secrets/" + name
-                                                + " on that device; a connected worker reports a new secret within seconds"));
+                                .forEach(
+                                        name -> faults.error(
+                                                NodeInfo.positionOf(scalar),
+                                                "'" + device + "' has no secret '" + name + "'",
+                                                "write it to AION_HOME/secrets/" + name
+                                                        + " on that device; a connected worker reports a new secret within seconds"));
                         return scalar;
                     }));
         }

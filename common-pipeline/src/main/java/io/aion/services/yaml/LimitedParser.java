@@ -53,7 +53,8 @@ public final class LimitedParser implements Parser {
             case CollectionStartEvent start -> {
                 rejectTag(start.getTag(), position);
                 if (++depth > MAX_DEPTH) {
-                    throw new InvalidYamlException(position, "the YAML is nested deeper than " + MAX_DEPTH + " levels", "");
+                    throw new InvalidYamlException(
+                            position, "the YAML is nested deeper than " + MAX_DEPTH + " levels", "");
                 }
             }
             case ScalarEvent scalar -> rejectTag(scalar.getTag(), position);

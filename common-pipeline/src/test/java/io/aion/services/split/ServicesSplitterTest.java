@@ -204,8 +204,8 @@ class ServicesSplitterTest {
         assertThat(split(file, PLANT).faults()).extracting(Fault::hint).containsExactly("did you mean press-1?");
         assertThat(split(file.replace("pres-1", "old-1"), List.of()).faults())
                 .singleElement()
-                .satisfies(fault ->
-                        assertThat(fault.hint()).contains("the device has joined", "--manage", "update AION"));
+                .satisfies(
+                        fault -> assertThat(fault.hint()).contains("the device has joined", "--manage", "update AION"));
     }
 
     @Test

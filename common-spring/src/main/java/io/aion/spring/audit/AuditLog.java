@@ -77,7 +77,13 @@ public final class AuditLog {
             append(new AuditEntry(now, action, person, source, subject, result));
         }
         if (count == MAX_PER_DAY) {
-            append(new AuditEntry(now, action, "", "AION", "", "daily limit reached: no more entries like the previous one are recorded today"));
+            append(new AuditEntry(
+                    now,
+                    action,
+                    "",
+                    "AION",
+                    "",
+                    "daily limit reached: no more entries like the previous one are recorded today"));
         }
     }
 

@@ -50,7 +50,9 @@ public record ErasureCriteria(
     public ErasureCriteria {
         kanban = Objects.requireNonNullElse(kanban, List.<String>of());
         if (until == null || kanban.size() > MAX_IDS || (person != null && span != null)) {
-            throw ProblemException.badRequest("an erasure needs 'until', and allows 'person' or 'span' (not both) and at most " + MAX_IDS + " kanban");
+            throw ProblemException.badRequest(
+                    "an erasure needs 'until', and allows 'person' or 'span' (not both) and at most " + MAX_IDS
+                            + " kanban");
         }
     }
 

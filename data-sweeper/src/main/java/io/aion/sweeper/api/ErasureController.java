@@ -146,7 +146,8 @@ public final class ErasureController {
             throw ProblemException.badRequest("specify either a person or a service to erase, but not both");
         }
         if (person.length() > Person.MAX_LENGTH) {
-            throw ProblemException.badRequest("the ID of a person may have at most " + Person.MAX_LENGTH + " characters");
+            throw ProblemException.badRequest(
+                    "the ID of a person may have at most " + Person.MAX_LENGTH + " characters");
         }
         if (!person.isEmpty() && eraser.personFields().isEmpty()) {
             throw ProblemException.conflict(

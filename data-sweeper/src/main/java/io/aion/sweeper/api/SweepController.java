@@ -117,7 +117,8 @@ public final class SweepController {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             log.warn("the list of kept files can't be written: {}", e.toString());
-            throw ProblemException.unavailable("could not save the list of files protected by 'aionctl keep'. Is the disk full?");
+            throw ProblemException.unavailable(
+                    "could not save the list of files protected by 'aionctl keep'. Is the disk full?");
         }
     }
 }

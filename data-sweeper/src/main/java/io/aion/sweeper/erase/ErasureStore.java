@@ -55,7 +55,9 @@ final class ErasureStore {
                         .toList();
             }
         } catch (IOException | JacksonException e) {
-            log.error("could not read the list of erasures, so AION will not resume unfinished erasures: {}", e.toString());
+            log.error(
+                    "could not read the list of erasures, so AION will not resume unfinished erasures: {}",
+                    e.toString());
         }
     }
 
@@ -113,7 +115,9 @@ final class ErasureStore {
             file.write(JsonMapper.shared().writeValueAsString(updated));
             lastModified = file.lastModified();
         } catch (IOException e) {
-            log.error("could not save the list of erasures, so the list will be lost at a restart. Is the disk full? {}", e.toString());
+            log.error(
+                    "could not save the list of erasures, so the list will be lost at a restart. Is the disk full? {}",
+                    e.toString());
         }
     }
 }

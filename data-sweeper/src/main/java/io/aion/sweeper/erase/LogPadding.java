@@ -64,7 +64,9 @@ final class LogPadding {
             // Set the marker's modification time.
             marker.lastModified(now);
         } catch (IOException e) {
-            log.debug("could not write the filler messages that make old data expire from RabbitMQ's log stream; AION will retry", e);
+            log.debug(
+                    "could not write the filler messages that make old data expire from RabbitMQ's log stream; AION will retry",
+                    e);
         }
     }
 }

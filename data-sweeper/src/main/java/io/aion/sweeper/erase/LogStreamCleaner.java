@@ -81,8 +81,9 @@ public final class LogStreamCleaner {
     void checkForOldMessages(Instant requestedAt, RetryReasons retryReasons) throws InterruptedException {
         try {
             if (oldestSendTime().filter(oldest -> oldest.isBefore(requestedAt)).isPresent()) {
-                retryReasons.add("RabbitMQ's log stream still has copies of the erased kanban, which remain until they expire"
-                        + " (aion.service-broker.log-age plus one day)");
+                retryReasons.add(
+                        "RabbitMQ's log stream still has copies of the erased kanban, which remain until they expire"
+                                + " (aion.service-broker.log-age plus one day)");
             }
         } catch (IOException e) {
             retryReasons.add(String.valueOf(e.getMessage()));

@@ -129,8 +129,9 @@ public final class KeptFiles {
         Set<String> updated = new TreeSet<>(reload().paths());
         updated.add(relative);
         if (updated.size() > MAX_PATHS) {
-            throw new KeptPathException(MAX_PATHS
-                    + " paths are already protected, which is the maximum. Release some paths, or protect their folder instead.");
+            throw new KeptPathException(
+                    MAX_PATHS
+                            + " paths are already protected, which is the maximum. Release some paths, or protect their folder instead.");
         }
         write(updated);
         return relative;
@@ -142,7 +143,8 @@ public final class KeptFiles {
         Set<String> updated = new TreeSet<>(reload().paths());
         // Try the path as given, and then with links resolved.
         if (!remove(updated, HomePath.normalize(home, path)) && !remove(updated, relative)) {
-            throw new KeptPathException(relative + " is not protected from deletion; 'aionctl keep' lists the protected paths");
+            throw new KeptPathException(
+                    relative + " is not protected from deletion; 'aionctl keep' lists the protected paths");
         }
         write(updated);
         return relative;

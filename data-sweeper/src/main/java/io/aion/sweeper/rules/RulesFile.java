@@ -43,12 +43,12 @@ public final class RulesFile {
     /** Accepts {@code Data} and paths below it, without {@code .} or {@code ..} segments. */
     private static final TextRule FOLDER = TextRule.of(
                     "Data(/(?!\\.\\.?(/|$))[^/\\u0000]+)*/?", 1_024, "a folder in Data", "Data/camera_1/video")
-            .withReason(text -> text.startsWith("/") ? "must not start with '/': the folder is relative to AION_HOME" : "");
+            .withReason(
+                    text -> text.startsWith("/") ? "must not start with '/': the folder is relative to AION_HOME" : "");
 
     private static final TextRule SERVICE_NAME =
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "camera");
-    private static final TextRule FILE_PATTERN = TextRule.of(
-                    "[^/\\u0000]+", 255, "a file name pattern", "'*.jpg'")
+    private static final TextRule FILE_PATTERN = TextRule.of("[^/\\u0000]+", 255, "a file name pattern", "'*.jpg'")
             .withReason(text -> text.contains("/") ? "has a '/': put the folder in the key 'folder'" : "");
 
     /** The keys that define when files are deleted. */
@@ -76,9 +76,28 @@ public final class RulesFile {
     private static final Group RULE = new Group(
             "a rule",
             List.of(
-                    Key.of("folder", new Text(FOLDER), "Data", "folder whose files the rule applies to", "path", "dir", "directory"),
-                    Key.of("service", new Text(SERVICE_NAME), "none", "microservice whose files the rule applies to", "microservice"),
-                    Key.of("pattern", new Text(FILE_PATTERN), "all", "pattern that the file names must match", "files", "name", "glob"),
+                    Key.of(
+                            "folder",
+                            new Text(FOLDER),
+                            "Data",
+                            "folder whose files the rule applies to",
+                            "path",
+                            "dir",
+                            "directory"),
+                    Key.of(
+                            "service",
+                            new Text(SERVICE_NAME),
+                            "none",
+                            "microservice whose files the rule applies to",
+                            "microservice"),
+                    Key.of(
+                            "pattern",
+                            new Text(FILE_PATTERN),
+                            "all",
+                            "pattern that the file names must match",
+                            "files",
+                            "name",
+                            "glob"),
                     Key.of("olderThan", DURATION, "none", "age at which a file is deleted", "maxAge", "age", "ttl"),
                     Key.of(
                             "unusedFor",
@@ -109,7 +128,8 @@ public final class RulesFile {
                     120,
                     "the name of a secret",
                     "'${secret:factory}'")
-            .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/factory"));
+            .withReason(
+                    text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/factory"));
 
     private static final Group DATABASE = new Group(
             "database",
@@ -208,7 +228,8 @@ public final class RulesFile {
                                     + (NARROWING_KEYS.contains(key) ? ", so this rule deletes nothing" : ""),
                             "set a value, or remove the key"));
             if (has(rule, "folder") && has(rule, "service")) {
-                faults.error(rule.position(), "the rule has both 'folder' and 'service'", "split the rule into two rules");
+                faults.error(
+                        rule.position(), "the rule has both 'folder' and 'service'", "split the rule into two rules");
             }
             List<String> conflicts =
                     WRITE_TIME_KEYS.stream().filter(key -> has(rule, key)).toList();

@@ -235,7 +235,9 @@ public final class Sweeper implements AutoCloseable {
         Duration pause = Duration.ofMillis(Math.max(settings.fullDiskPause().toMillis(), 10 * result.millis()));
         fullDiskPause.start(usedPercent, steadyClock.now().plus(pause));
         if (result.files() == 0 && !wasUnableToFreeSpace) {
-            log.warn("the disk of {} is full, and no rule allows deleting a file; run 'aionctl sweep plan' to see why", home);
+            log.warn(
+                    "the disk of {} is full, and no rule allows deleting a file; run 'aionctl sweep plan' to see why",
+                    home);
         }
         wasUnableToFreeSpace = result.files() == 0;
     }

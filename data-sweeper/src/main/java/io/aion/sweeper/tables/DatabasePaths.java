@@ -60,7 +60,8 @@ public final class DatabasePaths {
     public String note() {
         return error.isEmpty()
                 ? ""
-                : "AION could not read the list of protected files from " + error + ". Your rules delete no files until AION can read the list";
+                : "AION could not read the list of protected files from " + error
+                        + ". Your rules delete no files until AION can read the list";
     }
 
     /**

@@ -118,7 +118,8 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     public String note() {
         if (!logWatch.isCaughtUp()) {
             String reason = logWatch.error().isEmpty() ? " yet" : ": " + logWatch.error();
-            return "AION can't see which kanban are queued" + reason + ". Your rules delete no files until AION can check the queues";
+            return "AION can't see which kanban are queued" + reason
+                    + ". Your rules delete no files until AION can check the queues";
         }
         if (!drainWatch.error().isEmpty()) {
             return "RabbitMQ's management API did not respond, so files are kept longer than needed: "

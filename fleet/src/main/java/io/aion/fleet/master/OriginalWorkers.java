@@ -102,7 +102,8 @@ public final class OriginalWorkers {
         }
         registeredWorkers.removeIf(other -> other.name().equals(name));
         if (registeredWorkers.size() >= MAX_WORKERS) {
-            return Optional.of("this master has " + MAX_WORKERS + " workers that run the original AION, which is the maximum");
+            return Optional.of(
+                    "this master has " + MAX_WORKERS + " workers that run the original AION, which is the maximum");
         }
         registeredWorkers.add(worker.get());
         return storeWorkers(registeredWorkers);
@@ -203,7 +204,9 @@ public final class OriginalWorkers {
         }
         if (session == null) {
             return new Decision(
-                    State.AWAY, "this worker can connect only while aion.service-broker.original.address is set", false);
+                    State.AWAY,
+                    "this worker can connect only while aion.service-broker.original.address is set",
+                    false);
         }
         if (!part.text().equals(session.lastSentText())) {
             return new Decision(State.PENDING, "", true);

@@ -63,8 +63,9 @@ public final class TrialRunner {
     public Optional<String> unavailableReason() {
         return Files.isExecutable(aionctl)
                 ? Optional.empty()
-                : Optional.of("this AION can't start a dry run, because it has no aionctl at " + aionctl
-                        + ". The container images omit aionctl, because a dry run could exceed the container's memory limit");
+                : Optional.of(
+                        "this AION can't start a dry run, because it has no aionctl at " + aionctl
+                                + ". The container images omit aionctl, because a dry run could exceed the container's memory limit");
     }
 
     /**

@@ -93,14 +93,16 @@ final class WorkerHolds {
     Optional<String> holdReason(String worker, TargetPart target) {
         String releaseCommand = "aionctl device release " + worker;
         if (ledger().held().contains(worker)) {
-            return Optional.of("an operator has pinned this worker to its revision; to release it, run: " + releaseCommand);
+            return Optional.of(
+                    "an operator has pinned this worker to its revision; to release it, run: " + releaseCommand);
         }
         return Optional.ofNullable(unknownParts.get(worker))
                 .map(UnknownPart::targetWhenFound)
                 .filter(targetWhenFound -> targetWhenFound.releaseVersion().equals(target.releaseVersion())
                         || targetWhenFound.partText().equals(target.partText()))
                 .map(_ -> "it runs " + UNKNOWN_PART_TEXT
-                        + ". Apply the newer services.yml on the master, or overwrite the worker's configuration with: " + releaseCommand);
+                        + ". Apply the newer services.yml on the master, or overwrite the worker's configuration with: "
+                        + releaseCommand);
     }
 
     /** Ends both kinds of hold. An unknown part is added to the ledger, so that it no longer counts as unknown. */

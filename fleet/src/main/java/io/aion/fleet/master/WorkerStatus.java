@@ -111,7 +111,8 @@ public record WorkerStatus(
             String holdReason,
             boolean isConnected) {
         if (worker.removed()) {
-            return withoutSending(State.REMOVED, "services.yml still needs this removed worker: join it again, or change targetNode");
+            return withoutSending(
+                    State.REMOVED, "services.yml still needs this removed worker: join it again, or change targetNode");
         }
         if (part == null) {
             return withoutSending(State.HELD, "the master's services.yml is missing or has errors");

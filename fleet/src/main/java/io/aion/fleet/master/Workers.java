@@ -226,8 +226,8 @@ public final class Workers {
         return workers.whereRunsOriginal(false).stream()
                 .filter(worker -> worker.name().equals(name) && !worker.removed())
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(
-                        "'" + name + "' is not a worker that joined this device; 'aionctl get devices' lists the workers"));
+                .orElseThrow(() -> ProblemException.notFound("'" + name
+                        + "' is not a worker that joined this device; 'aionctl get devices' lists the workers"));
     }
 
     private WorkerStatus status(Worker worker) {
@@ -356,7 +356,8 @@ public final class Workers {
                     + " If there is only one device, it has lost its old connection, and this message will disappear";
         }
         if (state.manuallyEditedAt != null) {
-            return "its services.yml was changed by hand at " + state.manuallyEditedAt + "; 'aionctl get revisions' on the worker lists that version";
+            return "its services.yml was changed by hand at " + state.manuallyEditedAt
+                    + "; 'aionctl get revisions' on the worker lists that version";
         }
         return worker.equals(holds.ledger().first()) ? "roll-outs start with this worker" : "";
     }

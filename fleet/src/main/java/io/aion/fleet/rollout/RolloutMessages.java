@@ -15,7 +15,8 @@ public final class RolloutMessages {
     public static String summary(Rollout rollout, List<AffectedWorker> workers) {
         String step =
                 "step " + (rollout.current() + 1) + " of " + rollout.steps().size();
-        String suffix = rollout.underEvaluation() ? " AION keeps evaluating the change until enough kanban have arrived." : "";
+        String suffix =
+                rollout.underEvaluation() ? " AION keeps evaluating the change until enough kanban have arrived." : "";
         return switch (rollout.state()) {
             case RUNNING -> "The roll-out is at " + step + ": " + describePhase(rollout, workers) + ".";
             case PAUSED -> "The roll-out is paused at " + step + ".";

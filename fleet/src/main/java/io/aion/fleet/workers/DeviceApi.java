@@ -84,7 +84,8 @@ public final class DeviceApi implements HealthSource {
                     "AION did not respond to " + path + " within " + timeout.toSeconds() + " s"
                             + (call.method().equals("GET") ? "" : ", but may still carry out the request"));
         } catch (IOException e) {
-            return LinkAnswer.failed(503, "no response from " + url + " (aion.send-anything.api-url): " + e.getMessage());
+            return LinkAnswer.failed(
+                    503, "no response from " + url + " (aion.send-anything.api-url): " + e.getMessage());
         }
     }
 

@@ -79,7 +79,8 @@ public final class DeviceCalls {
         if (!device.equals(localDeviceName.get()) && !links.isConnected(device)) {
             JsonNode worker = fetchWorkers().get(device);
             if (worker == null) {
-                throw ProblemException.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all workers");
+                throw ProblemException.notFound(
+                        "there is no worker '" + device + "'; 'aionctl get devices' lists all workers");
             }
             if (runsOriginal(worker)) {
                 throw ProblemException.conflict(

@@ -120,8 +120,9 @@ final class PartInstaller implements AutoCloseable {
                         "applied the services.yml from the master {}; the previous file is kept as a revision",
                         masterName);
             } else if (isFetched) {
-                throw new IOException("the worker's service broker cannot find the programs that send-anything downloaded;"
-                        + " give both services the same AION_HOME/programs");
+                throw new IOException(
+                        "the worker's service broker cannot find the programs that send-anything downloaded;"
+                                + " give both services the same AION_HOME/programs");
             } else {
                 Thread previousFetch = fetchThread;
                 fetchingVersion.set(part.version());

@@ -98,7 +98,8 @@ public final class ServiceBrokerClient {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new IOException("the service broker did not respond at " + url + " (aion.send-anything.broker-url)", e);
+            throw new IOException(
+                    "the service broker did not respond at " + url + " (aion.send-anything.broker-url)", e);
         }
         if (status != 200) {
             String errors = body.path("faults")
@@ -109,7 +110,8 @@ public final class ServiceBrokerClient {
             throw new IOException(
                     errors.isEmpty()
                             ? body.path("detail").asString("the service broker returned HTTP status " + status)
-                            : "the worker found errors in the configuration, and may need a newer AION version: " + errors);
+                            : "the worker found errors in the configuration, and may need a newer AION version: "
+                                    + errors);
         }
         return body;
     }

@@ -22,8 +22,8 @@ class DiskSpaceTroublesTest {
                 new SpillStatus("history", EIGHT, 1_000, 31.4, null, null));
 
         assertThat(said(new RemainingSpace(spills, Map.of(), "", List.of())))
-                .containsExactly(
-                        "spill " + EIGHT + ": 1200 kanban are waiting on disk; the disk buffer lasts for about 31 hours");
+                .containsExactly("spill " + EIGHT
+                        + ": 1200 kanban are waiting on disk; the disk buffer lasts for about 31 hours");
     }
 
     @Test
@@ -40,7 +40,8 @@ class DiskSpaceTroublesTest {
         assertThat(said(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "", List.of())))
                 .containsExactly(
-                        "spill " + EIGHT + ": 9 kanban are waiting on disk; the disk buffer is full", "drops : " + text);
+                        "spill " + EIGHT + ": 9 kanban are waiting on disk; the disk buffer is full",
+                        "drops : " + text);
         assertThat(said(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "", List.of())))
                 .containsExactly("dropped " + NINE + ": " + text);

@@ -44,7 +44,8 @@ public final class LogErasureController {
     @PostMapping(LogCalls.MARK_PATH)
     ErasureResponse take(@RequestBody LogCalls.MarkRequest request) {
         if (request.kanban().size() > ErasureCriteria.MAX_IDS) {
-            throw ProblemException.badRequest("an erase request may list at most " + ErasureCriteria.MAX_IDS + " kanban");
+            throw ProblemException.badRequest(
+                    "an erase request may list at most " + ErasureCriteria.MAX_IDS + " kanban");
         }
         return callStore(() -> new ErasureResponse(erasure.markErased(request), ""));
     }

@@ -9,6 +9,7 @@ import org.springframework.dao.TransientDataAccessException;
 public final class LogConvertingException extends TransientDataAccessException {
 
     LogConvertingException() {
-        super("AION is converting the kanban log from an earlier version's format. No kanban is lost; try again in a few minutes");
+        super(
+                "AION is converting the kanban log from an earlier version's format. No kanban is lost; try again in a few minutes");
     }
 }

@@ -143,14 +143,14 @@ public final class TrendController {
     private <T extends LogScan> T runScan(LogSelection selection, long endMillis, Function<ScanBudget, T> scanFactory)
             throws InterruptedException {
         if (!queryPermit.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw ProblemException.unavailable("too many trends are being read; ask again in a moment");
+            throw ProblemException.unavailable("too many trends are being read. Try again in a moment.");
         }
         try {
             T scan = scanFactory.apply(new ScanBudget(System::nanoTime));
             store.scan(selection.before(endMillis * 1_000), scan);
             return scan;
         } catch (DataAccessException e) {
-            throw ProblemException.unavailable("the kanban log does not answer; ask again later");
+            throw ProblemException.unavailable("the kanban log did not respond. Try again later.");
         } finally {
             queryPermit.release();
         }

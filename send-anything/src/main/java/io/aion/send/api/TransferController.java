@@ -93,7 +93,8 @@ public final class TransferController {
     void cancel(@PathVariable String device, @PathVariable String kanban) throws InterruptedException {
         CancelResult result = senders.cancel(device, kanban);
         if (result == CancelResult.TOO_LATE) {
-            throw ProblemException.conflict("too late to cancel: device '" + device + "' already has all files of kanban " + kanban);
+            throw ProblemException.conflict(
+                    "too late to cancel: device '" + device + "' already has all files of kanban " + kanban);
         }
         if (result == CancelResult.UNKNOWN) {
             throw ProblemException.notFound("kanban " + kanban + " is not being sent to device '" + device

@@ -89,7 +89,8 @@ public final class WorkerCallController {
         Thread.ofVirtual().name("parked-of-flow").start(deadLetters);
         List<DeviceAnswer> traces = deviceCalls.callAll("/api/trace/" + encodedFlow);
         if (traces.isEmpty()) {
-            throw ProblemException.notFound("this device has no workers; use GET /api/trace/FLOW to trace a flow on this device");
+            throw ProblemException.notFound(
+                    "this device has no workers; use GET /api/trace/FLOW to trace a flow on this device");
         }
         FlowAcrossDevices merged = FlowAcrossDevices.of(flow, traces, deadLetters.get());
         // The flow is unknown only if no device has it and every device has responded.

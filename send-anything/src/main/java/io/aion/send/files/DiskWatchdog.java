@@ -25,8 +25,8 @@ public final class DiskWatchdog {
     /** Thrown if a disk has not responded in time. The call may still be running. */
     public static final class DiskTimeoutException extends IOException {
         private DiskTimeoutException(String owner) {
-            super("the disk that holds Data/" + owner + " on the receiving device has not responded for " + TIMEOUT.toSeconds()
-                    + " s; check that disk");
+            super("the disk that holds Data/" + owner + " on the receiving device has not responded for "
+                    + TIMEOUT.toSeconds() + " s; check that disk");
         }
     }
 

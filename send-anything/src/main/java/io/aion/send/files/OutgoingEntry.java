@@ -95,7 +95,8 @@ record OutgoingEntry(
     }
 
     static UnsendableException missingError(String source) {
-        return new UnsendableException("the file " + source + " does not exist; write it again, or remove it from fileList");
+        return new UnsendableException(
+                "the file " + source + " does not exist; write it again, or remove it from fileList");
     }
 
     static UnsendableException unreadableError(String source) {

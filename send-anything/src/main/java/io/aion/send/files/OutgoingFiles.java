@@ -240,8 +240,8 @@ public final class OutgoingFiles implements AutoCloseable {
                     .resolve(TransferPaths.PAYLOAD_FOLDER)
                     .resolve(reference.key());
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != reference.bytes()) {
-                throw new UnsendableException(
-                        "the file " + file + " of payload '" + entry.getKey() + "' is missing or has the wrong size; send the payload again");
+                throw new UnsendableException("the file " + file + " of payload '" + entry.getKey()
+                        + "' is missing or has the wrong size; send the payload again");
             }
             add(new OutgoingEntry(
                     name,

@@ -151,8 +151,9 @@ final class IncomingConnection implements AutoCloseable {
      */
     private Frame.Hello acceptGreeting(Frame.Hello hello) throws IOException {
         if (hello.minVersion() > Frame.MAX_VERSION) {
-            throw new ProtocolViolationException("device '" + hello.from() + "' needs protocol version " + hello.minVersion()
-                    + ", but the receiving device supports only up to version " + Frame.MAX_VERSION + "; update the older AION");
+            throw new ProtocolViolationException("device '" + hello.from() + "' needs protocol version "
+                    + hello.minVersion() + ", but the receiving device supports only up to version " + Frame.MAX_VERSION
+                    + "; update the older AION");
         }
         String refusal = context.localDevice()
                 .get()

@@ -80,7 +80,8 @@ final class IncomingTransfers implements AutoCloseable {
                 offer.service(), offer.instanceNumber(), offer.routedByKey(), offer.connectionKey());
         Optional<LocalDevice> localDevice = context.localDevice().get();
         if (localDevice.isEmpty()) {
-            answerSink.accept(new Frame.RetryLater(offer.transferId(), "the receiving device has no valid services.yml"));
+            answerSink.accept(
+                    new Frame.RetryLater(offer.transferId(), "the receiving device has no valid services.yml"));
             return;
         }
         // A refusal may be postponed, because a services.yml that adds the target may be about to arrive.
@@ -228,8 +229,7 @@ final class IncomingTransfers implements AutoCloseable {
         }
         if (isPermanent(failure)) {
             String reason = describe(failure);
-            newWarning(transfer.offer())
-                    .log("refused the files of a kanban from device {}: {}", senderName, reason);
+            newWarning(transfer.offer()).log("refused the files of a kanban from device {}: {}", senderName, reason);
             discard(transfer);
             answerSink.accept(new Frame.Refused(transfer.offer().transferId(), reason));
         } else {
@@ -282,7 +282,8 @@ final class IncomingTransfers implements AutoCloseable {
     /** Describes a failure for the operator of the sending device. */
     static String describe(Exception failure) {
         return switch (failure) {
-            case AccessDeniedException denied -> "AION's user may not write to " + denied.getFile() + " on the receiving device";
+            case AccessDeniedException denied ->
+                "AION's user may not write to " + denied.getFile() + " on the receiving device";
             case FileAlreadyExistsException fileError ->
                 fileError.getFile()
                         + " on the receiving device is not a folder, or is a link to a folder that is missing; mount its disk, or remove it";

@@ -46,7 +46,8 @@ public record LocalDevice(
         return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
                 : "the device at the address of '" + addressedName + "' is called '" + name
-                        + "'; correct addr or aionPort of '" + addressedName + "' under 'devices' on the sender, or deviceName on the receiver";
+                        + "'; correct addr or aionPort of '" + addressedName
+                        + "' under 'devices' on the sender, or deviceName on the receiver";
     }
 
     /**
@@ -57,7 +58,8 @@ public record LocalDevice(
         return permits.allowedByDevice().containsKey(claimedName)
                 ? "device '" + claimedName + "' has joined '" + name
                         + "', so its connections have to be encrypted. If it was"
-                        + " reinstalled, run 'aionctl device remove " + claimedName + "' on '" + name + "', and join it again"
+                        + " reinstalled, run 'aionctl device remove " + claimedName + "' on '" + name
+                        + "', and join it again"
                 : "";
     }
 

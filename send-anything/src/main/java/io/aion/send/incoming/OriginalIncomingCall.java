@@ -166,7 +166,8 @@ final class OriginalIncomingCall implements StreamObserver<SendContext> {
         }
         LocalDevice local = context.localDevice()
                 .get()
-                .orElseThrow(() -> new ProtocolViolationException("the receiving device has no valid services.yml yet"));
+                .orElseThrow(
+                        () -> new ProtocolViolationException("the receiving device has no valid services.yml yet"));
         Kanban kanban = KanbanCodec.fromProto(message.getAfterKanban());
         String owner = switch (IncomingRoute.of(local.servicesFile(), local.name(), targetAddress(message, kanban))) {
             case IncomingRoute.Refused refused -> throw new ProtocolViolationException(refused.reason());

@@ -157,7 +157,9 @@ final class QueuePublisher implements AutoCloseable {
 
     private void drop(PendingKanban kanban) {
         answerWhenDone(
-                kanban, CompletableFuture.failedFuture(new IllegalStateException("the sender's connection has ended")), true);
+                kanban,
+                CompletableFuture.failedFuture(new IllegalStateException("the sender's connection has ended")),
+                true);
     }
 
     /** Returns whether every queued kanban has its outcome. */

@@ -127,10 +127,11 @@ final class OriginalChannel implements AutoCloseable {
         if (wasOriginal) {
             return false;
         }
-        throw new DeviceRefusedException("AION on the other device responds at port " + port
-                + ", but not at its device-to-device port. If the devices have not joined, "
-                + ConnectionFaults.JOIN_ADVICE
-                + "; otherwise correct aionPort on this device, or aion.send-anything.device.address on the other device");
+        throw new DeviceRefusedException(
+                "AION on the other device responds at port " + port
+                        + ", but not at its device-to-device port. If the devices have not joined, "
+                        + ConnectionFaults.JOIN_ADVICE
+                        + "; otherwise correct aionPort on this device, or aion.send-anything.device.address on the other device");
     }
 
     /** Returns the port on which the device responded. */

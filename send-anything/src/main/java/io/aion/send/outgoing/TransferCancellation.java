@@ -19,7 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 record TransferCancellation(DeviceSenderContext context, ReentrantLock queueLock) {
 
-    private static final String CANCEL_REASON = "cancelled by an operator; 'aionctl dead resend' sends the kanban again";
+    private static final String CANCEL_REASON =
+            "cancelled by an operator; 'aionctl dead resend' sends the kanban again";
     /**
      * How long to search the queues for the kanban. RabbitMQ delivers the head of a queue in milliseconds, unless this
      * device is busy.

@@ -79,7 +79,8 @@ public sealed interface IncomingRoute {
         return deniedServices.isEmpty()
                 ? route
                 : new Refused("device '" + ownDevice + "' does not let '" + sendingDevice + "' send to '"
-                        + String.join("', '", deniedServices) + "'; to allow that, run on the receiving device: aionctl device allow "
+                        + String.join("', '", deniedServices)
+                        + "'; to allow that, run on the receiving device: aionctl device allow "
                         + sendingDevice + " "
                         + String.join(" ", deniedServices));
     }
@@ -110,8 +111,9 @@ public sealed interface IncomingRoute {
     private static IncomingRoute routeToTarget(ServicesFile file, String ownDevice, Address address) {
         Microservice service = file.microservices().get(address.service());
         if (service == null) {
-            return new Refused("device '" + ownDevice + "' has no microservice '" + address.service()
-                    + "'; add it to that device's services.yml, or correct its name in nextService on the sending device");
+            return new Refused(
+                    "device '" + ownDevice + "' has no microservice '" + address.service()
+                            + "'; add it to that device's services.yml, or correct its name in nextService on the sending device");
         }
         if (!service.hasQueue()) {
             return new Refused("microservice '" + address.service() + "' of device '" + ownDevice

@@ -14,7 +14,8 @@ public final class PlainTextPolicy {
     public static String refusalToSend(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION would send kanban unencrypted to " + address.getHostAddress() + ", which is another host; " + hint();
+                : "AION would send kanban unencrypted to " + address.getHostAddress() + ", which is another host; "
+                        + hint();
     }
 
     /** Returns why listening on the address is forbidden, or an empty string if it is allowed. */

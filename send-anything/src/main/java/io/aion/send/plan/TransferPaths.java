@@ -154,7 +154,9 @@ public final class TransferPaths {
             return "the path has no file name";
         }
         if (parts[0].equals(PAYLOAD_FOLDER)) {
-            return parts.length == 2 && PAYLOAD_ID.matcher(parts[1]).matches() ? "" : "the path is not a valid payload path";
+            return parts.length == 2 && PAYLOAD_ID.matcher(parts[1]).matches()
+                    ? ""
+                    : "the path is not a valid payload path";
         }
         if (!parts[0].equals(FILES_FOLDER)) {
             return "the path is outside the folder for transferred files";

@@ -120,7 +120,8 @@ final class FieldCodec {
 
     private static @Nullable Object readValue(ByteBuffer in, int depth) throws ProtocolViolationException {
         if (depth > MAX_DEPTH) {
-            throw new ProtocolViolationException("the kanban's headers are nested deeper than " + MAX_DEPTH + " levels");
+            throw new ProtocolViolationException(
+                    "the kanban's headers are nested deeper than " + MAX_DEPTH + " levels");
         }
         byte type = in.get();
         return switch (type) {

@@ -70,8 +70,8 @@ public final class Admissions {
     /** Replaces the invitation, and returns its secret. */
     synchronized String invite(int maxDevices, int validityDays) throws IOException {
         if (maxDevices < 0 || maxDevices > MAX_DEVICES || validityDays < 1 || validityDays > MAX_VALIDITY_DAYS) {
-            throw new IllegalArgumentException("an invitation must allow 0 to " + MAX_DEVICES + " devices and be valid for 1 to "
-                    + MAX_VALIDITY_DAYS + " days");
+            throw new IllegalArgumentException("an invitation must allow 0 to " + MAX_DEVICES
+                    + " devices and be valid for 1 to " + MAX_VALIDITY_DAYS + " days");
         }
         Invitation invitation =
                 new Invitation(JoinCode.newSecret(), clock.instant().plus(Duration.ofDays(validityDays)), maxDevices);
@@ -101,8 +101,8 @@ public final class Admissions {
         Map.Entry<String, Applicant> entry = applicantsByKey.entrySet().stream()
                 .filter(candidate -> candidate.getValue().id().equalsIgnoreCase(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "no device '" + id + "' is waiting for admission; 'aionctl device admit' lists the waiting devices"));
+                .orElseThrow(() -> new IllegalArgumentException("no device '" + id
+                        + "' is waiting for admission; 'aionctl device admit' lists the waiting devices"));
         Applicant applicant = entry.getValue();
         if (!TrustedDevice.isValidName(name)
                 || name.equals(ownName.get())
@@ -110,8 +110,8 @@ public final class Admissions {
                 || applicants().stream()
                         .anyMatch(other ->
                                 !other.equals(applicant) && other.name().equals(name))) {
-            throw new IllegalArgumentException(
-                    "'" + name + "' is taken, or is not valid. Choose another name, using only letters, digits and '-'");
+            throw new IllegalArgumentException("'" + name
+                    + "' is taken, or is not valid. Choose another name, using only letters, digits and '-'");
         }
         entry.setValue(new Applicant(applicant.id(), applicant.host(), applicant.address(), applicant.asked(), name));
     }

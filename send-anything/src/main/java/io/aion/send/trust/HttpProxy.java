@@ -65,7 +65,8 @@ public final class HttpProxy implements HeartbeatProxy {
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
                 String statusLine = readStatusLine(socket.getInputStream());
                 if (!statusLine.matches("HTTP/\\S+ 2\\d\\d.*")) {
-                    throw new IOException("responded with '" + statusLine + "'; the proxy must allow CONNECT to " + target);
+                    throw new IOException(
+                            "responded with '" + statusLine + "'; the proxy must allow CONNECT to " + target);
                 }
                 return socket;
             } catch (IOException e) {

@@ -143,8 +143,9 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
         }
         String assignedName = in.readUTF();
         if (assignedName.isEmpty()) {
-            throw new DeviceRefusedException("this device is waiting for admission; run on '" + transcript.invitingName()
-                    + "': aionctl device admit " + Admissions.fingerprint(ownKey) + " NAME");
+            throw new DeviceRefusedException(
+                    "this device is waiting for admission; run on '" + transcript.invitingName()
+                            + "': aionctl device admit " + Admissions.fingerprint(ownKey) + " NAME");
         }
         return devices.trust(transcript.invitingName(), transcript.invitingKey(), assignedName, Set.of());
     }
@@ -156,8 +157,8 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
                             + " delete its folder AION_HOME/devices and start AION again");
         }
         if (peerName.equals(ownName)) {
-            throw new DeviceRefusedException(
-                    "both devices are called '" + ownName + "'; set another deviceName in the services.yml of one of them");
+            throw new DeviceRefusedException("both devices are called '" + ownName
+                    + "'; set another deviceName in the services.yml of one of them");
         }
         String conflict = devices.nameConflict(peerName, peerKey);
         if (!conflict.isEmpty()) {

@@ -182,7 +182,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         TlsSocket socket = connectWithTls(master.name(), master.host(), master.port(), timeout, DeviceTls.ALPN_WORKER);
         if (!DeviceTls.ALPN_WORKER.equals(socket.protocol())) {
             socket.close();
-            throw new DeviceRefusedException("the master runs an older AION version that does not support workers; update the master");
+            throw new DeviceRefusedException(
+                    "the master runs an older AION version that does not support workers; update the master");
         }
         return socket;
     }

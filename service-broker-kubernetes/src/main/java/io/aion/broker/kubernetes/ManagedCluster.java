@@ -204,7 +204,8 @@ final class ManagedCluster implements AutoCloseable {
 
     private void requireLeader() {
         if (!isLeader.getAsBoolean()) {
-            throw new IllegalStateException("this service broker is not the active one, so it may not change Kubernetes objects");
+            throw new IllegalStateException(
+                    "this service broker is not the active one, so it may not change Kubernetes objects");
         }
     }
 

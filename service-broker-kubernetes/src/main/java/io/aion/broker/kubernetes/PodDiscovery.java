@@ -64,8 +64,8 @@ final class PodDiscovery implements PodFinder {
                 // A filter that accepts every Service.
                 _ -> true);
         if (!discovery.getServices().contains(SERVICE_NAME)) {
-            throw new IOException(
-                    "the namespace has no Service " + SERVICE_NAME + "; apply the Kubernetes manifests of this AION version");
+            throw new IOException("the namespace has no Service " + SERVICE_NAME
+                    + "; apply the Kubernetes manifests of this AION version");
         }
         List<EndpointAddress> addresses = endpoints.list().stream()
                 .flatMap(endpoint -> endpoint.getSubsets().stream())

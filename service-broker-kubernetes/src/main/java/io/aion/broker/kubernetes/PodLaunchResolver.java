@@ -73,7 +73,8 @@ public final class PodLaunchResolver implements LaunchResolver {
         }
         Optional<String> url = settings.rabbitmqUrl().get();
         if (url.isEmpty()) {
-            return ResolvedLaunch.notReady(new Launchable.NotYet("AION has not created the RabbitMQ user for microservices yet"), queue);
+            return ResolvedLaunch.notReady(
+                    new Launchable.NotYet("AION has not created the RabbitMQ user for microservices yet"), queue);
         }
         try {
             return ResolvedLaunch.ready(compiler.compile(

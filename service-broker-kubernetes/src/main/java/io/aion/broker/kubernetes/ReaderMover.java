@@ -76,7 +76,9 @@ final class ReaderMover implements AutoCloseable {
             leasesByNode.clear();
             String reason = KubernetesErrors.describe(e);
             if (!reason.equals(lastError)) {
-                LOG.warn("could not check whether connectors must be moved off an unresponsive node: {}; retrying", reason);
+                LOG.warn(
+                        "could not check whether connectors must be moved off an unresponsive node: {}; retrying",
+                        reason);
             }
             lastError = reason;
         }

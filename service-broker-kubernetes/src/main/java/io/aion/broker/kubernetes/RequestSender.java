@@ -200,7 +200,10 @@ final class RequestSender implements AutoCloseable {
 
     private String createJob(PendingRequest request, PodLaunch launch) {
         Job created = jobCreator.create(request, launch);
-        LOG.info("started {} as the Kubernetes Job {}", request.id(), created.getMetadata().getName());
+        LOG.info(
+                "started {} as the Kubernetes Job {}",
+                request.id(),
+                created.getMetadata().getName());
         // The new Job counts as one of the runs to keep.
         for (Job oldJob :
                 Jobs.finishedExceptNewest(cluster.jobs(), request.id().withoutCopy(), settings.runsKept() - 1)) {

@@ -46,7 +46,8 @@ public final class AuditController {
             throws IOException {
         if (!guard.hasToken(request)) {
             throw new ResponseStatusException(
-                    HttpStatus.FORBIDDEN, "to read the audit log, sign in as an operator or send the token from AION_HOME/token");
+                    HttpStatus.FORBIDDEN,
+                    "to read the audit log, sign in as an operator or send the token from AION_HOME/token");
         }
         List<AuditEntry> matches = new ArrayList<>();
         log.read(since, entry -> {
@@ -55,7 +56,8 @@ public final class AuditController {
                     && (person.isEmpty() || entry.person().equals(person))) {
                 if (matches.size() == MAX_ENTRIES) {
                     throw ProblemException.badRequest("more than " + MAX_ENTRIES
-                            + " audit entries match; split the request in two: one with until=" + entry.at() + ", and one with 'since' set to that time");
+                            + " audit entries match; split the request in two: one with until=" + entry.at()
+                            + ", and one with 'since' set to that time");
                 }
                 matches.add(entry);
             }

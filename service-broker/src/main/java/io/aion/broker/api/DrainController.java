@@ -44,8 +44,8 @@ public final class DrainController {
                     ? ProblemException.conflict(name
                             + " is still in services.yml, so its instances handle their kanban themselves; to drain it, first remove it from"
                             + " services.yml and apply the file")
-                    : ProblemException.notFound(
-                            "there is no queue of " + name + " to drain; GET /api/topology lists the queues that can be drained");
+                    : ProblemException.notFound("there is no queue of " + name
+                            + " to drain; GET /api/topology lists the queues that can be drained");
         }
         Microservice target = to.isEmpty() ? null : requireTarget(to);
         // An empty launch() means that the instance is no longer in services.yml.

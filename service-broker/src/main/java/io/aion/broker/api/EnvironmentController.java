@@ -63,7 +63,8 @@ public final class EnvironmentController {
                     .toList();
             withheld.forEach(visible::remove);
             if ("".equals(visible.get("AION_AMQP_URL"))) {
-                throw ProblemException.unavailable("AION has not created the RabbitMQ user for microservices yet; try again");
+                throw ProblemException.unavailable(
+                        "AION has not created the RabbitMQ user for microservices yet; try again");
             }
             return new InstanceVariables(visible, withheld);
         } catch (IOException e) {

@@ -209,7 +209,8 @@ public final class FileController {
 
     private static String requireValidUploadId(String uploadId) {
         if (!uploadId.isEmpty() && !ProgramPins.VERSION_ID.matcher(uploadId).matches()) {
-            throw ProblemException.badRequest("'upload' must be the SHA-256 hash of the uploaded file list, in lower case");
+            throw ProblemException.badRequest(
+                    "'upload' must be the SHA-256 hash of the uploaded file list, in lower case");
         }
         return uploadId;
     }

@@ -106,7 +106,9 @@ public final class ProgramController {
                 .orElseThrow(() -> ProblemException.conflict(MISSING_FILE_MESSAGE))
                 .files();
         if (indexes.stream().anyMatch(index -> index == null || index < 0 || index >= manifestFiles.size())) {
-            throw ProblemException.badRequest("'files' must contain only indexes into the program's file list, from 0 and below " + manifestFiles.size());
+            throw ProblemException.badRequest(
+                    "'files' must contain only indexes into the program's file list, from 0 and below "
+                            + manifestFiles.size());
         }
         return indexes.stream()
                 .map(index -> store.contentPath(manifestFiles.get(index).hash()))

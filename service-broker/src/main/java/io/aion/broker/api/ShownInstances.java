@@ -162,8 +162,8 @@ public final class ShownInstances {
 
     private static InstanceFacts placeholder(InstanceId id, long kanbanCount) {
         // Nothing runs, so the status has no process ID, times or counters.
-        InstanceState state =
-                new InstanceState.Draining("no instance is processing the " + kanbanCount + " kanban left in its queue");
+        InstanceState state = new InstanceState.Draining(
+                "no instance is processing the " + kanbanCount + " kanban left in its queue");
         InstanceStatus status = new InstanceStatus(
                 id,
                 StartMode.ON_DEMAND,

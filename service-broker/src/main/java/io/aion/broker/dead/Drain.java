@@ -114,7 +114,8 @@ public final class Drain {
                 return new MoveResult(count, result.incompleteReason());
             }
         } while (System.nanoTime() - deadline < 0);
-        return new MoveResult(count, "more kanban for " + queue + " are still in the disk buffer; run the command again");
+        return new MoveResult(
+                count, "more kanban for " + queue + " are still in the disk buffer; run the command again");
     }
 
     private List<QueueState> drainingQueues(String service) {

@@ -14,7 +14,9 @@ public enum CauseCode {
     FINISHED("The instance finished its work.", Platform.BOTH),
     DRAINING("The microservice is no longer in services.yml, but still runs or has waiting kanban.", Platform.BOTH),
     OTHER_NODE("The microservice's `targetNode` is another node.", Platform.PROCESS),
-    NOT_YET("AION is still preparing something that the instance needs, such as its RabbitMQ user or routes.", Platform.BOTH),
+    NOT_YET(
+            "AION is still preparing something that the instance needs, such as its RabbitMQ user or routes.",
+            Platform.BOTH),
     QUEUE_TOO_NEW("The instance's queue was just created and does not receive kanban yet.", Platform.BOTH),
     QUEUE_MISSING("The instance's queue does not exist.", Platform.BOTH),
     BROKER_UNREACHABLE("RabbitMQ is unreachable.", Platform.BOTH),
@@ -34,13 +36,15 @@ public enum CauseCode {
     NOTHING_ACKNOWLEDGED("The instance exited without acknowledging the kanban it was started for.", Platform.BOTH),
     STUCK("The instance is running, but does not process the kanban in its queue.", Platform.BOTH),
     NOT_CONNECTED("The queue specified in the microservice's `env` has had no consumer for a minute.", Platform.BOTH),
-    COUNTERPART_AWAY("The instance is running, but its remote system, such as a PLC, is unreachable or refuses its requests.", Platform.BOTH),
-    RULE_CANT_JUDGE(
-            "The rule rejects every kanban, is too slow, or is blocked by Redis or a full queue.",
+    COUNTERPART_AWAY(
+            "The instance is running, but its remote system, such as a PLC, is unreachable or refuses its requests.",
             Platform.BOTH),
+    RULE_CANT_JUDGE(
+            "The rule rejects every kanban, is too slow, or is blocked by Redis or a full queue.", Platform.BOTH),
     RULE_NOT_RUN("The microservice is a rule, and the service status-kanban is not running it.", Platform.BOTH),
     OUT_OF_MEMORY("The instance exceeded its memory limit.", Platform.POD),
-    IMAGE_MISSING("The image is not in the registry, or is missing on a node that is not allowed to pull it.", Platform.POD),
+    IMAGE_MISSING(
+            "The image is not in the registry, or is missing on a node that is not allowed to pull it.", Platform.POD),
     IMAGE_REFUSED("The registry denies access to the image.", Platform.POD),
     PULL_SECRET_MISSING("The Secret for pulling the image does not exist.", Platform.POD),
     REGISTRY_UNREACHABLE("The image registry is unreachable.", Platform.POD),
@@ -49,7 +53,8 @@ public enum CauseCode {
     NO_NODE_CPU("No node has enough free CPU.", Platform.POD),
     NO_NODE_MEMORY("No node has enough free memory.", Platform.POD),
     NO_NODE_GPU("No node has a free GPU.", Platform.POD),
-    NO_NODE_TARGET("The node that the pod must run on (`targetNode`, or AION's own node) does not exist.", Platform.POD),
+    NO_NODE_TARGET(
+            "The node that the pod must run on (`targetNode`, or AION's own node) does not exist.", Platform.POD),
     NO_NODE_TAINT("The node accepts only pods that tolerate its taint.", Platform.POD),
     NO_NODE_PRESSURE("The node is short of disk space, memory or process ids, and accepts no new pods.", Platform.POD),
     NO_NODE_FITS("No node accepts the pod, for another reason.", Platform.POD),
@@ -59,7 +64,8 @@ public enum CauseCode {
     FORBIDDEN("A policy of the cluster forbids the pod.", Platform.POD),
     SERVICE_ACCOUNT_MISSING("The pod's service account does not exist.", Platform.POD),
     RUNTIME_CLASS_MISSING("The pod's runtime class does not exist.", Platform.POD),
-    NODE_PORT_TAKEN("Another Service already uses the microservice's node port, or the port is out of range.", Platform.POD),
+    NODE_PORT_TAKEN(
+            "Another Service already uses the microservice's node port, or the port is out of range.", Platform.POD),
     NAME_TAKEN("A Kubernetes object with the same name already exists, and AION did not create it.", Platform.POD),
     REFUSED("Kubernetes rejected the microservice for another reason.", Platform.POD),
     NAMESPACE_MISSING("The namespace does not exist or is being deleted.", Platform.POD),

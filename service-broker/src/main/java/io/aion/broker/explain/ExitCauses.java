@@ -25,7 +25,9 @@ final class ExitCauses {
                 "aionctl logs " + status.id().service() + " -n " + status.id().number();
         if (status.lastExit().isEmpty() || !status.lastExit().get().wasStarted()) {
             return new Cause(
-                    CauseCode.NOT_STARTED, problem, "Fix the reported error. To see the program's output: " + logCommand);
+                    CauseCode.NOT_STARTED,
+                    problem,
+                    "Fix the reported error. To see the program's output: " + logCommand);
         }
         Exit exit = status.lastExit().get();
         return switch (exit.code().orElse(UNKNOWN_EXIT_CODE)) {

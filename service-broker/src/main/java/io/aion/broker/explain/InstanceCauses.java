@@ -93,7 +93,9 @@ public final class InstanceCauses {
                                         "Nothing is wrong. Set `always: yes` if the microservice should keep running."));
             case InstanceState.NoCommand noCommand ->
                 List.of(new Cause(
-                        CauseCode.NO_COMMAND, problem, "Set `command` in services.yml, or create the missing `run` file."));
+                        CauseCode.NO_COMMAND,
+                        problem,
+                        "Set `command` in services.yml, or create the missing `run` file."));
             case InstanceState.Failed failed ->
                 List.of(
                         facts.launch().orElse(null) instanceof Launchable.Invalid
@@ -168,7 +170,10 @@ public final class InstanceCauses {
         Optional<Launchable> launch = facts.launch();
         if (launch.orElse(null) instanceof Launchable.NotYet) {
             return rabbit.reachable()
-                    ? new Cause(CauseCode.NOT_YET, problem, "Wait a moment. If nothing changes, check AION's log for the reason.")
+                    ? new Cause(
+                            CauseCode.NOT_YET,
+                            problem,
+                            "Wait a moment. If nothing changes, check AION's log for the reason.")
                     : unreachableCause(
                             facts,
                             rabbit,
@@ -219,7 +224,8 @@ public final class InstanceCauses {
                         "AION will create the queue shortly. If it stays missing, check AION's log and GET /api/topology.")
                 : new Cause(
                         CauseCode.QUEUE_MISSING,
-                        facts.id() + ": RabbitMQ refused to create its queue " + facts.queue() + ": " + rejections.getFirst(),
+                        facts.id() + ": RabbitMQ refused to create its queue " + facts.queue() + ": "
+                                + rejections.getFirst(),
                         "Fix the reported problem in RabbitMQ. AION retries every two seconds.");
     }
 

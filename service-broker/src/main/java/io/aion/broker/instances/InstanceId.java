@@ -18,7 +18,8 @@ public record InstanceId(String service, int number, int copy) implements Compar
 
     public InstanceId {
         if (number < 1 || copy < 1) {
-            throw new IllegalArgumentException("the instance number and the copy number must be 1 or more, not " + number + " and " + copy);
+            throw new IllegalArgumentException(
+                    "the instance number and the copy number must be 1 or more, not " + number + " and " + copy);
         }
     }
 

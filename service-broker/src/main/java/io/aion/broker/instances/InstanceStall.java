@@ -64,7 +64,9 @@ public record InstanceStall(
         }
         String detail = unackedCount == 0
                 ? "it has not fetched any of them"
-                : kanbanId.isEmpty() ? "it has fetched " + unackedCount + " of them without acknowledging" : "it has not acknowledged kanban " + kanbanId;
+                : kanbanId.isEmpty()
+                        ? "it has fetched " + unackedCount + " of them without acknowledging"
+                        : "it has not acknowledged kanban " + kanbanId;
         return "has handled nothing for " + Exit.formatDuration(Duration.between(since, now)) + " while " + waitingCount
                 + (waitingCount == 1 ? " kanban waits; " : " kanban wait; ") + detail;
     }

@@ -186,7 +186,8 @@ final class InstanceStatusBuilder {
             return waitingState(
                     backlog instanceof Backlog.Unknown
                             ? "could not read the length of its queue from RabbitMQ" + lastFailureClause()
-                            : "AION is checking whether the instance's last run acknowledged a kanban" + lastFailureClause());
+                            : "AION is checking whether the instance's last run acknowledged a kanban"
+                                    + lastFailureClause());
         }
         FailureState backoff = plannerState.backoff;
         boolean hasWaitingKanban = backlog.readyCount() > 0;
@@ -242,7 +243,8 @@ final class InstanceStatusBuilder {
             return new InstanceState.Starting("it is about to start");
         }
         Exit exit = plannerState.lastExit.get();
-        String nextStartClause = desired.hasQueue() ? "; the next kanban starts it again" : "; it runs again when AION restarts";
+        String nextStartClause =
+                desired.hasQueue() ? "; the next kanban starts it again" : "; it runs again when AION restarts";
         return exit.isSuccess() || exit.stopRequested()
                 ? new InstanceState.Stopped(exit.describe() + nextStartClause)
                 : new InstanceState.Failed(exit.describe() + nextStartClause + exit.lastLinesClause());

@@ -168,7 +168,8 @@ final class SingleInstancePlan {
     private void applyVerdict(RunVerdict verdict, Run run, Exit exit) {
         Duration duration = Duration.between(run.startedAt(), exit.endedAt());
         switch (verdict) {
-            case RunVerdict.Undecided undecided -> throw new IllegalStateException("cannot apply the verdict of a run that is still undecided");
+            case RunVerdict.Undecided undecided ->
+                throw new IllegalStateException("cannot apply the verdict of a run that is still undecided");
             case RunVerdict.Progressed(Optional<Head> head) -> {
                 state.backoff = FailureState.cleared(head);
                 // The progress may be due to other copies, while this copy fails at every start. Back off to be safe.

@@ -96,7 +96,8 @@ public record NamedQueueView(
         });
         desired.bridges().forEach((id, route) -> {
             QueueUsers users = QueueUsers.ofWriter(route.service(), "");
-            String fault = faults.getOrDefault(id, findQueue(observed, id) == null ? "the queue does not exist yet" : "");
+            String fault =
+                    faults.getOrDefault(id, findQueue(observed, id) == null ? "the queue does not exist yet" : "");
             views.add(createView(id, users, observed, fault.isEmpty() ? BRIDGE : FAULT, fault));
         });
         for (SkippedQueue skipped : desired.skippedQueues()) {

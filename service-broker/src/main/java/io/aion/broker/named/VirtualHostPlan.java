@@ -146,7 +146,8 @@ final class VirtualHostPlan {
                 .filter(id -> id.virtualHost().equals(hostName))
                 .forEach(id -> {
                     if (desired.bridges().containsKey(id) || id.name().equals(desired.copyQueue())) {
-                        conflicts.put(id, "this queue name is reserved for AION's 'traced' option; choose another name");
+                        conflicts.put(
+                                id, "this queue name is reserved for AION's 'traced' option; choose another name");
                     } else if (!desired.isOwnHost(hostName) || !Ownership.isReserved(id.name())) {
                         desiredNames.add(id.name());
                     } else if (!host.queues().containsKey(id.name())) {

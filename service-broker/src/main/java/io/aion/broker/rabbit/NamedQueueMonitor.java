@@ -47,8 +47,8 @@ public final class NamedQueueMonitor implements AutoCloseable {
     private final NamedQueueUsage usage = new NamedQueueUsage();
     private final NamedQueueReaders readers;
     private final QueueRelays<QueueReader> relays;
-    private final DeduplicatingLogger warnings =
-            new DeduplicatingLogger(NamedQueueMonitor.class, "could not monitor the queues that microservices specify in 'env'");
+    private final DeduplicatingLogger warnings = new DeduplicatingLogger(
+            NamedQueueMonitor.class, "could not monitor the queues that microservices specify in 'env'");
     private final ReconcilerThread thread = new ReconcilerThread("named queue counts", this::poll, () -> POLL_INTERVAL);
     /** Whether the saved state has been read from the file since this service broker became the active one. */
     private boolean isRestored;

@@ -138,7 +138,8 @@ final class QueueRelay implements AutoCloseable {
             }
             long lastTag = publish(messages, from, to);
             if (!to.waitForConfirms(timeout.toMillis()) || returnedMessage.get() != null) {
-                throw new IOException("the target queue in the virtual host " + route.targetHost() + " is full or missing");
+                throw new IOException(
+                        "the target queue in the virtual host " + route.targetHost() + " is full or missing");
             }
             if (lastTag > 0) {
                 from.basicAck(lastTag, true);

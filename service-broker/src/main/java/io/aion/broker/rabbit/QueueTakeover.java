@@ -160,7 +160,8 @@ public final class QueueTakeover implements AutoCloseable {
         return new MoveResult(
                 kanbanCount,
                 isHeldByOtherConsumer
-                        ? "a consumer that AION did not start is reading " + queue + "; stop that consumer and try again"
+                        ? "a consumer that AION did not start is reading " + queue
+                                + "; stop that consumer and try again"
                         : "");
     }
 

@@ -43,8 +43,9 @@ final class ServerSettings {
     static List<String> differences(ActualSettings actual) {
         List<String> differences = new ArrayList<>();
         if (versionNumber(actual.version()) < MIN_VERSION) {
-            differences.add("RabbitMQ " + actual.version()
-                    + " is older than 3.10 and lacks message TTL for quorum queues, which bridge queues (to.<service>.<NNN>) need");
+            differences.add(
+                    "RabbitMQ " + actual.version()
+                            + " is older than 3.10 and lacks message TTL for quorum queues, which bridge queues (to.<service>.<NNN>) need");
         }
         // Skip the check while RabbitMQ reports no plugins at all.
         for (String plugin : actual.plugins().isEmpty() ? Set.<String>of() : REQUIRED_PLUGINS) {

@@ -190,8 +190,8 @@ final class SourceHold {
             waitStart = clock.now();
             return false;
         }
-        currentBacklogs.forEach((name, remaining) ->
-                bypassedBacklogs.raiseAlert(Set.of(name), "The microservice still had " + remaining + " kanban queued when the wait timed out"));
+        currentBacklogs.forEach((name, remaining) -> bypassedBacklogs.raiseAlert(
+                Set.of(name), "The microservice still had " + remaining + " kanban queued when the wait timed out"));
         return true;
     }
 

@@ -143,7 +143,9 @@ public final class SpillReport {
             savedState = state;
             warnings.warn(List.of());
         } catch (IOException e) {
-            warnings.warn(List.of("could not save the disk buffers' state, so the live status may show too few waiting kanban: " + e));
+            warnings.warn(List.of(
+                    "could not save the disk buffers' state, so the live status may show too few waiting kanban: "
+                            + e));
         }
     }
 }

@@ -176,7 +176,8 @@ final class TopologyExecutor {
                     }
                 }
             }
-            case TopologyAction.HandOver _ -> throw new IllegalStateException("a hand-over action must not contain another hand-over");
+            case TopologyAction.HandOver _ ->
+                throw new IllegalStateException("a hand-over action must not contain another hand-over");
             // RabbitMQ deletes the exchange only if it is unused.
             case TopologyAction.DeleteExchange(String name) ->
                 runOnChannel(channel -> channel.exchangeDelete(name, true));

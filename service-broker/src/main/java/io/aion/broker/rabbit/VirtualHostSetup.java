@@ -200,8 +200,9 @@ final class VirtualHostSetup {
         List<String> differences = new ArrayList<>(ServerSettings.differences(
                 new ServerSettings.ActualSettings(version, plugins, diskFreeLimit, memoryLimit)));
         if (isCluster && tickSeconds > MAX_TICK_SECONDS) {
-            differences.add("net_ticktime is " + tickSeconds + " s, so an unresponsive RabbitMQ node blocks all kanban for that long;"
-                    + " set net_ticktime = " + MAX_TICK_SECONDS + " on all nodes");
+            differences.add("net_ticktime is " + tickSeconds
+                    + " s, so an unresponsive RabbitMQ node blocks all kanban for that long;" + " set net_ticktime = "
+                    + MAX_TICK_SECONDS + " on all nodes");
         }
         return differences;
     }

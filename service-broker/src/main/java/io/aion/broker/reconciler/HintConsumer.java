@@ -101,7 +101,8 @@ final class HintConsumer {
         try {
             currentChannel.basicAck(tag, false);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("could not acknowledge the notification that kanban are waiting for {}: {}", service, e.toString());
+            LOG.debug(
+                    "could not acknowledge the notification that kanban are waiting for {}: {}", service, e.toString());
         }
     }
 

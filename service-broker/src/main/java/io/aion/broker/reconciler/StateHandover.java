@@ -59,7 +59,8 @@ public final class StateHandover {
                                     + String.join(", ", names.subList(0, Math.min(names.size(), 8)))
                                     + (names.size() > 8 ? " and " + (names.size() - 8) + " more" : ""),
                             "Waiting kanban still find their files there. If '" + service.name()
-                                    + "' needs any of the other entries, move them to Data/" + service.name() + "_" + number));
+                                    + "' needs any of the other entries, move them to Data/" + service.name() + "_"
+                                    + number));
                 }
             }
         });

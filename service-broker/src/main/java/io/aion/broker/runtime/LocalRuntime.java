@@ -87,7 +87,8 @@ public final class LocalRuntime implements InstanceRuntime {
     static LocalRuntime open(LocalRuntimeSettings settings, Clock clock, Optional<String> setsidPath)
             throws IOException {
         if (!Files.isReadable(Path.of("/proc/self/stat"))) {
-            throw new IllegalStateException("running microservices as local processes requires Linux with /proc mounted");
+            throw new IllegalStateException(
+                    "running microservices as local processes requires Linux with /proc mounted");
         }
         if (setsidPath.isEmpty()) {
             LOG.warn("setsid (package util-linux) is not installed, so microservices share AION's process session."

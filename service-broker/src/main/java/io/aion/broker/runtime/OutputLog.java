@@ -94,7 +94,9 @@ public final class OutputLog implements InstanceLog {
                 Files.deleteIfExists(tempFile());
                 offsets.reset();
                 throw new IOException(
-                        "could not copy the output log for rotation, so the most recent output is lost: " + e.getMessage(), e);
+                        "could not copy the output log for rotation, so the most recent output is lost: "
+                                + e.getMessage(),
+                        e);
             }
             file.truncate(0);
             offsets.commitTruncation();

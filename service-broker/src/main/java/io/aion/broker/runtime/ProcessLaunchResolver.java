@@ -72,7 +72,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
         }
         Optional<String> url = settings.rabbitmqUrl().get();
         if (url.isEmpty()) {
-            return ResolvedLaunch.notReady(new Launchable.NotYet("AION has not created the RabbitMQ user for microservices yet"), queue);
+            return ResolvedLaunch.notReady(
+                    new Launchable.NotYet("AION has not created the RabbitMQ user for microservices yet"), queue);
         }
         if (service.builtInConnector().isPresent() && !Files.isRegularFile(connectorScript)) {
             return ResolvedLaunch.notReady(

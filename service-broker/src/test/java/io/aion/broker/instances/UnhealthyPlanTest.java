@@ -144,7 +144,8 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(reason()).as("they waited before it ran").isEmpty();
 
         pass(121);
-        assertThat(reason()).isEqualTo("has handled nothing for 3 min while 2 kanban wait; it has not acknowledged kanban k1");
+        assertThat(reason())
+                .isEqualTo("has handled nothing for 3 min while 2 kanban wait; it has not acknowledged kanban k1");
         assertThat(outcome.statuses().getFirst().waitingCount())
                 .as("also the one in hand")
                 .hasValue(2);

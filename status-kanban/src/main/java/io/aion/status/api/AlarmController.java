@@ -167,7 +167,8 @@ public final class AlarmController {
     public QueuedAction act(@PathVariable String action, @RequestBody AlarmRequest request, HttpServletRequest http)
             throws InterruptedException {
         Kind kind = Kind.of(action)
-                .orElseThrow(() -> ProblemException.notFound("unknown alarm action; use 'seen', 'shelve', 'unshelve' or 'forget'"));
+                .orElseThrow(() -> ProblemException.notFound(
+                        "unknown alarm action; use 'seen', 'shelve', 'unshelve' or 'forget'"));
         Microservice rule = requireRule(checkedText("service", request.service()));
         String user =
                 checkedText("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
@@ -226,10 +227,11 @@ public final class AlarmController {
                 .current()
                 .microservice(name)
                 .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
-                .orElseThrow(() -> ProblemException.notFound("this device has no rule '" + name + "' that receives kanban"
-                        + (servicesView.current().microservices().containsKey(name)
-                                ? ""
-                                : servicesView.current().suggestionFor(name))));
+                .orElseThrow(
+                        () -> ProblemException.notFound("this device has no rule '" + name + "' that receives kanban"
+                                + (servicesView.current().microservices().containsKey(name)
+                                        ? ""
+                                        : servicesView.current().suggestionFor(name))));
     }
 
     /**
@@ -283,7 +285,8 @@ public final class AlarmController {
                     && (!by.containsKey("tag") || Objects.equals(by.get("level"), group.get("level")));
         }
         if (request.value() == null) {
-            throw ProblemException.badRequest("specify a machine, or a machine and a tag, for example: \"press-1, heat\"");
+            throw ProblemException.badRequest(
+                    "specify a machine, or a machine and a tag, for example: \"press-1, heat\"");
         }
         // The value must match whole names at the start of "machine, tag, level". It may also omit the machine, or give
         // only the machine's connector. For example, "press-1", "press-1, heat" and "heat" all match "press-1, heat,
@@ -316,8 +319,8 @@ public final class AlarmController {
             case String text -> Map.of(field, checkedText(field, text));
             case Number _, Boolean _ -> Map.of(field, value);
             case null, default ->
-                throw ProblemException.badRequest(
-                        "'" + rule.name() + "' keeps a separate state for each value of the field '" + field + "'; specify the value");
+                throw ProblemException.badRequest("'" + rule.name()
+                        + "' keeps a separate state for each value of the field '" + field + "'; specify the value");
         };
     }
 

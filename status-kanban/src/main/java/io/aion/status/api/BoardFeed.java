@@ -48,8 +48,9 @@ public final class BoardFeed implements AutoCloseable {
 
     void subscribe() {
         if (!subscriberPermits.tryAcquire()) {
-            throw ProblemException.unavailable("the live status has " + maxSubscribers
-                    + " subscribers, which is the limit of aion.status-kanban.board.max-subscribers; close a page or client that shows the live status");
+            throw ProblemException.unavailable(
+                    "the live status has " + maxSubscribers
+                            + " subscribers, which is the limit of aion.status-kanban.board.max-subscribers; close a page or client that shows the live status");
         }
     }
 

@@ -47,8 +47,8 @@ final class KanbanOutcomes {
         StatusKanban message = QueuedDelivery.messageOf(delivery);
         int bytes = message.getSerializedSize();
         if (bytes > maxMessageBytes) {
-            delivery.deadLetter("the kanban has " + bytes + " bytes as a gRPC message, but the limit is " + maxMessageBytes
-                    + "; put the data in a file");
+            delivery.deadLetter("the kanban has " + bytes + " bytes as a gRPC message, but the limit is "
+                    + maxMessageBytes + "; put the data in a file");
             return Optional.empty();
         }
         return Optional.of(new QueuedDelivery(

@@ -27,8 +27,8 @@ final class UnknownFields {
         int bytes = unknownFields.getSerializedSize();
         if (bytes > MAX_BYTES) {
             throw GrpcStatuses.invalidArgument(
-                    "the kanban has " + bytes + " bytes in fields that this AION version does not know; the limit is " + MAX_BYTES
-                            + " bytes. The client may be newer than AION");
+                    "the kanban has " + bytes + " bytes in fields that this AION version does not know; the limit is "
+                            + MAX_BYTES + " bytes. The client may be newer than AION");
         }
         return bytes == 0 ? NONE : unknownFields.toByteArray();
     }

@@ -159,7 +159,8 @@ final class LeftoverWatch {
                 .map(queue -> RuleTrouble.of(
                         rule.instance(),
                         RuleTrouble.Cause.UPSTREAM,
-                        "kanban for this rule are waiting in the queue " + queue + " until AION has moved them; see: aionctl get services"));
+                        "kanban for this rule are waiting in the queue " + queue
+                                + " until AION has moved them; see: aionctl get services"));
     }
 
     /**

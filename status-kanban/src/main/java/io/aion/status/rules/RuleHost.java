@@ -256,7 +256,9 @@ public final class RuleHost implements AutoCloseable {
         boolean isComplete = initialized && changedCounts.stream().allMatch(Optional::isPresent);
         return new ErasureResponse(
                 changedCounts.stream().mapToLong(count -> count.orElse(0)).sum(),
-                isComplete ? "" : "could not change the state of at least one rule; 'aionctl get services' shows the cause");
+                isComplete
+                        ? ""
+                        : "could not change the state of at least one rule; 'aionctl get services' shows the cause");
     }
 
     @Override

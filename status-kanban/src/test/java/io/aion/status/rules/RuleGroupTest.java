@@ -54,7 +54,8 @@ class RuleGroupTest extends HostedRules {
             }
             host.follow(SUM);
             await().atMost(SOON)
-                    .untilAsserted(() -> assertThat(watch.warnings().toString()).contains("the rule mixes 'n' of p1 and p2"));
+                    .untilAsserted(
+                            () -> assertThat(watch.warnings().toString()).contains("the rule mixes 'n' of p1 and p2"));
             assertThat(watch.withCoverageProblems(List.of())).isEmpty();
 
             host.follow(SUM.replace("every", "combine: yes, every"));

@@ -116,7 +116,9 @@ class TrialTest {
         assertThat(program.err()).contains("will run with AION_TRIAL=true", "checker");
         assertThat(program.out())
                 .contains(
-                        "finished 59, and would produce the same outputs", "1 more kanban were skipped", "ms for each kanban");
+                        "finished 59, and would produce the same outputs",
+                        "1 more kanban were skipped",
+                        "ms for each kanban");
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("checker")).hasSize(STEPS);
         recordingsHaveEveryKanban();

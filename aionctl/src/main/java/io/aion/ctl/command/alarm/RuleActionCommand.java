@@ -59,7 +59,11 @@ public abstract class RuleActionCommand extends AionCommand {
                     "Suppresses an alarm for a time. If its condition still holds afterwards, it is raised again.")
     public static final class Shelve extends RuleActionCommand {
 
-        @Option(names = "--for", required = true, paramLabel = "TIME", description = "How long to suppress the alarm, such as 30m or 8h; at most 30d.")
+        @Option(
+                names = "--for",
+                required = true,
+                paramLabel = "TIME",
+                description = "How long to suppress the alarm, such as 30m or 8h; at most 30d.")
         private String duration = "";
 
         @Option(

@@ -32,7 +32,8 @@ public final class BackupCommand extends Subcommand {
     @Parameters(
             paramLabel = "PLACE",
             arity = "0..1",
-            description = "Where to write the backup: a new file, a folder, or - for standard output. Default: the current folder.")
+            description =
+                    "Where to write the backup: a new file, a folder, or - for standard output. Default: the current folder.")
     private Path destination = Path.of("");
 
     @Option(

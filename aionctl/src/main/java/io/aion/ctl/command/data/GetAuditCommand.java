@@ -24,13 +24,25 @@ public final class GetAuditCommand extends ShowCommand {
 
     private static final List<String> COLUMN_FIELDS = List.of("at", "action", "person", "source", "result", "subject");
 
-    @Option(names = "--since", paramLabel = "WHEN", order = 1, description = "Shows only entries since this time or age, such as 30d.")
+    @Option(
+            names = "--since",
+            paramLabel = "WHEN",
+            order = 1,
+            description = "Shows only entries since this time or age, such as 30d.")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "WHEN", order = 2, description = "Shows only entries up to this time or age.")
+    @Option(
+            names = "--until",
+            paramLabel = "WHEN",
+            order = 2,
+            description = "Shows only entries up to this time or age.")
     private @Nullable String until;
 
-    @Option(names = "--action", paramLabel = "NAME", order = 3, description = "Shows only entries for this action, such as sign-in.")
+    @Option(
+            names = "--action",
+            paramLabel = "NAME",
+            order = 3,
+            description = "Shows only entries for this action, such as sign-in.")
     private String action = "";
 
     @Option(names = "--person", paramLabel = "NAME", order = 4, description = "Only this person.")

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
 /** Lists completed and pending erasures. */
 @Command(
         name = "erasures",
-        description = "Lists completed and pending erasures of personal data, both automatic (on expiry) and requested.")
+        description =
+                "Lists completed and pending erasures of personal data, both automatic (on expiry) and requested.")
 public final class GetErasuresCommand extends ShowCommand {
 
     @Override

@@ -50,7 +50,8 @@ public final class CheckCommand extends Subcommand {
             List<String> fields = new SourceGraph(services).splittingFields(service);
             if (!fields.isEmpty()) {
                 env().println(Table.printable("'" + service.name() + "' has a separate alarm for each value of "
-                        + String.join(" and ", fields) + ". To group the alarms differently, set 'by' or 'combine: yes'"));
+                        + String.join(" and ", fields)
+                        + ". To group the alarms differently, set 'by' or 'combine: yes'"));
             }
         }
         // Alarm blockers are microservices on a branch parallel to an alarm rule. If their queue is full, their sender
@@ -67,7 +68,8 @@ public final class CheckCommand extends Subcommand {
 
     private void printUnchecked(String question, Collection<String> names) {
         if (!names.isEmpty()) {
-            env().println("not checked without a running AION: " + question + ": " + Table.printable(String.join(", ", names)));
+            env().println("not checked without a running AION: " + question + ": "
+                    + Table.printable(String.join(", ", names)));
         }
     }
 }

@@ -53,7 +53,8 @@ public final class NewServiceCommand extends Subcommand {
             names = "--in",
             paramLabel = "FOLDER",
             defaultValue = ".",
-            description = "Folder that contains services.yml. The microservice is created there. Default: the current folder.")
+            description =
+                    "Folder that contains services.yml. The microservice is created there. Default: the current folder.")
     private Path parentFolder = Path.of(".");
 
     @Override
@@ -73,8 +74,8 @@ public final class NewServiceCommand extends Subcommand {
             env().printErr(result.file() + " has an entry for the new microservice; to run it, " + runHint
                     + result.file().toAbsolutePath().normalize());
         } else if (result.isAlreadyListed()) {
-            env().printErr(result.file() + " still starts the built-in connector. To start your copy, add this line to '" + name
-                    + "':");
+            env().printErr(result.file()
+                    + " still starts the built-in connector. To start your copy, add this line to '" + name + "':");
             result.linesToAdd().forEach(env()::println);
             env().out().flush();
         } else {

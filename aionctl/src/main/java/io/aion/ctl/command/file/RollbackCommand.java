@@ -23,7 +23,8 @@ public final class RollbackCommand extends AionCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "REVISION",
-            description = "Revision id from 'aionctl get revisions', or a prefix of it. Default: the previous revision.")
+            description =
+                    "Revision id from 'aionctl get revisions', or a prefix of it. Default: the previous revision.")
     private Optional<String> revision = Optional.empty();
 
     @Mixin
@@ -68,7 +69,8 @@ public final class RollbackCommand extends AionCommand {
             return ids.stream()
                     .skip(1)
                     .findFirst()
-                    .orElseThrow(() -> CommandFailedException.refused("there is no earlier revision of services.yml; nothing was changed"));
+                    .orElseThrow(() -> CommandFailedException.refused(
+                            "there is no earlier revision of services.yml; nothing was changed"));
         }
         // Reject an argument such as deployment/NAME, which `kubectl rollout undo` takes.
         if (!CommandAliases.withoutKind(revision.get()).equals(revision.get())) {

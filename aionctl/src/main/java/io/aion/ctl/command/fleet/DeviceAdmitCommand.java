@@ -23,7 +23,11 @@ public final class DeviceAdmitCommand extends AionCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Id of the waiting device.")
     private String id = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The deviceName to give the admitted device.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "The deviceName to give the admitted device.")
     private String name = "";
 
     @Override

@@ -24,7 +24,8 @@ public final class DeviceInviteCommand extends AionCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST[:PORT]",
-            description = "Address at which the other device can reach this device. Default: an address of this machine.")
+            description =
+                    "Address at which the other device can reach this device. Default: an address of this machine.")
     private @Nullable String address;
 
     @Option(

@@ -19,7 +19,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Joins another device with its invitation code. */
-@Command(name = "join", description = "Pairs this device with another one, using the code that 'aionctl device invite' printed there.")
+@Command(
+        name = "join",
+        description = "Pairs this device with another one, using the code that 'aionctl device invite' printed there.")
 public final class DeviceJoinCommand extends AionCommand {
 
     @Parameters(
@@ -40,7 +42,8 @@ public final class DeviceJoinCommand extends AionCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Sets this device's deviceName before joining. Only for a device that runs no microservice yet.")
+            description =
+                    "Sets this device's deviceName before joining. Only for a device that runs no microservice yet.")
     private String name = "";
 
     @Override

@@ -10,7 +10,8 @@ import picocli.CommandLine.Parameters;
 /** Stops trusting a device. */
 @Command(
         name = "remove",
-        description = "Stops trusting a device, and closes its connections. Kanban for that device stay queued until it joins again.")
+        description =
+                "Stops trusting a device, and closes its connections. Kanban for that device stay queued until it joins again.")
 public final class DeviceRemoveCommand extends AionCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the device.")
@@ -24,13 +25,17 @@ public final class DeviceRemoveCommand extends AionCommand {
         if (unconfirmed.isNull()) {
             env().printErr("AION could not check whether workers of this device still trust " + name + ".");
         } else if (!unconfirmed.items().isEmpty()) {
-            env().printErr("These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
-                    + ". An unreachable worker drops the trust when it reconnects. If a worker was paired directly with " + name
-                    + ", run this command there too. A worker with an older AION or --no-manage keeps the trust until it gets its new services.yml.");
+            env().printErr(
+                            "These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
+                                    + ". An unreachable worker drops the trust when it reconnects. If a worker was paired directly with "
+                                    + name
+                                    + ", run this command there too. A worker with an older AION or --no-manage keeps the trust until it gets its new services.yml.");
         }
-        env().printErr("If " + name + " is still running, also run 'aionctl device remove' there to remove this device.");
-        env().printErr("Kanban for the removed device stay queued here. To move them to the dead-letter queue, remove the routes to that device"
-                + " from services.yml, then run 'aionctl drain SERVICE' with the name of their target microservice.");
+        env().printErr("If " + name
+                + " is still running, also run 'aionctl device remove' there to remove this device.");
+        env().printErr(
+                        "Kanban for the removed device stay queued here. To move them to the dead-letter queue, remove the routes to that device"
+                                + " from services.yml, then run 'aionctl drain SERVICE' with the name of their target microservice.");
         return ExitCode.OK;
     }
 }

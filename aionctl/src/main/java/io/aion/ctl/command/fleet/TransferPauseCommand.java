@@ -10,8 +10,9 @@ import picocli.CommandLine.Parameters;
 /** Pauses sending to a device. */
 @Command(
         name = "pause",
-        description = "Pauses sending to a device, even across restarts. Its kanban stay queued, and file transfers resume"
-                + " later where they stopped.")
+        description =
+                "Pauses sending to a device, even across restarts. Its kanban stay queued, and file transfers resume"
+                        + " later where they stopped.")
 public final class TransferPauseCommand extends AionCommand {
 
     @Parameters(paramLabel = "DEVICE", description = "Name of the device.")

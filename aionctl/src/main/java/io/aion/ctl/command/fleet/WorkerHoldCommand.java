@@ -36,6 +36,7 @@ public abstract class WorkerHoldCommand extends AionCommand {
     /** Lets a pinned worker receive changes again. */
     @Command(
             name = "release",
-            description = "Unpins a worker from its revision. The worker then gets its current configuration from this master.")
+            description =
+                    "Unpins a worker from its revision. The worker then gets its current configuration from this master.")
     public static final class Release extends WorkerHoldCommand {}
 }

@@ -29,10 +29,15 @@ abstract class DeadChangeCommand extends AionCommand {
     @Parameters(arity = "0..*", paramLabel = "ID", description = "Ids of the kanban.")
     private List<String> ids = new ArrayList<>();
 
-    @Option(names = "--all", description = "Selects all dead letters of one device. If AION refuses one, continues with the rest.")
+    @Option(
+            names = "--all",
+            description = "Selects all dead letters of one device. If AION refuses one, continues with the rest.")
     private boolean all;
 
-    @Option(names = "--queue", paramLabel = "QUEUE", description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
+    @Option(
+            names = "--queue",
+            paramLabel = "QUEUE",
+            description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
     @Mixin

@@ -19,7 +19,10 @@ public final class DeadListCommand extends ShowCommand {
     /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 150;
 
-    @Option(names = "--queue", paramLabel = "QUEUE", description = "Lists only the dead letters in this queue, 'dead' or 'unrouted'.")
+    @Option(
+            names = "--queue",
+            paramLabel = "QUEUE",
+            description = "Lists only the dead letters in this queue, 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
     @Mixin

@@ -41,7 +41,10 @@ public final class GetKanbanCommand extends ShowCommand {
     @Option(names = "--flow", paramLabel = "FLOW", description = "Lists only the kanban of this flow.")
     private @Nullable String flow;
 
-    @Option(names = "--service", paramLabel = "SERVICE", description = "Lists only the kanban that this microservice finished.")
+    @Option(
+            names = "--service",
+            paramLabel = "SERVICE",
+            description = "Lists only the kanban that this microservice finished.")
     private @Nullable String service;
 
     @Option(
@@ -56,7 +59,8 @@ public final class GetKanbanCommand extends ShowCommand {
     @Option(
             names = "--meta",
             paramLabel = "PATH=VALUE",
-            description = "Lists only kanban with this value in the metadata, such as result.class=bolt. May be repeated.")
+            description =
+                    "Lists only kanban with this value in the metadata, such as result.class=bolt. May be repeated.")
     private Map<String, String> metadataFilters = new LinkedHashMap<>();
 
     @Option(
@@ -74,7 +78,9 @@ public final class GetKanbanCommand extends ShowCommand {
                             + " else as JSON Lines, which 'test' and 'try' read.")
     private @Nullable Path saveFile;
 
-    @Option(names = "--files", description = "With --save: also copies the files of the kanban into the folder FILE.files.")
+    @Option(
+            names = "--files",
+            description = "With --save: also copies the files of the kanban into the folder FILE.files.")
     private boolean withFiles;
 
     @Mixin

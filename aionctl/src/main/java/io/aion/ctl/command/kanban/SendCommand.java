@@ -41,7 +41,10 @@ public final class SendCommand extends AionCommand {
             description = "Metadata as a JSON object; '@FILE' reads a file, '-' standard input.")
     private String metadata = "{}";
 
-    @Option(names = "--file", paramLabel = "PATH", description = "Adds an entry to the kanban's fileList. May be repeated.")
+    @Option(
+            names = "--file",
+            paramLabel = "PATH",
+            description = "Adds an entry to the kanban's fileList. May be repeated.")
     private List<String> files = new ArrayList<>();
 
     @Option(names = "--data-path", paramLabel = "PATH", description = "The kanban's dataPath.")

@@ -200,7 +200,8 @@ public final class LogsCommand extends AionCommand {
             throw notFound.get();
         }
         if (storedLines.size() == MAX_LINES) {
-            env().printErr("aionctl: showing only the last " + MAX_LINES + " lines; the Logs page (aionctl web) shows all lines");
+            env().printErr("aionctl: showing only the last " + MAX_LINES
+                    + " lines; the Logs page (aionctl web) shows all lines");
         }
         for (Json line : storedLines) {
             String prefix = instanceNumbers.size() > 1 ? serviceName + "-" + line.text("number") + " | " : "";

@@ -42,7 +42,8 @@ public final class WorkerPartDelivery {
         Json rollout = RolloutStatusCommand.fetch(api);
         if (RolloutStatusCommand.isActive(rollout)) {
             env.printErr(Table.printable(rollout.text("summary")));
-            env.printErr("If the change causes failures, AION rolls it back. To follow the roll-out: aionctl rollout status");
+            env.printErr(
+                    "If the change causes failures, AION rolls it back. To follow the roll-out: aionctl rollout status");
         }
         if (anyInState(workers, "refused")) {
             throw CommandFailedException.refused(

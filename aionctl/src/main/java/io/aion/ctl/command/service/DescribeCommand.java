@@ -55,8 +55,8 @@ public final class DescribeCommand extends ShowCommand {
             throw CommandFailedException.usage("the name is missing; use: aionctl describe service NAME");
         }
         if (arguments.size() == 2 && !CommandAliases.isServiceKind(arguments.getFirst())) {
-            throw CommandFailedException.usage(
-                    "'describe' does not support the resource type '" + arguments.getFirst() + "'; use: aionctl describe service " + name);
+            throw CommandFailedException.usage("'describe' does not support the resource type '" + arguments.getFirst()
+                    + "'; use: aionctl describe service " + name);
         }
         return CommandAliases.serviceName(name);
     }

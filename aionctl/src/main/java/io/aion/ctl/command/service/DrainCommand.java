@@ -34,10 +34,15 @@ public final class DrainCommand extends AionCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    @Parameters(paramLabel = "SERVICE", description = "Name of the removed microservice, or device.NAME for a removed device.")
+    @Parameters(
+            paramLabel = "SERVICE",
+            description = "Name of the removed microservice, or device.NAME for a removed device.")
     private String service = "";
 
-    @Option(names = "--to", paramLabel = "SERVICE", description = "Microservice that receives the kanban instead of the dead-letter queue.")
+    @Option(
+            names = "--to",
+            paramLabel = "SERVICE",
+            description = "Microservice that receives the kanban instead of the dead-letter queue.")
     private @Nullable String targetService;
 
     @Override

@@ -38,7 +38,8 @@ public final class EnvCommand extends AionCommand {
         });
         env().out().flush();
         response.items("withheld")
-                .forEach(key -> env().printErr("aionctl: set " + key.text() + " manually: its value is secret and is not printed"));
+                .forEach(key -> env().printErr(
+                                "aionctl: set " + key.text() + " manually: its value is secret and is not printed"));
         // Warn if AION also runs this instance, because AION's process would compete for the kanban with the one that
         // the user starts.
         if (api.get(path).items("instances").stream()

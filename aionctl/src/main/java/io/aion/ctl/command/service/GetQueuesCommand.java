@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 /** Lists the RabbitMQ queues that microservices name in their environment variables ({@code env} in services.yml). */
 @Command(
         name = "queues",
-        description = "Lists the queues referenced under 'env' in services.yml, with their writers, readers, waiting messages and state.")
+        description =
+                "Lists the queues referenced under 'env' in services.yml, with their writers, readers, waiting messages and state.")
 public final class GetQueuesCommand extends ShowCommand {
 
     @Mixin

@@ -50,7 +50,8 @@ final class TrialSupport {
                 .or(splitFile::masterFile)
                 .orElseThrow(() -> new CommandFailedException(
                         ExitCode.WRONG_FILE,
-                        "the current services.yml has errors: " + splitFile.faults().getFirst()));
+                        "the current services.yml has errors: "
+                                + splitFile.faults().getFirst()));
         return new Wiring(file, Set.of());
     }
 

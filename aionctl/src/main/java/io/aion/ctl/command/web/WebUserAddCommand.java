@@ -25,8 +25,9 @@ public final class WebUserAddCommand extends AionCommand {
             names = "--role",
             paramLabel = "ROLE",
             required = true,
-            description = "Role: screen (may use your pages and shelve their alarms), viewer (read-only), or operator (may change"
-                    + " everything and run any program).")
+            description =
+                    "Role: screen (may use your pages and shelve their alarms), viewer (read-only), or operator (may change"
+                            + " everything and run any program).")
     private String role = "";
 
     @Override

@@ -77,11 +77,11 @@ public final class FindingsText {
                     + formatMillis(outputs.simulatedMeanTime()));
         }
         if (outputs.skippedCount() > 0) {
-            lines.add(
-                    "  " + formatCount(outputs.skippedCount()) + " outputs at the start and end of the time range were not compared"
-                            + (service.lookback().isZero()
-                                    ? ""
-                                    : ": the microservice needs the preceding " + TimeText.duration(service.lookback())));
+            lines.add("  " + formatCount(outputs.skippedCount())
+                    + " outputs at the start and end of the time range were not compared"
+                    + (service.lookback().isZero()
+                            ? ""
+                            : ": the microservice needs the preceding " + TimeText.duration(service.lookback())));
         }
         return lines;
     }

@@ -195,7 +195,8 @@ final class ProgramStage implements Stage {
                         channel().consumerCount(launch.queue()) == 0
                                 ? "did not read its queue within " + timeoutText
                                         + "; only programs that connect to RabbitMQ can run here"
-                                : "did not respond to any kanban for " + timeoutText + "; if it needs longer, use --wait");
+                                : "did not respond to any kanban for " + timeoutText
+                                        + "; if it needs longer, use --wait");
             }
         }
     }

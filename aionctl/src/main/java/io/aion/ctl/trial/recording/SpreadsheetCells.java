@@ -92,7 +92,8 @@ final class SpreadsheetCells {
         int nanos = matcher.group(7) == null ? 0 : Integer.parseInt((matcher.group(7) + "00000000").substring(0, 9));
         try {
             ZoneId cellZone = matcher.group(8) == null
-                    ? zone.orElseThrow(() -> new IllegalArgumentException(error + ". Alternatively, set timeZone in services.yml"))
+                    ? zone.orElseThrow(
+                            () -> new IllegalArgumentException(error + ". Alternatively, set timeZone in services.yml"))
                     : ZoneId.of(matcher.group(8).toUpperCase(Locale.ROOT));
             return LocalDateTime.of(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5], nanos)
                     .atZone(cellZone)

@@ -67,7 +67,8 @@ final class MessageReader {
         int size = in.unpackArrayHeader();
         if (size < 2) {
             in.skipValue(size);
-            return new MessageResult("", "a Fluent Forward message needs a tag and entries, but this message has " + size + " elements");
+            return new MessageResult(
+                    "", "a Fluent Forward message needs a tag and entries, but this message has " + size + " elements");
         }
         String tag = new PackedTextReader(in).readText();
         int partsRead = 2;

@@ -34,7 +34,8 @@ public final class BlockDecoder {
                 InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressed), inflater, 8 << 10)) {
             new BlockDecoder(in.readAllBytes()).decodeLines(block, out);
         } catch (IOException | IndexOutOfBoundsException e) {
-            throw new IllegalStateException("could not read the stored log block " + block.id() + " of " + block.service(), e);
+            throw new IllegalStateException(
+                    "could not read the stored log block " + block.id() + " of " + block.service(), e);
         }
     }
 

@@ -126,8 +126,8 @@ public final class LogController {
     }
 
     private static ProblemException unavailable(String problem) {
-        return ProblemException.unavailable(
-                (problem.isEmpty() ? "MongoDB did not respond" : problem) + ". No log lines are lost. Try again later.");
+        return ProblemException.unavailable((problem.isEmpty() ? "MongoDB did not respond" : problem)
+                + ". No log lines are lost. Try again later.");
     }
 
     /** Streams new log lines as server-sent events. */

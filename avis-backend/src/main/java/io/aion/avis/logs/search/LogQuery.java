@@ -78,8 +78,8 @@ record LogQuery(
         QueryParameters {
             valuesByName.forEach((name, values) -> {
                 if (!allowedNames.contains(name)) {
-                    throw ProblemException.badRequest(
-                            "unknown search parameter \"" + name + "\". The valid parameters are: " + String.join(", ", allowedNames));
+                    throw ProblemException.badRequest("unknown search parameter \"" + name
+                            + "\". The valid parameters are: " + String.join(", ", allowedNames));
                 }
                 if (values.size() != 1) {
                     throw ProblemException.badRequest(name + " is given " + values.size() + " times; give it once");

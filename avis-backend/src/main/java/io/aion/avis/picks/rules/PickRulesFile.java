@@ -78,9 +78,9 @@ public final class PickRulesFile {
                     "the address of a webhook",
                     "https://example.com/hooks/${secret:hook}")
             .withReason(PickRulesFile::credentialsError));
-    private static final Text TOKEN_FORMAT =
-            new Text(TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
-                    .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/hook"));
+    private static final Text TOKEN_FORMAT = new Text(TextRule.of(
+                    SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
+            .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/hook"));
 
     /**
      * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further
@@ -90,7 +90,13 @@ public final class PickRulesFile {
     private static final Group RULE_SCHEMA = new Group(
             "a rule",
             List.of(
-                    Key.of("name", NAME_FORMAT, "required", "rule name, shown with each matching log line", "id", "title"),
+                    Key.of(
+                            "name",
+                            NAME_FORMAT,
+                            "required",
+                            "rule name, shown with each matching log line",
+                            "id",
+                            "title"),
                     Key.of("from", NAME_FORMAT, "all", "microservice whose lines the rule checks"),
                     Key.of(
                             "level",
@@ -115,7 +121,12 @@ public final class PickRulesFile {
                             "any",
                             "values that fields of the line must have",
                             "fields"),
-                    Key.of("times", TIMES_FORMAT, "each line", "number of matching lines within a time window that triggers the rule", "count"),
+                    Key.of(
+                            "times",
+                            TIMES_FORMAT,
+                            "each line",
+                            "number of matching lines within a time window that triggers the rule",
+                            "count"),
                     Key.of(
                             "silence",
                             new Text(TimeSpans.FORMAT),
@@ -128,10 +139,21 @@ public final class PickRulesFile {
                             new Choice(List.of("error", "warning", "notice", SUPPRESSING_SEVERITY)),
                             "warning",
                             "severity reported when the rule triggers"),
-                    Key.of("reason", REASON_FORMAT, "the name", "explains why a matching line is important", "message", "description"),
+                    Key.of(
+                            "reason",
+                            REASON_FORMAT,
+                            "the name",
+                            "explains why a matching line is important",
+                            "message",
+                            "description"),
                     Key.of("webhook", WEBHOOK_FORMAT, "none", "URL to notify when the rule triggers", "url"),
                     Key.of("token", TOKEN_FORMAT, "none", "secret for the webhook"),
-                    Key.of("service", SERVICE_FORMAT, "none", "microservice that receives a kanban when the rule triggers", "microservice")),
+                    Key.of(
+                            "service",
+                            SERVICE_FORMAT,
+                            "none",
+                            "microservice that receives a kanban when the rule triggers",
+                            "microservice")),
             true);
 
     private static final Group FILE_SCHEMA = new Group(
@@ -216,7 +238,9 @@ public final class PickRulesFile {
         }
         if (has(rule, "silence") && has(rule, "times")) {
             faults.error(
-                    positionOf(rule, "silence"), "the rule has both 'times' and 'silence'", "split the rule into two rules");
+                    positionOf(rule, "silence"),
+                    "the rule has both 'times' and 'silence'",
+                    "split the rule into two rules");
         }
         text(rule, "webhook")
                 .filter(PickRulesFile::hasSecret)
@@ -242,7 +266,10 @@ public final class PickRulesFile {
     private static void checkPattern(String pattern, FilePosition position, Faults faults) {
         try {
             if (Pattern.compile(pattern).programSize() > MAX_COMPILED_SIZE) {
-                faults.error(position, "the regular expression has too many repetitions", "use smaller repeat counts in {n,m}");
+                faults.error(
+                        position,
+                        "the regular expression has too many repetitions",
+                        "use smaller repeat counts in {n,m}");
             }
         } catch (PatternSyntaxException e) {
             faults.error(

@@ -217,7 +217,8 @@ public final class PickChanges {
      */
     private void checkPinnedLimit(ServicePicks service) throws InvalidPickChangeException {
         if (service.groups().pinnedCount() > maxGroupsPerService / 2) {
-            throw new InvalidPickChangeException("this service has reached the limit of merged or split groups of log lines");
+            throw new InvalidPickChangeException(
+                    "this service has reached the limit of merged or split groups of log lines");
         }
     }
 }

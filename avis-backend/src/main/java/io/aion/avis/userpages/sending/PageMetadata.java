@@ -45,7 +45,8 @@ public final class PageMetadata {
     public static JsonNode parse(byte[] json) {
         if (json.length > MAX_BYTES) {
             throw ProblemResponses.of(
-                    HttpStatus.CONTENT_TOO_LARGE, "metadata from a page is limited to 64 KiB. Send larger data as a file.");
+                    HttpStatus.CONTENT_TOO_LARGE,
+                    "metadata from a page is limited to 64 KiB. Send larger data as a file.");
         }
         return readJson(json);
     }

@@ -80,8 +80,8 @@ public final class PageSending {
         if (contentLength > page.maxSize()) {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE,
-                    "the kanban is too large (" + contentLength + " bytes); 'maxSize' of the page " + page.name() + " allows "
-                            + page.maxSize());
+                    "the kanban is too large (" + contentLength + " bytes); 'maxSize' of the page " + page.name()
+                            + " allows " + page.maxSize());
         }
         // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
         // page's JavaScript API, this option is called `from`.

@@ -111,7 +111,9 @@ final class PageUpdates implements AutoCloseable {
         // showing an error.
         boolean isFeedUpToDate = !needsLog || (sentStateJson.isEmpty() ? feed.awaitUpToDate() : feed.keepAlive());
         if (!isFeedUpToDate) {
-            reportProblem("unavailable", "AION can't read RabbitMQ's log stream right now, or is still catching up with the stream");
+            reportProblem(
+                    "unavailable",
+                    "AION can't read RabbitMQ's log stream right now, or is still catching up with the stream");
         }
         if (round != request.path("round").asLong(0)) {
             round = request.path("round").asLong(0);

@@ -110,7 +110,8 @@ public final class PageShow {
     /** Removes a tile or row. The body is {@code {revision, thing}}. */
     public void forget(String index, JsonNode body, String user) throws InterruptedException {
         if (!(requireEntry(index, body) instanceof ShowItem.Repeat repeat)) {
-            throw ProblemException.badRequest("entry " + index + " of the page's 'show' list is not a 'tiles' or 'rows' entry");
+            throw ProblemException.badRequest(
+                    "entry " + index + " of the page's 'show' list is not a 'tiles' or 'rows' entry");
         }
         ShownThings things = things(repeat);
         things.forget(requireThing(things, body), user);
@@ -132,7 +133,8 @@ public final class PageShow {
         if (!by.isEmpty() || !page.curveFields().contains(path)) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "the 'show' list of the page " + page.name() + " in services.yml has no entry {curve: " + path + "}");
+                    "the 'show' list of the page " + page.name() + " in services.yml has no entry {curve: " + path
+                            + "}");
         }
         return pipeline.series().curve(path, span);
     }
@@ -159,7 +161,8 @@ public final class PageShow {
 
     private static ShowItem itemAt(List<ShowItem> show, String index) {
         if (!index.matches("[0-9]{1,3}") || Integer.parseInt(index) >= show.size()) {
-            throw ProblemException.badRequest("invalid index: the page's 'show' list has " + show.size() + " entries, numbered from 0");
+            throw ProblemException.badRequest(
+                    "invalid index: the page's 'show' list has " + show.size() + " entries, numbered from 0");
         }
         return show.get(Integer.parseInt(index));
     }

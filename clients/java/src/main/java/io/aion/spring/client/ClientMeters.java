@@ -29,7 +29,10 @@ final class ClientMeters implements MeterBinder {
                 .register(registry);
         registerSenderCounter(registry, "sent", "Sent kanban that RabbitMQ confirmed", SenderStats::confirmed);
         registerSenderCounter(
-                registry, "refused.by.full.queue", "Kanban that had to be resent because a queue was full", SenderStats::nacked);
+                registry,
+                "refused.by.full.queue",
+                "Kanban that had to be resent because a queue was full",
+                SenderStats::nacked);
     }
 
     private void registerReaderCounter(

@@ -68,13 +68,14 @@ final class ListenerDetector implements BeanPostProcessor {
             }
         }
         if (candidates.size() > 1) {
-            throw new IllegalStateException("there are " + candidates.size() + " methods with @KanbanListener: "
-                    + String.join(
-                            ", ",
-                            candidates.stream()
-                                    .map(candidate -> ListenerMethod.qualifiedName(candidate.method()))
-                                    .toList())
-                    + ". A microservice can have only one listener. Remove the others, or move them to separate microservices");
+            throw new IllegalStateException(
+                    "there are " + candidates.size() + " methods with @KanbanListener: "
+                            + String.join(
+                                    ", ",
+                                    candidates.stream()
+                                            .map(candidate -> ListenerMethod.qualifiedName(candidate.method()))
+                                            .toList())
+                            + ". A microservice can have only one listener. Remove the others, or move them to separate microservices");
         }
         return candidates.stream()
                 .findFirst()

@@ -187,7 +187,8 @@ final class ListenerMethod implements Handler {
         } else if (!canHoldMetadata(parameter.getParameterType())
                 || parameter.getParameterType().getName().startsWith("io.aion.kanban.")) {
             throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " has a parameter of type "
-                    + parameter.getParameterType().getName() + "; the allowed parameter types are your own record, Kanban and Work");
+                    + parameter.getParameterType().getName()
+                    + "; the allowed parameter types are your own record, Kanban and Work");
         }
         Type type = GenericTypeResolver.resolveType(parameter.getGenericParameterType(), AopUtils.getTargetClass(bean));
         // A timer call has no metadata.

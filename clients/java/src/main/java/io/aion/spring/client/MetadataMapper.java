@@ -75,11 +75,11 @@ final class MetadataMapper {
      * @param detail the explanation to use if the expected type is unknown
      */
     static GiveUp mismatchError(String fieldPath, @Nullable Class<?> expectedType, @Nullable String detail) {
-        return new GiveUp(
-                "the kanban's metadata do not match the listener's parameter: " + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
-                        + (expectedType == null
-                                ? "can't be read: " + detail
-                                : "is not a valid " + expectedType.getSimpleName()));
+        return new GiveUp("the kanban's metadata do not match the listener's parameter: "
+                + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
+                + (expectedType == null
+                        ? "can't be read: " + detail
+                        : "is not a valid " + expectedType.getSimpleName()));
     }
 
     @SuppressWarnings("unchecked") // the keys of a JSON object are strings
@@ -87,7 +87,8 @@ final class MetadataMapper {
         if (JsonValues.mapLeaves(output, this::toJsonValue) instanceof Map<?, ?> members) {
             return (Map<String, @Nullable Object>) members;
         }
-        throw new KanbanRefused("an output of type " + output.getClass().getName() + " is not a JSON object; wrap it in a record");
+        throw new KanbanRefused(
+                "an output of type " + output.getClass().getName() + " is not a JSON object; wrap it in a record");
     }
 
     private @Nullable Object toJsonValue(Object value) {

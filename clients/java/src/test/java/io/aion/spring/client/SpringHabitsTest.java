@@ -92,7 +92,8 @@ class SpringHabitsTest {
         application.withBean(Echo.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             assertThat(aion.hand(count(5.0)).handled()).isTrue();
-            assertThat(aion.hand(count(0)).givenUp()).startsWith("the kanban's metadata are not valid: lines[0].count ");
+            assertThat(aion.hand(count(0)).givenUp())
+                    .startsWith("the kanban's metadata are not valid: lines[0].count ");
             for (Object wrong : List.of(1.5, "secret", 1L << 40, List.of())) {
                 assertThat(aion.hand(count(wrong)).givenUp())
                         .startsWith("the kanban's metadata do not match the listener's parameter: lines[0].count ")

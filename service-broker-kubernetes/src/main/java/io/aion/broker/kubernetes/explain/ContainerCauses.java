@@ -182,13 +182,16 @@ final class ContainerCauses {
         String memoryLimit = memoryLimit();
         // The kernel's OOM event sometimes reaches the kubelet too late, which then reports only SIGKILL.
         if ("OOMKilled".equals(termination.getReason()) || (exitCode == SIGKILL_EXIT_CODE && !memoryLimit.isEmpty())) {
-            return Optional.of(new Cause(
-                    CauseCode.OUT_OF_MEMORY,
-                    instanceName + ": it used more memory than "
-                            + (memoryLimit.isEmpty() ? "the node has" : "its limit of " + memoryLimit + " allows")
-                            + ", and was killed"
-                            + restartsClause() + KubernetesMessages.lastLines(termination.getMessage()),
-                    "Raise the microservice's memory limit in services.yml (resources.limits), or make it use less memory."));
+            return Optional.of(
+                    new Cause(
+                            CauseCode.OUT_OF_MEMORY,
+                            instanceName + ": it used more memory than "
+                                    + (memoryLimit.isEmpty()
+                                            ? "the node has"
+                                            : "its limit of " + memoryLimit + " allows")
+                                    + ", and was killed"
+                                    + restartsClause() + KubernetesMessages.lastLines(termination.getMessage()),
+                            "Raise the microservice's memory limit in services.yml (resources.limits), or make it use less memory."));
         }
         if (facts.deployment().isEmpty()) {
             return Optional.empty();

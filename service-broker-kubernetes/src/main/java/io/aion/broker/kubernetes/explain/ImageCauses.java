@@ -149,7 +149,8 @@ final class ImageCauses {
                         instanceName + ": there is no Secret " + missingSecrets
                                 + ", and without it the registry denies access to " + image + ": "
                                 + innermostReason(error),
-                        "Create the Secret: kubectl create secret docker-registry " + missingSecrets + " --docker-server=...");
+                        "Create the Secret: kubectl create secret docker-registry " + missingSecrets
+                                + " --docker-server=...");
     }
 
     /**

@@ -87,7 +87,9 @@ final class RefusalCauses {
     /** Returns the cause for a name that belongs to an object that AION did not create. */
     static Cause nameTaken(String instanceName, String error) {
         return new Cause(
-                CauseCode.NAME_TAKEN, instanceName + ": " + error, "Rename or delete the existing Kubernetes object. AION does not modify it.");
+                CauseCode.NAME_TAKEN,
+                instanceName + ": " + error,
+                "Rename or delete the existing Kubernetes object. AION does not modify it.");
     }
 
     static Cause noPermission(String instanceName, String error) {

@@ -62,7 +62,8 @@ public record PendingRequestOverlay(List<Run> runs, List<PendingRequest> complet
             case CHANGE ->
                 observed == null || isUpToDate(request, observed.run())
                         ? Optional.empty()
-                        : Optional.of(asStarting(observed.run(), request, "the instance is switching to its new definition"));
+                        : Optional.of(
+                                asStarting(observed.run(), request, "the instance is switching to its new definition"));
             case STOP -> runWhileStopping(request, observed);
         };
     }

@@ -127,7 +127,9 @@ public final class PodWarnings {
      */
     private void checkPriority() {
         if (CyclePriority.requestedPriority(service).isPresent() && !service.privileged()) {
-            add("can't start, because a pod may not run 'chrt'", "remove 'chrt', or set 'privileged: yes' and run as root");
+            add(
+                    "can't start, because a pod may not run 'chrt'",
+                    "remove 'chrt', or set 'privileged: yes' and run as root");
         }
         if (CyclePriority.isNeeded(service)) {
             add(

@@ -96,8 +96,7 @@ final class ProjectCalls {
             return failureResponse(lines);
         }
         if (result.endsEverything()) {
-            lines.add(
-                    "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (to undo, run: aionctl rollback)");
+            lines.add("WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (to undo, run: aionctl rollback)");
         }
         lines.addFirst("Success");
         return response(String.join("\n", lines), OriginalMessages.CODE_OK);

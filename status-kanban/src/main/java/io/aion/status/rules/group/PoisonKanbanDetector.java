@@ -77,7 +77,9 @@ final class PoisonKanbanDetector {
     }
 
     private void stopCounting(DataAccessException cause) {
-        LOG.debug("could not record a delivery attempt; attempts are not counted until these rules restart: {}", cause.toString());
+        LOG.debug(
+                "could not record a delivery attempt; attempts are not counted until these rules restart: {}",
+                cause.toString());
         enabled = false;
     }
 

@@ -242,7 +242,9 @@ public final class RuleGroup implements AutoCloseable {
                 runTurns(newRun, tasks);
                 newRun.finish(tasks);
             } catch (InterruptedException e) {
-                LOG.info("{} stopped before it had saved its latest state; RabbitMQ will redeliver its kanban", thread.getName());
+                LOG.info(
+                        "{} stopped before it had saved its latest state; RabbitMQ will redeliver its kanban",
+                        thread.getName());
             }
             // Store a stateless group's unconfirmed outputs if needed, so that they keep their IDs in the next run.
             newRun.storeFinalState(replaced);
@@ -345,7 +347,9 @@ public final class RuleGroup implements AutoCloseable {
                             "Redis, which stores the rule's state, has failed ("
                                     + redisFailure.getMostSpecificCause().getMessage()
                                     + "); check that Redis is running, and has free memory and disk space")
-                    : new Failure(RuleTrouble.Cause.FAILED, "the rule failed with " + thrown + "; see AION's log for details");
+                    : new Failure(
+                            RuleTrouble.Cause.FAILED,
+                            "the rule failed with " + thrown + "; see AION's log for details");
         }
     }
 

@@ -99,7 +99,8 @@ final class RuleHealth {
      */
     synchronized Optional<RuleTrouble> findTrouble(RuleInbox inbox, RuleOutbox outbox, boolean isUnrouted, long now) {
         if (!inbox.isReading()) {
-            return troubleOf(RuleTrouble.Cause.NO_QUEUE, "the rule can't read its queue; if this lasts, check RabbitMQ");
+            return troubleOf(
+                    RuleTrouble.Cause.NO_QUEUE, "the rule can't read its queue; if this lasts, check RabbitMQ");
         }
         if (isUnrouted) {
             return troubleOf(

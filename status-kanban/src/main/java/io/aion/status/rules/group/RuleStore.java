@@ -249,7 +249,8 @@ public final class RuleStore {
     }
 
     static OptimisticLockingFailureException versionConflict() {
-        return new OptimisticLockingFailureException("Redis and status-kanban have different versions of the rule's state");
+        return new OptimisticLockingFailureException(
+                "Redis and status-kanban have different versions of the rule's state");
     }
 
     /** Increments and returns the number of attempts on a kanban. */
