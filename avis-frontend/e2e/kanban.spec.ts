@@ -99,7 +99,7 @@ test("sends a kanban and opens its flow", async ({ page }) => {
 test("leads from the pipeline to the flow", async ({ page }) => {
   await page.goto("./#edge/host-sensor/load-watch");
   await page.getByRole("region", { name: "host-sensor → load-watch" }).getByRole("link", { name: "Show its flow" }).click();
-  await expect(answer(page)).toContainText(/It arrived|on its way/);
+  await expect(answer(page)).toContainText(/The flow finished|on its way/);
 });
 
 test("shows the newest picture of a microservice, and of what it hands on", async ({ page }) => {

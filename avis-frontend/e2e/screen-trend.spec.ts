@@ -88,7 +88,7 @@ test("one tap leads from an alarm to its trend, which a person can extend, downl
   expect(rows[1]).toContain("+09:00,");
 
   await page.locator(".pointing").dragTo(page.locator(".pointing"), { sourcePosition: { x: 20, y: 50 }, targetPosition: { x: 200, y: 50 } });
-  await chart(page, "current17: No values in this time.");
+  await chart(page, "current17: No values in this time range.");
   await expect(page.locator("main")).toContainText("History, in Asia/Tokyo");
   await expect(page.locator("main")).not.toContainText("live,");
   await page.goBack();

@@ -159,7 +159,7 @@ class SourceTest(unittest.TestCase):
 
         with self.assertLogs("camera", "WARNING") as log, mock.patch("cv2.VideoCapture", side_effect=opened):
             self.assertIsNotNone(self.source(path).take(20))
-        self.assertIn("it can't be read: Input/output error; tried again", log.output[0])
+        self.assertIn("it can't be read: Input/output error; retrying", log.output[0])
         self.assertNotIn("secret", log.output[0])
 
     def test_an_address_may_be_long(self) -> None:
