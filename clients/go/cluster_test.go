@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+
+	amqp "github.com/rabbitmq/amqp091-go"
 )
 
 // dropFirstConfirm starts a proxy for RabbitMQ that drops the first confirm, and returns its URL.
@@ -44,6 +46,25 @@ func (b *broker) dropFirstConfirm() string {
 	}()
 	address.Host = listener.Addr().String()
 	return address.String()
+}
+
+func TestClusterReplacesTheChannelWhenNacksLast(t *testing.T) {
+	b := newBroker(t)
+	b.queue("full", amqp.Table{"x-queue-type": "classic", "x-max-length": int32(0), "x-overflow": "reject-publish"})
+	b.bind("full", "#", afterExchange(service))
+	env := b.environment()
+	env.Cluster = true
+	_, log := b.start(env, echo)
+	b.put("one", nil)
+	b.eventually("new channel", func() bool { return strings.Contains(log.String(), "keeps rejecting a kanban") })
+	_, err := b.channel.QueueDelete("full", false, false, false)
+	b.must(err)
+	b.put("two", nil)
+	for {
+		if output, _ := b.next(b.after); output.Headers["aion-parent"] == "two" {
+			return
+		}
+	}
 }
 
 func TestClusterSendsAgainWhenAConfirmNeverComes(t *testing.T) {

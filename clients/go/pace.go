@@ -23,6 +23,7 @@ type pace struct {
 	confirms int           // in a row, while narrow
 	pause    time.Duration // to make before the next is sent; 0 where there is none to make
 	last     time.Duration // the pause before; 0 after a confirm
+	stalled  bool          // the longest pause has been made since full speed
 }
 
 type paceState int
@@ -84,8 +85,13 @@ func (p *pace) drained() {
 // singly: one at a time from now on, without a pause.
 func (p *pace) singly() { *p = pace{full: p.full, state: narrow} }
 
-// paused: the pause has been made.
-func (p *pace) paused() { p.pause = 0 }
+// paused ends the pause, and reports whether it was the first of the longest. A cluster then needs a new channel: after a
+// leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
+func (p *pace) paused() bool {
+	first := p.pause == longestRefusedPause && !p.stalled
+	p.pause, p.stalled = 0, p.stalled || first
+	return first
+}
 
 const (
 	firstRetryPause   = 100 * time.Millisecond

@@ -138,15 +138,18 @@ func (s *sender) use() error {
 		seconds = ticker.C
 	}
 	unanswered := 0 // seconds for which the oldest message has waited; the library delivers answers in order
+	// The pause outlasts a turn of the loop, or each tick would start it again.
+	var pause <-chan time.Time
 	for {
 		var requests chan *outstanding
-		var pause <-chan time.Time
 		if !s.blocked && !s.broken {
 			if wait, due := s.unconfirmed.due(); due && wait == 0 {
 				s.write(channel, s.unconfirmed.resend())
 				continue
 			} else if due {
-				pause = time.After(wait)
+				if pause == nil {
+					pause = time.After(wait)
+				}
 			} else if s.unconfirmed.room() && closing != nil {
 				requests = s.requests
 			}
@@ -183,7 +186,12 @@ func (s *sender) use() error {
 				blocks = nil
 			}
 		case <-pause:
-			s.unconfirmed.pace.paused()
+			pause = nil
+			if s.unconfirmed.pace.paused() && s.link.cluster {
+				s.link.disconnect()
+				_ = s.lost(nil)
+				return errors.New("RabbitMQ keeps rejecting a kanban")
+			}
 		case <-closing:
 			closing = nil
 		case <-s.ctx.Done():

@@ -12,7 +12,7 @@ export type Pace =
 /** Pause after the first nack in milliseconds; grows tenfold, so that a queue full for a minute sees few copies. */
 const FIRST_PAUSE = 50;
 /** The end of that growth: a queue with room again is noticed within it. */
-const LONGEST_PAUSE = 5_000;
+export const LONGEST_PAUSE = 5_000;
 /** Confirms in a row with one in flight before all may be in flight again. */
 const WIDEN_AFTER = 100;
 

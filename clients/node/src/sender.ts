@@ -1,6 +1,7 @@
 import type { ConfirmChannel } from 'amqplib';
 import { ChannelRecovery, type Broker, type ChannelUser } from './recovery.js';
 import { KanbanRefused } from './kanban.js';
+import { LONGEST_PAUSE } from './pace.js';
 import { UnconfirmedMessages, type Entry, type Message } from './unconfirmed.js';
 import type { Log } from './log.js';
 
@@ -33,6 +34,8 @@ export class Sender implements ChannelUser {
   #sequence = 0;
   #blocked = false;
   #timer: NodeJS.Timeout | undefined;
+  /** Whether the channel was replaced because of nacks since the sender was last at full speed. */
+  #replacedChannel = false;
   #closed = false;
   #reported = '';
   #emptied: (() => void) | undefined;
@@ -123,6 +126,7 @@ export class Sender implements ChannelUser {
     this.#recovery.proven();
     ended.forEach(({ done }) => done());
     if (ended.length > 0) this.#reported = '';
+    if (this.#unconfirmed.isFullSpeed) this.#replacedChannel = false;
     if (this.#unconfirmed.size === 0) this.#emptied?.();
     this.#advance();
   }
@@ -159,6 +163,12 @@ export class Sender implements ChannelUser {
   #later(millis: number): void {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
+      // After a leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
+      if (this.broker.cluster && this.#channel && millis === LONGEST_PAUSE && !this.#replacedChannel) {
+        this.#replacedChannel = true;
+        this.#channel = undefined;
+        this.#recovery.reconnect('RabbitMQ keeps rejecting a kanban');
+      }
       this.#unconfirmed.paused();
       this.#advance();
     }, millis);

@@ -61,6 +61,11 @@ export class UnconfirmedMessages {
     return this.#pace.kind === 'narrow' ? this.#pace.pause : 0;
   }
 
+  /** Whether no queue is known to be full. */
+  get isFullSpeed(): boolean {
+    return this.#pace.kind === 'wide';
+  }
+
   /** That pause has been made. */
   paused(): void {
     this.#pace = paused(this.#pace);

@@ -55,6 +55,15 @@ broker('in a cluster, a kanban whose confirm never comes is sent again', async (
   assert.ok(scene.lines.some(({ message }) => message.includes('has not confirmed a kanban within 10 s')));
 });
 
+broker('in a cluster, lasting nacks lead to a new channel', async (scene) => {
+  await scene.channel.assertQueue('full', { maxLength: 0, arguments: { 'x-overflow': 'reject-publish' } });
+  await scene.channel.bindQueue('full', 'after.watch', '#');
+  const sent = scene.client({ AION_AMQP_CLUSTER: 'true' }).send({});
+  await eventually('the channel is replaced', () => scene.lines.some(({ message }) => message.includes('keeps rejecting a kanban')));
+  await scene.channel.deleteQueue('full');
+  assert.equal(await sent, (await scene.next()).id);
+});
+
 broker('many that are sent at once go in order', async (scene) => {
   const client = scene.client();
   await Promise.all(Array.from({ length: 200 }, (_, n) => client.send({ metadata: { n } })));

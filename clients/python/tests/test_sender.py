@@ -98,3 +98,21 @@ def test_in_a_cluster_a_message_whose_confirm_never_comes_is_sent_again(rabbit: 
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
     assert [message[1].message_id for message in (rabbit.take(), rabbit.take()) if message] == ["a", "a"]
     assert "has not confirmed a kanban within 10 s" in caplog.text
+
+
+def test_in_a_cluster_lasting_nacks_lead_to_a_new_channel(rabbit: Rabbit, caplog: pytest.LogCaptureFixture) -> None:
+    rabbit.channel.queue_declare("full", durable=True, arguments={"x-max-length": 0, "x-overflow": "reject-publish"})
+    rabbit.channel.queue_bind("full", "after.a", "#")
+
+    async def main() -> None:
+        sender = Sender(rabbit.url, "test", False, lambda: 0, cluster=True)
+        sender.start()
+        message = await sender.send(Message("after.a", "default.1", b"1", Trail(id="a")))
+        while "keeps rejecting a kanban" not in caplog.text:
+            await asyncio.sleep(0.05)
+        rabbit.channel.queue_delete("full")
+        await message.confirmed
+        await sender.close(PATIENCE)
+
+    asyncio.run(asyncio.wait_for(main(), PATIENCE))
+    assert caplog.text.count("keeps rejecting a kanban") == 1

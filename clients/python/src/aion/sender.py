@@ -14,7 +14,7 @@ from pika import BasicProperties
 from aion import ids
 from aion.codec import Refused
 from aion.headers import Long
-from aion.unconfirmed import IN_FLIGHT, UnconfirmedMessages
+from aion.unconfirmed import IN_FLIGHT, LONGEST_PAUSE, UnconfirmedMessages
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Wire
 
 log = logging.getLogger("aion")
@@ -101,6 +101,7 @@ class Sender:
         self._now = now
         self._wire = Wire(url, name, self, cluster)
         self._cluster = cluster
+        self._replaced_channel = False  # because of nacks, since the sender was last at full speed
         self._task: asyncio.Task[None] | None = None
         self._channel: Channel | None = None
         self._timer: asyncio.Handle | None = None
@@ -217,6 +218,10 @@ class Sender:
                 self._pump()
 
     def _after_pause(self) -> None:
+        # After a leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
+        if self._cluster and self._channel and self._unconfirmed.pause == LONGEST_PAUSE and not self._replaced_channel:
+            self._replaced_channel, self._channel = True, None
+            self._wire.reconnect("RabbitMQ keeps rejecting a kanban")
         self._unconfirmed.paused()
         self._uncork()
 
@@ -227,6 +232,7 @@ class Sender:
         if fast and not self._unconfirmed.full_speed:
             log.warning("a queue is full or not bound yet; sending slowly until RabbitMQ accepts kanban again")
         elif not fast and self._unconfirmed.full_speed:
+            self._replaced_channel = False
             log.info("sending at full speed again")
         for message in done:
             if not message.confirmed.done():  # cancelled by whoever waited for it

@@ -116,6 +116,10 @@ sealed interface SendPace {
             return new OneAtATime(limits, 0, next, next);
         }
 
+        boolean isLongestPause() {
+            return pause.equals(limits.longestPause);
+        }
+
         /** Returns the state after the pause has elapsed. */
         OneAtATime afterPause() {
             return new OneAtATime(limits, confirmCount, Duration.ZERO, previousPause);

@@ -63,6 +63,9 @@ final class SendWindow {
 
     private long watchedSince;
 
+    /** Whether the channel was replaced because of nacks since the sender was last at full speed. */
+    private boolean hasReplacedChannel;
+
     private boolean closing;
     private boolean closed;
 
@@ -164,7 +167,8 @@ final class SendWindow {
      * Waits until a message is due to be resent, and takes the right to write. Returns null if the channel is lost or
      * closed.
      *
-     * @param isCluster whether the channel also counts as lost when a confirm is overdue. The caller must then close it
+     * @param isCluster whether the channel also counts as lost when a confirm is overdue, or when nacks persist. The
+     *     caller must then close it
      */
     @Nullable
     OutgoingMessage acquireResend(Channel expectedChannel, boolean isCluster) throws InterruptedException {
@@ -183,6 +187,11 @@ final class SendWindow {
                 } else if (unconfirmed.pace() instanceof SendPace.OneAtATime oneAtATime
                         && oneAtATime.pause().compareTo(Duration.ZERO) > 0) {
                     awaitPause(oneAtATime.pause().toNanos());
+                    // After a leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
+                    if (isCluster && channel != null && oneAtATime.isLongestPause() && !hasReplacedChannel) {
+                        hasReplacedChannel = true;
+                        abandonChannel("RabbitMQ keeps rejecting a kanban");
+                    }
                 } else {
                     unconfirmed.registerResend(next, expectedChannel.getNextPublishSeqNo());
                     writing = true;
@@ -206,6 +215,7 @@ final class SendWindow {
             List<OutgoingMessage> completed = unconfirmed.onAck(sequence, multiple);
             hasAnswer = true;
             if (wasThrottled && unconfirmed.pace() instanceof SendPace.FullSpeed) {
+                hasReplacedChannel = false;
                 LOG.info(
                         "sending at full speed again; {} kanban have arrived out of order so far",
                         unconfirmed.stats(epoch).reordered());
@@ -354,7 +364,11 @@ final class SendWindow {
             stateChanged.awaitNanos(CONFIRM_CHECK_INTERVAL.toNanos());
             return;
         }
-        LOG.warn("RabbitMQ has not confirmed a kanban within {} s; resending it", CONFIRM_TIMEOUT.toSeconds());
+        abandonChannel("RabbitMQ has not confirmed a kanban within " + CONFIRM_TIMEOUT.toSeconds() + " s");
+    }
+
+    private void abandonChannel(String reason) {
+        LOG.warn("{}; resending it on a new channel", reason);
         channel = null;
         unconfirmed.onChannelLost("", "");
     }

@@ -19,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,28 @@ class ClusterSenderTest extends SharedScene {
                     .extracting(message -> message.getProps().getMessageId())
                     .containsExactly("a", "a");
             assertThat(sender.stats().resent()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void lastingNacksLeadToOneNewChannel() throws Exception {
+        scene.after("nacked");
+        scene.channel.queueDeclare(
+                "nacking", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+        scene.channel.queueBind("nacking", "after.nacked", "#");
+        try (KanbanSender sender =
+                KanbanSender.open(new BrokerAddress(scene.address.uri(), () -> true), SenderSettings.DEFAULT, CLOCK)) {
+            var sent = sender.send(
+                    PublishTarget.onAfterExchange("nacked", "default", 1),
+                    Kanban.empty(),
+                    Trail.first("a", "source", 1, 0));
+
+            // The fifth nack follows the second pause of 5 s.
+            await().until(() -> sender.stats().nacked() >= 5);
+            scene.channel.queueDelete("nacking");
+
+            BrokerScene.confirmed(sent);
+            assertThat(sender.stats().connects()).isEqualTo(2);
         }
     }
 
