@@ -145,7 +145,7 @@ test_package_says_that_the_processor_is_another_one() {
   printf '\177ELF of another processor' >"$own/java/bin/java"
   chmod +x "$own/java/bin/java"
   refused "$own/bin/aion" run
-  has "$output" "for linux/s390x, this machine is $(uname -s) $(uname -m)"
+  has "$output" "for linux/s390x, but this machine is $(uname -s) $(uname -m)"
 }
 
 test_package_takes_the_file_of_aion_run_anywhere() {
