@@ -15,7 +15,7 @@ public enum ExitCode {
     UNTRIED(
             8,
             "`try`: nothing differs, but part of the change was not tested; `rollout status`: the"
-                    + " roll-out is waiting for kanban that test the change"),
+                    + " roll-out is waiting for kanban to reach the changed microservices"),
     INTERRUPTED(130, "ended by Ctrl-C");
 
     private final int code;

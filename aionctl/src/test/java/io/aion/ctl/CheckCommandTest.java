@@ -39,7 +39,7 @@ class CheckCommandTest extends CommandTest {
                 .containsExactly(
                         file() + " has no errors: 2 microservices",
                         "not checked without a running AION: whether these secrets exist: plc",
-                        "not checked without a running AION: whether these workers have joined, or are nodes of a cluster: press-*",
+                        "not checked without a running AION: whether these workers are paired with the master, or are Kubernetes nodes: press-*",
                         "not checked without a running AION: whether the programs of these microservices are installed: press");
         assertThat(aion.calls()).isEmpty();
     }

@@ -84,11 +84,11 @@ class CycleCommandsTest extends CommandTest {
         assertThat(run("apply", "-f", file()).err().lines().filter(line -> line.contains("warning")))
                 .containsExactly(
                         file()
-                                + ":3: warning: 'control' requires 99.9% on time for a cycle of 1ms, which this device has not achieved"
+                                + ":3: warning: 'control' requires 99.9% of its cycles to be on time with a cycle of 1ms, which this device has not achieved"
                                 + " before (the best result of a receiver was 18% for 1ms); set 'inMemory: yes' if"
                                 + " losing its queued kanban at a restart of RabbitMQ is acceptable",
                         file()
-                                + ":5: warning: 'quick' requires 99% on time for a cycle of 0.5ms, which this device has not achieved"
-                                + " before (it has not yet measured a receiver with so short a cycle)");
+                                + ":5: warning: 'quick' requires 99% of its cycles to be on time with a cycle of 0.5ms, which this device has not achieved"
+                                + " before (it has not yet measured a receiver with a cycle this short)");
     }
 }

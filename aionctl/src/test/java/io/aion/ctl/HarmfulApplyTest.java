@@ -79,7 +79,7 @@ class HarmfulApplyTest extends CommandTest {
         Files.createFile(home.resolve("run"));
         CommandResult refused = typing("\n", "apply", "-f", file());
         assertThat(refused.code()).isEqualTo(5);
-        assertThat(refused.err()).contains("AION looks for ./run in /old", "copy them there", "--yes");
+        assertThat(refused.err()).contains("AION looks for ./run in /old", "copy them to AION_SERVICES_DIR", "--yes");
         assertThat(aion.calls()).filteredOn(call -> call.startsWith(APPLY)).hasSize(1);
         assertThat(run("apply", "-f", file()).err()).contains("warning: AION looks for ./run", "applied");
     }

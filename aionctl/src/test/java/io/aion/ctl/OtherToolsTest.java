@@ -140,7 +140,7 @@ class OtherToolsTest extends CommandTest {
         assertThat(typed("logs reader --since=15m").out()).isEqualTo("reader-1 | a\nreader-1 | b\nreader-2 | c\n");
         assertThat(typed("logs reader-002 --since 1h --tail 1").out()).isEqualTo("c\n");
         assertThat(typed("logs gone --since 1h").out()).isEqualTo("last words\n");
-        assertThat(typed("logs reader --since yesterday").err()).contains("--since must be 90s");
+        assertThat(typed("logs reader --since yesterday").err()).contains("--since must be an age (90s");
     }
 
     @Test

@@ -43,7 +43,7 @@ class RolloutCommandsTest extends CommandTest {
         CommandResult run = run("rollout", "status");
 
         assertThat(run.code()).isEqualTo(8);
-        assertThat(run.out()).contains("Held at their current revision: press-4");
+        assertThat(run.out()).contains("Workers pinned to their current revision: press-4");
         assertThat(run.err()).contains("aionctl rollout promote");
     }
 

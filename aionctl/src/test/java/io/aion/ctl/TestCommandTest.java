@@ -167,7 +167,7 @@ class TestCommandTest extends CommandTest {
         assertThat(run("test", file()).out())
                 .contains(
                         "but not the expected ones",
-                        "report runs its query for 2026-01-01T00:01:00Z before history has stored the last window");
+                        "report runs its query for 2026-01-01T00:01:00Z before history has stored the last time window");
         Files.writeString(Path.of(file()), file.formatted("30s"));
         assertThat(run("test", file()).out()).contains("1 passed, 0 failed");
     }

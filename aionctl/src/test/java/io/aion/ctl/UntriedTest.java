@@ -54,7 +54,7 @@ class UntriedTest extends CommandTest {
         answers("INT * 0.1", "INT * 10", 8, "press +not tried: it has changed");
         answers("Hello", "Goodbye", 8, "notice +not tried: .* does not run in a dry run");
         answers("{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .in 'columns.bar'");
-        answers("600", "601", 8, "checker +not tried: .* not allowed to run");
+        answers("600", "601", 8, "checker +not tried: .* did not allow this program to run");
     }
 
     private void answers(String was, String is, int code, String said) throws IOException {

@@ -27,7 +27,7 @@ record SlowRequestWaiter(Consumer<String> notePrinter, String note) {
     static final Duration MAX_WAIT = Duration.ofMinutes(30);
 
     static final String OUTCOME_UNKNOWN_HINT =
-            "AION may still complete the request. Check its state before you repeat the command";
+            "AION may still complete the request. Check whether it took effect before you repeat the command";
 
     /**
      * Sends the request, and waits for its response.

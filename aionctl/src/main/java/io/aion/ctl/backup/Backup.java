@@ -46,7 +46,7 @@ public final class Backup {
     private final Map<String, Json> attributes = new LinkedHashMap<>();
 
     private final List<String> omissions = new ArrayList<>(
-            List.of("kanban in queues, including the dead-letter queue", "the files of kanban in Data, and the cache"));
+            List.of("kanban in queues, including the dead-letter queue", "the files attached to kanban (in the Data folder), and the cache"));
 
     /** AION's release archives, which are omitted because of their size. */
     private final Set<Path> releaseArchives;
@@ -112,14 +112,14 @@ public final class Backup {
         List<String> partNames = new ArrayList<>(parts.keySet());
         redisUrl.ifPresentOrElse(
                 _ -> partNames.add(REDIS_PART),
-                () -> omissions.add("static kanban and the states of rules: back up your own Redis"));
+                () -> omissions.add("static (retained) kanban and rule state (back up your external Redis separately)"));
         logStoreUrl.ifPresentOrElse(
                 _ -> partNames.add(LOG_STORE_PART),
                 () -> omissions.add(
                         device.cluster().isPresent()
                                 ? "the kanban log (`make backup` includes it)"
                                 : withLog
-                                        ? "the log: back up your own MongoDB"
+                                        ? "the kanban log (back up your external MongoDB separately)"
                                         : "the log (add --with-log to include it)"));
         addJson(
                 BackupFormat.HEADER_ENTRY,

@@ -55,7 +55,7 @@ final class LogStoreHold {
         } catch (IOException e) {
             socket.close();
             throw new IOException(
-                    "could not read the log from the log store (" + e + "); restart AION, or leave out --with-log", e);
+                    "could not back up the kanban log (" + e + "); restart AION, or leave out --with-log", e);
         }
     }
 }

@@ -52,7 +52,7 @@ final class RedisExport {
             export.exportAionKeys();
         } catch (JedisException e) {
             throw new IOException(
-                    "could not read the states of rules and the static kanban from Redis. Is AION running? "
+                    "could not read the rule state and the static (retained) kanban from Redis. Is AION running? "
                             + e.getMessage(),
                     e);
         }

@@ -59,7 +59,7 @@ public final class ConnectionOptions {
             names = "--timeout",
             paramLabel = "TIME",
             order = 94,
-            description = "Request timeout. Default: 10s, or up to 30m for a change, as long as AION still responds.")
+            description = "Request timeout. Default: 10s. A command that makes a change waits up to 30m while AION stays reachable.")
     private @Nullable Duration timeout;
 
     private @Nullable String cachedClusterToken;

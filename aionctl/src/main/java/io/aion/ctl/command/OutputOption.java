@@ -19,7 +19,7 @@ public final class OutputOption {
             order = 80,
             defaultValue = "table",
             description =
-                    "table, wide (a table that is not cut to the terminal), json or yaml. Default: ${DEFAULT-VALUE}.")
+                    "Output format: table, wide (a table that is not truncated to the terminal width), json or yaml. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;
 
     /**

@@ -61,7 +61,7 @@ public final class ServiceGenerator {
         if (starter.isPresent() && aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("the template '" + templateOption + "' needs "
                     + starter.get().exampleFolder()
-                    + " from AION's repository or package, but it was not found next to " + clientsDir);
+                    + " from AION's repository or package, but that folder was not found next to " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
         ClientLibrary library = existingLibrary.isPresent()
@@ -102,7 +102,7 @@ public final class ServiceGenerator {
         Optional<Path> aionDir = StarterTemplate.findInstallDir(clientsDir, ReadyMadeCopy.READY_MADE_FOLDER);
         if (aionDir.isEmpty() && !clientsDir.isEmpty()) {
             errors.add("--from needs the folder " + ReadyMadeCopy.READY_MADE_FOLDER
-                    + " from AION's repository or package, but it was not found next to " + clientsDir);
+                    + " from AION's repository or package, but that folder was not found next to " + clientsDir);
         }
         failOnErrors(errors, isUsageError);
         ClientLibrary library = existingLibrary.isPresent()

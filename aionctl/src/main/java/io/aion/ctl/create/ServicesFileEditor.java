@@ -78,11 +78,11 @@ final class ServicesFileEditor {
                 STARTUP_LINE,
                 "  always: yes"));
         if (language == Language.PYTHON) {
-            lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
+            lines.add("  fromFolder: yes   # Kubernetes runs the code from this folder. Remove this line to use your own image");
         }
         lines.addAll(List.of(
                 "  nextService:",
-                "    # The receivers of its output, such as [{name: recorder}]. An empty list ends the flow.",
+                "    # The receivers of its output, such as [{name: recorder}]. With [], it is not forwarded.",
                 "    default: []",
                 "    alert: []"));
         return lines;

@@ -20,11 +20,11 @@ enum StarterTemplate {
             "env:",
             "  # To use your own model: YOLO, PeopleNet or TrafficCamNet as .onnx.",
             "  MODEL: files/ssd-mobilenet-v2.tflite",
-            "# Pictures show people: AION deletes its files, log entries and log lines after this time.",
+            "# Frames may show people, so AION deletes this microservice's files and logs after this time.",
             "personalData: {keep: 24h}",
             "nextService:",
-            "  # The receivers of each frame with its boxes, such as [{name: counter}]. An empty list"
-                    + " ends the flow.",
+            "  # The receivers of each frame with its boxes, such as [{name: counter}]. With [],"
+                    + " frames are not forwarded.",
             "  default: []"),
     /**
      * A microservice that sends a kanban at a fixed interval. The template uses the Java client, which keeps kanban in

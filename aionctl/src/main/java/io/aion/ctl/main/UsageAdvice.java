@@ -50,9 +50,9 @@ final class UsageAdvice {
     private static final String START_HINT =
             "to start a microservice with AION, add 'startup: yes'" + APPLY_HINT_SUFFIX;
     private static final String ADD_HINT =
-            "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' writes a new one";
+            "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' generates a new microservice";
     private static final String EXEC_HINT =
-            "a microservice runs as a local process or a Kubernetes pod; 'aionctl describe NAME' shows which";
+            "'aionctl describe NAME' shows whether a microservice runs as a local process or a Kubernetes pod";
     private static final String RELOAD_HINT = "AION reloads services.yml automatically when the file changes";
     private static final String EDIT_HINT =
             "use the editor of the web page (aionctl web), or change your services.yml and apply it";

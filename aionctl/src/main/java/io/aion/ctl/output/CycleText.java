@@ -135,14 +135,14 @@ public final class CycleText {
     private static String advice(String code) {
         return switch (code) {
             case "queue" ->
-                "Set 'fast: yes', or 'inMemory: yes' for a cycle below 5 ms. If that is already set, RabbitMQ or the program"
-                        + " is waiting for CPU time, or kanban arrive in bursts.";
+                "Set 'fast: yes' on the microservice (for a cycle below 5 ms, 'inMemory: yes'). If cycles are still late, check"
+                        + " whether RabbitMQ and the program get enough CPU time, and whether kanban arrive in bursts.";
             case "handler" -> "Do less work in the handler, or configure a longer cycle.";
             case "program" ->
-                "Sleep until a fixed deadline instead of for the length of a cycle, do less work in each"
+                "Make the program sleep until a fixed deadline, not for a fixed duration. You can also do less work in each"
                         + " cycle, or configure a longer cycle.";
             case "standstill" ->
-                "Check the microservice's logs for an exit or a hang, and check whether the queue of a next microservice was full.";
+                "Check the microservice's logs for an exit or a hang, and check whether the queue of a downstream microservice was full.";
             case "core" ->
                 "Give the microservice a dedicated CPU core, or run the competing program on another device.";
             // The remaining cause is "collector".

@@ -59,7 +59,7 @@ public final class RolloutText {
         }
         if (!rollout.items("held").isEmpty()) {
             lines.addAll(
-                    List.of("", Table.printable("Held at their current revision: " + joinNames(rollout.at("held")))));
+                    List.of("", Table.printable("Workers pinned to their current revision: " + joinNames(rollout.at("held")))));
         }
         return lines;
     }

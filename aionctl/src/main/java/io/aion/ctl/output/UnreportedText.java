@@ -17,8 +17,8 @@ public final class UnreportedText {
                 ? List.of()
                 : List.of(
                         "received " + row.text("unreported")
-                                + " kanban, but finished none. If its handler fails, see why: aionctl dead list",
-                        "A program without AION's client library never reports finished kanban. It receives the fields inside \"metadata\",",
+                                + " kanban, but reported none as finished. To check for handler failures: aionctl dead list",
+                        "A program without AION's client library never reports finished kanban. Such a program must read its input fields from \"metadata\",",
                         "as in {\"metadata\": {\"id\": 7}}. See docs/clients/amqp.md#without-a-client.");
     }
 }

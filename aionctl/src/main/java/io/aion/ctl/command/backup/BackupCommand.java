@@ -38,7 +38,7 @@ public final class BackupCommand extends Subcommand {
 
     @Option(
             names = "--with-log",
-            description = "Includes the kanban log, program logs and picks (important log lines).")
+            description = "Includes the kanban log, program logs and the list of important log lines ('get picks').")
     private boolean withLog;
 
     @Option(

@@ -35,7 +35,7 @@ public final class RestoreCommand extends Subcommand {
     @Option(
             names = "--state",
             paramLabel = "FOLDER",
-            description = "Restores into this folder for `aion run` or `make run`, not into AION_HOME.")
+            description = "Restores into this folder instead of AION_HOME. Use it if you start AION with `aion run` or `make run`.")
     private @Nullable Path stateDir;
 
     @Option(names = "--check", description = "Only checks the file and the passphrase.")
@@ -97,7 +97,7 @@ public final class RestoreCommand extends Subcommand {
         env().println(message);
         if (Files.exists(folders.home().resolve(DeviceFolders.UNUSED_FILES_FOLDER))) {
             env().printErr(
-                            "Kubernetes does not use the backup's package settings, log, or files from outside AION_HOME. They were restored to AION_HOME/"
+                            "The backup's package settings, kanban log and files from outside AION_HOME are not used on Kubernetes. They were restored to AION_HOME/"
                                     + DeviceFolders.UNUSED_FILES_FOLDER);
         }
         // serversDir() is the state folder of AION's servers, such as RabbitMQ. It contains the home only under `aion
@@ -107,7 +107,7 @@ public final class RestoreCommand extends Subcommand {
                     ? folders.servicesDir()
                     : folders.home().resolve("config");
             env().printErr("To start AION: aion run " + servicesDir + " --state " + folders.serversDir()
-                    + "   (make run takes SERVICES= and STATE=)");
+                    + "   (with make run, pass these folders as SERVICES= and STATE=)");
         }
     }
 }

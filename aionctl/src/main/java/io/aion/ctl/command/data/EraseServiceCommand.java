@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "service",
         description = "Erases a microservice's output in a time range, and the data derived from it. Use it for data"
-                + " such as video, where one person can't be singled out.")
+                + " such as video, where one person's data can't be erased separately.")
 public final class EraseServiceCommand extends AbstractEraseCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Protects files from the data-sweeper, or removes that protection. */
 @Command(
         name = "keep",
-        description = "Protects files or whole folders from deletion by the data-sweeper until you release them."
+        description = "Protects files or whole folders from deletion by the data-sweeper until you remove the protection with --release."
                 + " Without FILE, lists the protected paths.")
 public final class KeepCommand extends AionCommand {
 

@@ -43,7 +43,7 @@ public final class CheckCommand extends Subcommand {
                 .toList();
         printUnchecked("whether these secrets exist", file.parsed().secretNames());
         printUnchecked(
-                "whether these workers have joined, or are nodes of a cluster",
+                "whether these workers are paired with the master, or are Kubernetes nodes",
                 file.parsed().targetNodes());
         printUnchecked("whether the programs of these microservices are installed", servicesWithProgram);
         for (Microservice service : services.microservices().values()) {

@@ -76,12 +76,12 @@ final class CycleGoalWarnings {
             return Optional.empty();
         }
         String role = isSource ? "source" : "receiver";
-        return Optional.of("requires " + cycle.goalText() + " on time for a cycle of " + cycle.lengthText()
+        return Optional.of("requires " + cycle.goalText() + " of its cycles to be on time with a cycle of " + cycle.lengthText()
                 + ", which this device has not achieved before ("
                 + best.map(result -> "the best result of a " + role + " was " + CycleText.onTimePercent(result)
                                 + " for "
                                 + CycleText.formatLength(result.at("cycleMs").number(0)))
-                        .orElse("it has not yet measured a " + role + " with so short a cycle")
+                        .orElse("it has not yet measured a " + role + " with a cycle this short")
                 + ")");
     }
 }

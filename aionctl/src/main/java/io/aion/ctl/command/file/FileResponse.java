@@ -84,7 +84,7 @@ public final class FileResponse {
                 ? Optional.empty()
                 : Optional.of(Table.printable("AION looks for " + joinNames(localOnly) + " in " + servicesDir
                         + " (AION_SERVICES_DIR), not in " + localFolder
-                        + " (copy them there, write absolute paths, or start AION"
+                        + " (copy them to AION_SERVICES_DIR, write absolute paths, or start AION"
                         + " with this file: make run SERVICES=FILE, or aion run FILE)"));
     }
 

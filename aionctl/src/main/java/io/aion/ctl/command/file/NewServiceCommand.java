@@ -17,9 +17,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "service",
         description = {
-            "Creates a microservice that is ready to run: a folder NAME with code, a test, an image build and the"
-                    + " client, and an entry in the services.yml next to it. Overwrites nothing. If the entry can't be"
-                    + " appended to the file, prints it."
+            "Creates a microservice that is ready to run: a folder NAME with code, a test, a Dockerfile and the"
+                    + " client library. Adds an entry to the services.yml next to the folder. Overwrites nothing. If the entry can't be"
+                    + " appended, prints the entry instead."
         },
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class)
@@ -80,7 +80,7 @@ public final class NewServiceCommand extends Subcommand {
             env().out().flush();
         } else {
             env().printErr(result.file()
-                    + " was not changed, because 'microservices' is not its last key, or does not have one entry"
+                    + " was not changed: aionctl can add an entry only if 'microservices' is the last key and has one entry"
                     + " per line. Add this under 'microservices':");
             result.linesToAdd().forEach(line -> env().println("  " + line));
             env().out().flush();

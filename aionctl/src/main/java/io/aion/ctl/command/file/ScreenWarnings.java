@@ -47,7 +47,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                     .distinct()
                     .filter(name -> machinesReadBy(name) > 1)
                     .forEach(name -> warnings.add(prefix + "'" + name
-                            + "' reads many machines (move its entries into 'rows: machine.name')"));
+                            + "' reads several machines, but the page has entries for it that show only one machine (move those entries under 'rows: machine.name')"));
         }
         return warnings;
     }

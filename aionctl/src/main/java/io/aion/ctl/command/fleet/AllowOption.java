@@ -20,7 +20,7 @@ final class AllowOption {
             names = "--allow",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Local microservices that the other device may send to, or all. Default: none.")
+            description = "Microservices on this device that the other device may send kanban to, or 'all'. Default: none.")
     private List<String> services = List.of();
 
     /** Returns a mutable request body with the field {@code allow}. */
@@ -52,7 +52,7 @@ final class AllowOption {
         env.println(Table.printable(
                 device.at("manages").isTrue()
                         ? name
-                                + " manages this device: it replaces services.yml here once its own services.yml has this device as a targetNode"
+                                + " manages this device. It will replace this device's services.yml once its own services.yml lists this device as a targetNode"
                         : name + " does not manage this device; services.yml here stays as it is"));
         // "masterFault" is the reason why this worker is not connected to its master.
         if (device.at("manages").isTrue() && !device.text("masterFault").isEmpty()) {

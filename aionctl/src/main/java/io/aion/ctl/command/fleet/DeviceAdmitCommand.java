@@ -38,7 +38,7 @@ public final class DeviceAdmitCommand extends AionCommand {
             throw CommandFailedException.usage("the device name is missing; use: aionctl device admit " + id + " NAME");
         } else {
             api.send("PUT", APPLICANTS_PATH + "/" + AionApi.urlEncode(id), Json.NULL.with("name", Json.of(name)));
-            env().println("admitted " + name + "; it joins within 10 s");
+            env().println("admitted " + name + "; it will connect as a worker within 10 s");
         }
         return ExitCode.OK;
     }

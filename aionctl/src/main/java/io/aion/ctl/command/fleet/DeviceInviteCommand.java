@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "invite",
         description =
-                "Prints a one-time code, valid for an hour. Pass it to 'aionctl device join' on the other device.")
+                "Prints a one-time code for pairing another device, valid for an hour. Pass it to 'aionctl device join' on the other device.")
 public final class DeviceInviteCommand extends AionCommand {
 
     @Mixin
@@ -32,8 +32,8 @@ public final class DeviceInviteCommand extends AionCommand {
             names = "--devices",
             paramLabel = "N",
             description =
-                    "Creates a code for a disk image: up to N clones may become workers once you admit them. Replaces"
-                            + " any earlier image code. 0 revokes that code without creating a new one.")
+                    "Creates a pairing code to put in a disk image: up to N devices cloned from the image may become workers once you admit them. Replaces"
+                            + " any earlier image code. N=0 revokes the earlier code without creating a new one.")
     private @Nullable Integer maxDevices;
 
     @Option(names = "--days", paramLabel = "N", description = "With --devices: the code is valid for N days.")
@@ -50,7 +50,7 @@ public final class DeviceInviteCommand extends AionCommand {
             body.put("days", Json.of(validDays));
         } else if (maxDevices != null || validDays != null) {
             throw CommandFailedException.usage(
-                    "a code for a disk image needs both --devices and --days, and can't be combined with --allow");
+                    "a pairing code for a disk image needs both --devices and --days, and can't be combined with --allow");
         }
         String code =
                 api.send("POST", "/api/trust/invitations", new Json.Obj(body)).text("code");

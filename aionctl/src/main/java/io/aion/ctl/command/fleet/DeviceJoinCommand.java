@@ -43,7 +43,7 @@ public final class DeviceJoinCommand extends AionCommand {
             names = "--name",
             paramLabel = "NAME",
             description =
-                    "Sets this device's deviceName before joining. Only for a device that runs no microservice yet.")
+                    "Sets this device's deviceName before pairing. Only for a device that runs no microservice yet.")
     private String name = "";
 
     @Override
@@ -70,7 +70,7 @@ public final class DeviceJoinCommand extends AionCommand {
         if (!api.get("/api/services").items().isEmpty()) {
             throw CommandFailedException.refused(
                     "--name can't rename this device, because it already runs microservices. Set deviceName in"
-                            + " its services.yml, and join without --name");
+                            + " its services.yml, and repeat this command without --name");
         }
         String yamlText = "deviceName: " + JsonWriter.compact(Json.of(name)) + "\nmicroservices: {}\n";
         FileResponse response = new FileChange(env(), new OutputOption(), "--name", yamlText, Optional.empty())

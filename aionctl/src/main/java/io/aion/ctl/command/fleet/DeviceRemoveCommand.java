@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description =
-                "Stops trusting a device, and closes its connections. Kanban for that device stay queued until it joins again.")
+                "Stops trusting a device, and closes its connections. Kanban for that device stay queued until it is paired again.")
 public final class DeviceRemoveCommand extends AionCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the device.")
@@ -27,9 +27,9 @@ public final class DeviceRemoveCommand extends AionCommand {
         } else if (!unconfirmed.items().isEmpty()) {
             env().printErr(
                             "These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
-                                    + ". An unreachable worker drops the trust when it reconnects. If a worker was paired directly with "
+                                    + ". An unreachable worker stops trusting that device when it reconnects. If a worker was paired directly with "
                                     + name
-                                    + ", run this command there too. A worker with an older AION or --no-manage keeps the trust until it gets its new services.yml.");
+                                    + ", run this command there too. A worker with an older AION or --no-manage trusts that device until it gets its new services.yml.");
         }
         env().printErr("If " + name
                 + " is still running, also run 'aionctl device remove' there to remove this device.");

@@ -27,8 +27,8 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
         name = "devices",
-        description = "Lists configured and joined devices, with their permissions and last connection. For workers,"
-                + " adds health, configuration state, revision and AION version, the least healthy first.")
+        description = "Lists configured and paired devices, with their permissions and last connection. For workers,"
+                + " adds health, configuration state, revision and AION version. The least healthy workers come first.")
 public final class GetDevicesCommand extends ShowCommand {
 
     private static final int OK = 200;

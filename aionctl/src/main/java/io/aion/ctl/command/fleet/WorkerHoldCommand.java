@@ -30,7 +30,7 @@ public abstract class WorkerHoldCommand extends AionCommand {
     @Command(
             name = "hold",
             description =
-                    "Pins a worker to its current revision: it gets no changes or rollbacks until you release it.")
+                    "Pins a worker to its current revision of services.yml. The worker gets no changes or rollbacks until you release it.")
     public static final class Hold extends WorkerHoldCommand {}
 
     /** Lets a pinned worker receive changes again. */

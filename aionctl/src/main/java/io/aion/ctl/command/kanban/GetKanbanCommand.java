@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists or exports kanban from the log. */
-@Command(name = "kanban", description = "Lists finished kanban from the log, newest first.")
+@Command(name = "kanban", description = "Lists the kanban that microservices have output, from the kanban log, newest first.")
 public final class GetKanbanCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
@@ -38,13 +38,13 @@ public final class GetKanbanCommand extends ShowCommand {
     /** The maximum number of kanban in one response. */
     private static final int MAX_LIMIT = 1_000;
 
-    @Option(names = "--flow", paramLabel = "FLOW", description = "Lists only the kanban of this flow.")
+    @Option(names = "--flow", paramLabel = "FLOW", description = "Lists only the kanban with this flow id (an initial kanban and all kanban derived from it).")
     private @Nullable String flow;
 
     @Option(
             names = "--service",
             paramLabel = "SERVICE",
-            description = "Lists only the kanban that this microservice finished.")
+            description = "Lists only the kanban that this microservice has output.")
     private @Nullable String service;
 
     @Option(
@@ -80,7 +80,7 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Option(
             names = "--files",
-            description = "With --save: also copies the files of the kanban into the folder FILE.files.")
+            description = "With --save: also copies the files attached to the kanban into the folder FILE.files.")
     private boolean withFiles;
 
     @Mixin

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sends a kanban to a microservice. */
-@Command(name = "send", description = "Sends a kanban to a microservice, which starts a new flow.")
+@Command(name = "send", description = "Sends a new kanban to a microservice. The kanban gets a new flow id for 'aionctl trace'.")
 public final class SendCommand extends AionCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")
@@ -38,13 +38,13 @@ public final class SendCommand extends AionCommand {
             names = {"-m", "--metadata"},
             paramLabel = "JSON",
             defaultValue = "{}",
-            description = "Metadata as a JSON object; '@FILE' reads a file, '-' standard input.")
+            description = "Metadata as a JSON object; '@FILE' reads it from a file, and '-' from standard input.")
     private String metadata = "{}";
 
     @Option(
             names = "--file",
             paramLabel = "PATH",
-            description = "Adds an entry to the kanban's fileList. May be repeated.")
+            description = "Adds a file path to the kanban's fileList. May be repeated.")
     private List<String> files = new ArrayList<>();
 
     @Option(names = "--data-path", paramLabel = "PATH", description = "The kanban's dataPath.")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "trace",
-        description = "Shows every hop of a flow with its times, and which of its kanban went to the dead-letter queue."
+        description = "Traces a flow (a kanban and all kanban derived from it): shows each hop with its times, and any dead letters."
                 + " On a master, includes the workers.")
 public final class TraceCommand extends ShowCommand {
 
@@ -35,7 +35,7 @@ public final class TraceCommand extends ShowCommand {
 
     private static final int OK = 200;
 
-    @Parameters(paramLabel = "FLOW", description = "Id of the flow, from 'get kanban' or 'describe'.")
+    @Parameters(paramLabel = "FLOW", description = "Flow id (trace id), as shown by 'aionctl get kanban' or 'aionctl describe'.")
     private String flow = "";
 
     @Mixin

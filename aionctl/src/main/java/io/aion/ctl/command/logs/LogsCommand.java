@@ -60,7 +60,7 @@ public final class LogsCommand extends AionCommand {
     @Option(
             names = {"--lines", "--tail"},
             paramLabel = "N",
-            description = "Number of recent lines to show; -1 for the maximum. Default: 100; with --since, -1.")
+            description = "Number of recent lines to show; -1 for the maximum. Default: 100, or the maximum with --since.")
     private @Nullable Integer lineCount;
 
     @Option(
@@ -73,8 +73,8 @@ public final class LogsCommand extends AionCommand {
     @Option(
             names = {"-f", "--follow"},
             description =
-                    "Streams new lines until Ctrl-C. Reconnects when AION restarts or closes the stream, and skips"
-                            + " the lines printed in between.")
+                    "Streams new lines until Ctrl-C. Reconnects when AION restarts or closes the stream. Does not show"
+                            + " the lines printed while disconnected.")
     private boolean follow;
 
     @Option(

@@ -55,7 +55,7 @@ final class StoredLogs {
     static String validateTime(String from) {
         if (!TIME_PATTERN.matcher(from).matches()) {
             throw CommandFailedException.usage(
-                    "--since must be 90s, 15m, 2h, 7d or a time such as 2026-01-31T10:20:30Z, not '" + from + "'");
+                    "--since must be an age (90s, 15m, 2h, 7d) or a time (2026-01-31T10:20:30Z), not '" + from + "'");
         }
         return from;
     }

@@ -24,18 +24,18 @@ public abstract class RolloutControlCommand extends AionCommand {
     /** Pauses a roll-out. */
     @Command(
             name = "pause",
-            description = "Pauses the roll-out before its next step. AION still evaluates the current step.")
+            description = "Pauses the roll-out before the next group of workers. AION still checks the current group for failures.")
     public static final class Pause extends RolloutControlCommand {}
 
     /** Resumes a roll-out. */
-    @Command(name = "resume", description = "Resumes a paused roll-out. A stopped roll-out restarts with one device.")
+    @Command(name = "resume", description = "Resumes a paused roll-out. If AION stopped the roll-out, it starts over with one worker.")
     public static final class Resume extends RolloutControlCommand {}
 
     /** Sends the change to all remaining workers at once. */
     @Command(
             name = "promote",
             description =
-                    "Sends the change to all workers now, even if the roll-out was stopped. If no kanban has tested"
-                            + " the change yet, AION still reverts it when kanban fail later.")
+                    "Sends the change to all workers now, even if the roll-out was stopped. If the changed microservices"
+                            + " have not processed any kanban yet, AION still rolls the change back if they fail later.")
     public static final class Promote extends RolloutControlCommand {}
 }

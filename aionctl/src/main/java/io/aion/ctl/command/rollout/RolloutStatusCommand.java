@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 /** Follows a roll-out until it ends, like {@code kubectl rollout status}. */
 @Command(
         name = "status",
-        description = "Follows the roll-out until it ends, then shows its steps and figures. Exits with 7 if it was"
-                + " reverted, and with 8 if it has waited five minutes for kanban.")
+        description = "Follows the roll-out until it ends, then shows its stages and metrics. Exits with 7 if it was"
+                + " reverted, and with 8 if it has waited five minutes for kanban to reach the changed microservices.")
 public final class RolloutStatusCommand extends AionCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -62,7 +62,7 @@ public final class RolloutStatusCommand extends AionCommand {
         output.show(env(), rollout, width -> RolloutText.lines(rollout, width));
         if (isWaitingForKanban(rollout)) {
             env().printErr(
-                            "The roll-out continues automatically when kanban arrive. To give all workers the change now: aionctl rollout promote");
+                            "The roll-out continues automatically when kanban reach the changed microservices. To give all workers the change now: aionctl rollout promote");
             return ExitCode.UNTRIED;
         }
         if (!isRolledBack(rollout)) {

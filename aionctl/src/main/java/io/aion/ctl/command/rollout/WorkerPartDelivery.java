@@ -47,7 +47,7 @@ public final class WorkerPartDelivery {
         }
         if (anyInState(workers, "refused")) {
             throw CommandFailedException.refused(
-                    "the file is in effect, but not on every worker. AION keeps trying; 'aionctl get devices' shows the progress");
+                    "services.yml was applied on the master, but not on every worker. AION keeps trying; 'aionctl get devices' shows the progress");
         }
     }
 

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "drain",
-        description = "Empties the queues of a microservice or of instances that were removed from services.yml. Stops"
-                + " those instances, then moves the kanban to the dead-letter queue (see 'aionctl dead') or to"
+        description = "Empties the queues left after you remove a microservice from services.yml or reduce its scale. Stops"
+                + " the removed instances, then moves the kanban to the dead-letter queue (see 'aionctl dead') or to"
                 + " another microservice.")
 public final class DrainCommand extends AionCommand {
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "env",
         description =
-                "Prints an instance's variables as a .env file, to run its program in an IDE. The only password included is RabbitMQ's.")
+                "Prints an instance's environment variables as a .env file, to run its program in an IDE. The only password included is RabbitMQ's.")
 public final class EnvCommand extends AionCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")

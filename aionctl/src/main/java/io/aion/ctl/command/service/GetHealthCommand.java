@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 /** Lists the health alerts of a device. */
 @Command(
         name = "health",
-        description = "Lists the health alerts (troubles) of the device and its workers, and the daily disk writes.")
+        description = "Lists the health alerts of the device and its workers, and the daily disk writes.")
 public final class GetHealthCommand extends ShowCommand {
 
     @Mixin

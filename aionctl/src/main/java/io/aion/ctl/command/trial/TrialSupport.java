@@ -82,7 +82,7 @@ final class TrialSupport {
         SpanStart start = SpanStart.find(api, from.minus(leadTime));
         if (!start.isStateKnown()) {
             env.printErr("warning: AION does not know the state of " + String.join(", ", statefulRules)
-                    + " before this time range, so earlier alarms and kept fields are missing"
+                    + " before this time range, so earlier alarms and remembered field values are missing"
                     + start.nextKnownStart()
                             .map(time -> ". To start from a known state, use --since " + time.plus(leadTime))
                             .orElse(""));

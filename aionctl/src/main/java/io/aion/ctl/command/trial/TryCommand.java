@@ -68,7 +68,7 @@ public final class TryCommand extends AionCommand {
             names = "--recording",
             paramLabel = "FILE",
             description =
-                    "Reads a file saved by 'get kanban --save' instead of the log, and needs no AION. Every rule then runs.")
+                    "Reads a file saved by 'get kanban --save' instead of the log, so AION need not be running. Runs every rule, changed or not.")
     private @Nullable Path recordingFile;
 
     @Option(
@@ -112,7 +112,7 @@ public final class TryCommand extends AionCommand {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Appends a test of the first difference to this file, such as services.test.yml.")
+            description = "Generates a test from the first output that differs, and appends it to this file, such as services.test.yml.")
     private @Nullable Path testFile;
 
     @Option(names = "--events", description = "Prints the progress and the final result as JSON Lines.")
@@ -137,7 +137,7 @@ public final class TryCommand extends AionCommand {
         if (scope.executed().isEmpty() && scope.observed().isEmpty()) {
             String message = runAll
                     ? "The file has no rule or program for a dry run. Built-in connectors never run in a dry run."
-                    : "No rule, program or edge has changed. Add --all to run the rules and programs anyway.";
+                    : "No rule, program or route has changed. Add --all to run the rules and programs anyway.";
             env().printErr(message);
             if (jsonEvents) {
                 Instant now = env().clock().instant();

@@ -26,7 +26,7 @@ public final class WebUserAddCommand extends AionCommand {
             paramLabel = "ROLE",
             required = true,
             description =
-                    "Role: screen (may use your pages and shelve their alarms), viewer (read-only), or operator (may change"
+                    "Role: screen (may use the custom pages in services.yml and suppress their alarms), viewer (read-only), or operator (may change"
                             + " everything and run any program).")
     private String role = "";
 

@@ -63,8 +63,8 @@ final class LateRowDetector {
                         .filter(_ -> readsTable(queryService, tableService))
                         .ifPresent(run -> failures.add(
                                 queryService + " runs its query for " + run.getKey() + " before " + tableService
-                                        + " has stored the last window, so that window is missing from every report; set the"
-                                        + " schedule's 'wait' a few seconds longer than the window's"))));
+                                        + " has stored the last time window, so that window is missing from every report. Set the"
+                                        + " schedule's 'wait' a few seconds longer than the window rule's 'wait'"))));
         return failures;
     }
 

@@ -95,7 +95,7 @@ public final class TestFile {
                         .error(
                                 answer.position(),
                                 "'" + answer.key() + "' is a rule, which computes its own outputs",
-                                "to simulate its outputs, use 'from'");
+                                "to simulate its outputs, use a test step with 'from'");
             }
             answers.put(
                     answer.key(), parseKanban(reader.fields(answer.value(), "an answer", List.of("key", "metadata"))));
@@ -210,7 +210,7 @@ public final class TestFile {
         if (text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= scale) {
             return Integer.parseInt(text);
         }
-        reader.reportError(node, "'number: " + text + "' is not an instance of the sender", "its scale is " + scale);
+        reader.reportError(node, "'number: " + text + "' is not a valid instance number of the sender", "its scale is " + scale);
         return 1;
     }
 

@@ -10,7 +10,7 @@ public record UntriedService(String name, UntriedReason reason) {
         /** A changed source: a microservice that gets its data from outside the pipeline. */
         SOURCE("it has changed, but it is a source, and the log does not have its raw input"),
         /** A changed program that the user did not allow to run. */
-        PROGRAM("it has changed, and was not allowed to run"),
+        PROGRAM("it has changed, but you did not allow this program to run"),
         NO_KANBAN("no kanban of this time range reached it"),
         /** The span, which is the dry run's time range, is too short. */
         SHORT_SPAN("its outputs depend on kanban outside the time range; try a longer time range"),

@@ -47,9 +47,9 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         for (String name : intermediates) {
             if (wiring.keepsState(name)
                     && wiring.file().microservice(name).orElseThrow().has(Trait.HANDS_ON_EACH)) {
-                throw CommandFailedException.refused("nothing was sent: the fields that " + name
-                        + " kept at that time are unknown, so wrong values would replace correct ones; start the time"
-                        + " range later");
+                throw CommandFailedException.refused("nothing was sent: the field values that the rule " + name
+                        + " remembered at the start of the time range are unknown, so wrong values would replace correct ones. Use a later"
+                        + " --since");
             }
         }
     }
@@ -96,7 +96,7 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         if (target.isRule() || wiring.senders(name).isEmpty()) {
             throw CommandFailedException.refused(name
                     + (target.isRule()
-                            ? " is a rule, and a replay does not send to live rules"
+                            ? " is a rule, so it can't be the target of a replay"
                             : " receives no kanban from any microservice on this device"));
         }
     }

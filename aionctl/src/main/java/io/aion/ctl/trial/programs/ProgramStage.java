@@ -196,7 +196,7 @@ final class ProgramStage implements Stage {
                                 ? "did not read its queue within " + timeoutText
                                         + "; only programs that connect to RabbitMQ can run here"
                                 : "did not respond to any kanban for " + timeoutText
-                                        + "; if it needs longer, use --wait");
+                                        + "; if it needs longer, increase --wait");
             }
         }
     }

@@ -70,7 +70,7 @@ final class SpreadsheetCells {
                 : fileSeparator
                         .get()
                         .orElseThrow(() -> new IllegalArgumentException(cell
-                                + " is ambiguous: its separator could mark decimals or thousands; add a 0 to its decimals, or"
+                                + " is ambiguous: its separator could mark decimals or thousands. For decimals, append a 0. For thousands,"
                                 + " remove the separator"));
         // Remove the thousands separators, and use an ASCII minus and a decimal point.
         return cell.replace('−', '-')
