@@ -7,7 +7,7 @@
 # warning 18:36 'nodePort' has an effect only with 'network: NodePort'
 # warning 18:36 nodePort 8080 is not within 30000 to 32767
 # warning 18:66 'Bidirectional' needs 'privileged: yes' on Kubernetes
-# warning 19:65 with 'scale: 2' each instance needs nodePort 30080
+# warning 19:65 with 'scale: 2', all instances would use nodePort 30080
 # warning 20:51 'priority' applies only to kanban that go to another device
 # warning 21:27 'fast' has no effect with 'withoutKanban: yes'
 microservices:

@@ -1,4 +1,4 @@
-# error 10:19 the names of device and service are too long: the name of their queue has 257 bytes, RabbitMQ allows 255
+# error 10:19 the device name and the microservice name are too long together: the name of their queue has 257 bytes, RabbitMQ allows 255
 devices:
   d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d.d:
     addr: 10.0.0.1

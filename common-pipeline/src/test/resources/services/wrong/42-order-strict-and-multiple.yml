@@ -1,4 +1,4 @@
-# error 5:12 'order: strict' keeps the order, but 'multiple: yes' does not
+# error 5:12 'order: strict' can't be combined with 'multiple: yes'
 # error 8:12 'order: stirct' is not one of normal, strict (did you mean strict?)
 microservices:
   a:

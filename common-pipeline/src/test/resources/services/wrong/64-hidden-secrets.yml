@@ -1,4 +1,4 @@
-# error 6:32 '***' is what AION shows in place of a secret, not the secret itself (write the secret again
+# error 6:32 '***' is what AION shows in place of a secret, not the secret itself (write the real value
 # error 10:20 '***' is what AION shows in place of a secret
 # error 11:21 '***' is what AION shows in place of a secret
 devices:

@@ -104,8 +104,8 @@ final class AlarmTrigger {
             return missingNumber();
         }
         if (cells.get("polarity") instanceof String cell && mode.meaning() != Meaning.CLEAR) {
-            warnings.accept("AION ignores '" + cell + "', so the alarm is raised while '" + tag
-                    + "' is true (if that is wrong, add a column Condition, as in = 0 or > 80)");
+            warnings.accept("AION ignores the cell '" + cell + "', so the alarm is raised while '" + tag
+                    + "' is true (to change that, add a column 'Condition' with a value such as = 0 or > 80)");
         }
         isUnstated = mode.meaning() != Meaning.SET && mode.meaning() != Meaning.CLEAR;
         cells.put("high", "0");
@@ -141,7 +141,7 @@ final class AlarmTrigger {
                 && (suffix.group(1).length() > 1 || !name.equals(tag))) {
             if (isValue) {
                 warnings.accept("because of the name '" + name + "', AION reads " + number
-                        + " as a limit (for a fault code, write = " + number + ")");
+                        + " as a limit, not as a fault code (to match exactly this value, write = " + number + ")");
             }
             compare(ConditionPhrase.of(suffix.group(1), tag).meaning(), limit);
             return Comparison.NAMED_LEVEL;
@@ -155,7 +155,7 @@ final class AlarmTrigger {
 
     /** Returns the message for a limit that does not say which values raise the alarm. */
     static String noDirection(String number) {
-        return "the limit '%1$s' has no direction (write > %1$s, < %1$s or = %1$s)".formatted(number);
+        return "the limit '%1$s' has no comparison operator (write > %1$s, < %1$s or = %1$s)".formatted(number);
     }
 
     private Comparison compare(Meaning meaning, ConditionPhrase limit) {

@@ -52,7 +52,7 @@ final class LimitRow {
         check(!row.hasExtraCells(), "the row has more cells than the header (put quotes around a cell with a comma)");
         check(
                 !tag.isEmpty() && tag.length() <= 256 && !tag.contains("\n"),
-                "the row needs a tag of one line and at most 256 characters");
+                "the row needs a tag name of at most 256 characters, without line breaks");
         String bit = cells.getOrDefault("bit", "0");
         check(bit.matches("[0-9]{1,5}"), "the bit '" + bit + "' is not a decimal number");
         AlarmTrigger trigger = format.isAlarmList ? new AlarmTrigger(cells, errors::add, warnings::add) : null;
@@ -145,7 +145,7 @@ final class LimitRow {
         TagPath path = parseTagPath(cell);
         if ((path.word() == null && cell.matches("(?s).*[\\s<>=].*"))
                 || ENABLED_BY_WORD.containsKey(cell.toLowerCase(Locale.ROOT))) {
-            warnings.add("the alarm ignores its condition '" + cell + "', unless a reading has a tag of that name");
+            warnings.add("the condition '" + cell + "' is read as a tag name, so the alarm ignores it unless such a tag exists");
         }
         return path;
     }
@@ -188,7 +188,7 @@ final class LimitRow {
             // "1,500" counts as a decimal only if another number, such as "0,5", shows that the file uses that
             // separator.
             format.hasAmbiguousNumber = true;
-            String fix = " (for a decimal, append a 0; for thousands, remove the separator)";
+            String fix = " (if it is a decimal fraction, append a 0; otherwise remove the separator)";
             if (format.isSecondPass && !format.decimalSeparators.contains(matcher.group(1))) {
                 onInvalid.accept("'" + cell + "' may contain a thousands separator" + fix);
                 return null;

@@ -45,7 +45,7 @@ public final class LimitsFile extends ListFile {
 
     private static final String NO_TRIGGER_WARNING =
             "these lines have no condition or limit, so they raise an alarm while their"
-                    + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column Condition)";
+                    + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column named 'Condition')";
 
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
     private final Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
@@ -164,7 +164,7 @@ public final class LimitsFile extends ListFile {
                     && !knownFields.contains(Limit.fieldOf(TagValues.wordOf(tag)))
                     && Stream.of(tag.split("[.\\[]")).noneMatch(knownNames::contains)
                     && !knownNames.containsAll(List.of(tag.split("/", 2)))) {
-                warning(line, "no microservice that sends to this alarm reads '" + tag + "' (check its spelling)");
+                warning(line, "the tag '" + tag + "' is not read by any microservice that sends to this alarm (check its spelling)");
             }
         });
     }
@@ -179,13 +179,13 @@ public final class LimitsFile extends ListFile {
             if (ranges.contradicts(limit)) {
                 String number =
                         BigDecimal.valueOf(limit.high()).stripTrailingZeros().toPlainString();
-                String bitHint = ranges.isFloatingPoint(limit.field()) ? "" : ". To test one bit, name it in the tag";
+                String bitHint = ranges.isFloatingPoint(limit.field()) ? "" : ". To test one bit, add its number to the tag, as in 'status bit 2'";
                 reject(source, limit.tag(), List.of(AlarmTrigger.noDirection(number) + bitHint));
             } else if (!sides.isEmpty()) {
                 String reason = Coverage.unreachableReason(sides);
                 warning(
                         source.line(),
-                        "'" + limit.key() + "' is not monitored: " + reason + " (correct the row or the type)");
+                        "'" + limit.key() + "' is not monitored: " + reason + " (correct the limit or the tag's data type)");
             } else if (limit.terms().comparison() == Comparison.UNEQUAL
                     && limit.high() == 0
                     && ranges.isNumber(limit.field())) {
@@ -221,7 +221,7 @@ public final class LimitsFile extends ListFile {
         Predicate<Set<String>> headerTest =
                 columns -> LimitColumns.isLimitsHeader(columns) || (mayBeAlarmList && AlarmRows.isHeader(columns));
         if (content.length > MAX_BYTES) {
-            error(1, "the file has more than " + (MAX_BYTES >> 20) + " MiB (divide it among several alarms)");
+            error(1, "the file has more than " + (MAX_BYTES >> 20) + " MiB (divide it among several alarm rules)");
         } else if (read(content, LimitColumns.HEADERS, headerTest) == 0) {
             error(
                     1,
@@ -232,7 +232,7 @@ public final class LimitsFile extends ListFile {
         if (extremePriorityLine > 0 && format.priorityScale.mayBeReversed()) {
             warning(
                     extremePriorityLine,
-                    "AION takes the lowest number for the highest priority, but in Ignition 4 is the highest"
+                    "AION treats the lowest number as the highest priority, but lists from Ignition SCADA use 4 for the highest"
                             + " (write high, medium or low instead)");
         }
         // A disabled row becomes a limit without bounds. For that row's machine, it overrides a row that applies to all
@@ -256,7 +256,7 @@ public final class LimitsFile extends ListFile {
                 && header.get(index).contains("%")) {
             warning(
                     1,
-                    "'" + header.get(index) + "' is read in the unit of the value, not as a percentage of its limit");
+                    "'" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
         }
     }
 

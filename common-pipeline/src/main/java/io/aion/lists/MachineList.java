@@ -65,7 +65,7 @@ public final class MachineList extends ListFile {
         } else if (names.isEmpty() || names.size() > MAX_MACHINES) {
             error(
                     headerLine,
-                    "the list has " + names.size() + " machines, but a microservice takes 1 to " + MAX_MACHINES);
+                    "the list has " + names.size() + " machines, but one microservice supports 1 to " + MAX_MACHINES);
         }
     }
 

@@ -58,7 +58,7 @@ public final class TagList extends ListFile {
             list.cannotStart(
                     connector, "no line has the headers 'name' and 'address' (add them, and save the file as CSV)");
         } else if (list.validTagCount == 0) {
-            list.cannotStart(connector, "the list has no readable tag (correct the addresses and types)");
+            list.cannotStart(connector, "the list has no tag that AION can read (correct the addresses and types)");
         } else if (list.validTagCount > MAX_TAGS) {
             list.cannotStart(
                     connector,

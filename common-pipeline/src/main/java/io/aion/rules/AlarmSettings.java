@@ -88,7 +88,7 @@ final class AlarmSettings {
         expiry = Expiry.of(settings);
         if (expiry.afterMillis() > 0 && expiry.afterMillis() <= delayMillis) {
             settings.addError(
-                    "'forgetAfter' would delete the state before the alarm is raised",
+                    "'forgetAfter' is too short: the rule would forget a pending alarm before raising it",
                     "make it longer than '" + (hasSilence ? "silence" : "for") + "'",
                     Expiry.SETTING);
         }
@@ -214,7 +214,7 @@ final class AlarmSettings {
         if (raiseMatcher.group(2).equals(clearMatcher.group(2))
                 || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
             settings.addWarning(
-                    "is also true for some values that raise the alarm, but such values never clear the alarm",
+                    "overlaps with 'when'. A value that meets both conditions does not clear the alarm",
                     "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ")
                             + raiseMatcher.group(3),
                     "until");

@@ -153,7 +153,7 @@ final class ComputeRule implements Rule {
         Object value = keyExpression.get().evaluateToJson(metadata, scope);
         if (value == null || value instanceof Map || value instanceof List) {
             throw new RuleRefusalException(
-                    "'key' gives " + Metadata.describeType(value) + ", but a connection key is a text");
+                    "the expression in 'key' returns " + Metadata.describeType(value) + ", but a connection key must be a string");
         }
         return value.toString();
     }

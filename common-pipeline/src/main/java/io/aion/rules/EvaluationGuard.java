@@ -128,7 +128,7 @@ final class EvaluationGuard {
         openNodes.push(node);
         retainedBytesOnEntry.push(retainedBytes);
         if (++steps > MAX_STEPS) {
-            fail("the expression takes more than " + MAX_STEPS + " steps");
+            fail("the expression takes more than " + MAX_STEPS + " steps to evaluate");
         }
         if (openNodes.size() > MAX_DEPTH) {
             fail("the expression is nested more than " + MAX_DEPTH + " levels deep");
@@ -158,7 +158,7 @@ final class EvaluationGuard {
         switch (result) {
             case String text
             when text.length() > MAX_TEXT_LENGTH ->
-                fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
+                fail("the expression would create a text longer than " + MAX_TEXT_LENGTH + " characters");
             case List<?> list -> checkList(list, parent);
             case Number number -> checkNumber(number, node, parent);
             case null, default -> {}
@@ -225,7 +225,7 @@ final class EvaluationGuard {
 
     private void checkList(List<?> list, Symbol parent) {
         if (list.size() > MAX_ELEMENTS) {
-            fail("a list would have more than " + MAX_ELEMENTS + " elements");
+            fail("the expression would create a list of more than " + MAX_ELEMENTS + " elements");
         }
         // A path returns a single value wrapped in a list.
         if (list.size() == 1 && list.getFirst() instanceof Number number) {
@@ -239,14 +239,14 @@ final class EvaluationGuard {
                 || (number instanceof Long integer && (integer > MAX_EXACT_INTEGER || integer < -MAX_EXACT_INTEGER));
         if (isBeyondExactRange && (isOperator(parent, EXACT_OPERATORS) || producesNumber(node))) {
             fail(
-                    "JSONata would round a whole number above 2^53; leave the number unchanged, or convert it with $string(...) to compare it");
+                    "JSONata would round a whole number above 2^53. Do not calculate with such a number. To compare it, convert it with $string(...)");
         }
         if (Math.abs(number.doubleValue()) >= 0x1p63
                 && Set.of("formatInteger", "formatBase").contains(SyntaxTree.calledName(parent))) {
             fail("$" + SyntaxTree.calledName(parent) + " takes only numbers below 2^63");
         }
         if (SyntaxTree.calledName(parent).equals("pad") && Math.abs(number.doubleValue()) > MAX_TEXT_LENGTH) {
-            fail("a text would be longer than " + MAX_TEXT_LENGTH + " characters");
+            fail("the expression would create a text longer than " + MAX_TEXT_LENGTH + " characters");
         }
     }
 

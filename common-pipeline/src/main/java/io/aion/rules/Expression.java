@@ -161,13 +161,13 @@ final class Expression {
     private @Nullable Object toJson(@Nullable Object value, int[] count) {
         if (++count[0] > EvaluationGuard.MAX_ELEMENTS) {
             throw new RuleRefusalException(
-                    "'" + settingName + "' gives more than " + EvaluationGuard.MAX_ELEMENTS + " values");
+                    "'" + settingName + "' returns more than " + EvaluationGuard.MAX_ELEMENTS + " values");
         }
         return switch (value) {
             case null -> null;
             case Double number
             when !Double.isFinite(number) ->
-                throw new RuleRefusalException("'" + settingName + "' gives a number that is not finite");
+                throw new RuleRefusalException("'" + settingName + "' returns a number that is not finite");
             case String _, Boolean _, Number _ -> value;
             case List<?> list -> {
                 List<@Nullable Object> copy = new ArrayList<>();
@@ -182,7 +182,7 @@ final class Expression {
             case Object other when Jsonata.NULL_VALUE.equals(other) -> null;
             default ->
                 throw new RuleRefusalException(
-                        "'" + settingName + "' gives a function, not a value; call it, as in: $sum(a)");
+                        "'" + settingName + "' returns a function, not a value; call it, as in: $sum(a)");
         };
     }
 
@@ -204,7 +204,7 @@ final class Expression {
             int offset = Math.max(0, SyntaxTree.position(node) - name.length() - 2);
             if (RANDOM_FUNCTIONS.contains(name)) {
                 throw new InvalidTextException(
-                        offset, "calls $" + name + ", but a rule must give the same result each time", "");
+                        offset, "calls $" + name + ", which is not allowed: a rule must give the same result each time", "");
             }
             // A built-in function evaluates to a value on its own, while an unknown name gives null.
             if (!name.isEmpty()

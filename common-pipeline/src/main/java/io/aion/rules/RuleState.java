@@ -177,11 +177,11 @@ public final class RuleState {
             throw new RuleRefusalException(
                     "the rule already tracks " + MAX_ENTRIES + " values of 'by', which is its limit;"
                             + " choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
-                            + " With 'limits', divide the file among several alarms");
+                            + " If the rule uses 'limits', divide that CSV file among several alarm rules");
         }
         if (newBytes > MAX_BYTES) {
             throw new RuleRefusalException("the rule would have to store more than " + (MAX_BYTES >> 20)
-                    + " MiB; send it smaller kanban, or fewer values of 'by'");
+                    + " MiB; send it smaller kanban, or choose a 'by' field with fewer values");
         }
         return new Step(step.outputs(), step.written(), removedNames);
     }

@@ -70,7 +70,7 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
         }
         if (value instanceof String text && text.length() > MAX_KEY_LENGTH) {
             throw new RuleRefusalException(
-                    by + " has more than " + MAX_KEY_LENGTH + " characters, which is the limit of 'by'");
+                    by + " has more than " + MAX_KEY_LENGTH + " characters, which is the maximum for a 'by' field");
         }
         return Map.of(by, value);
     }

@@ -149,7 +149,7 @@ final class WindowRule implements Rule {
             throw new RuleRefusalException(
                     "the kanban is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
                             + RuleTimeFormat.format(windows.closedUntil)
-                            + " are closed. A longer 'wait' keeps them open",
+                            + " are closed. To accept later kanban, increase 'wait'",
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
         windows.group = new HashMap<>(series.groupIn(input.metadata()));

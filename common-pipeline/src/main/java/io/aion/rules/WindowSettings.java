@@ -129,7 +129,7 @@ final class WindowSettings {
                 && lengthMillis > 60 * MINUTE_MILLIS
                 && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.addWarning(
-                    "counts from midnight in UTC, not in " + zone,
+                    "aligns the windows to midnight in UTC, not in " + zone,
                     "for local days or shifts, use 'cron', as in cron: \"0 0 * * *\"",
                     "every");
         }

@@ -47,20 +47,20 @@ public final class WorkBudget {
     public void check() {
         if (growthBytes > MAX_GROWTH_BYTES) {
             throw new RuleRefusalException("the kanban would grow by more than " + (MAX_GROWTH_BYTES >> 20)
-                    + " MiB, here or in the rules that follow. "
+                    + " MiB in this rule and the rules that follow. "
                     + (splitParts > 1
-                            ? "'split' copies all other fields into each output. Filter with 'where', 'drop' fields"
+                            ? "'split' copies all other fields into each output. Filter with 'where', remove fields with 'drop'"
                                     + " in an earlier compute rule, or check the tags with an alarm that has 'limits'"
                             : "Put large data in a file"));
         }
         if (splitParts > MAX_SPLIT_PARTS) {
             throw new RuleRefusalException("'split' would turn this kanban into more than " + MAX_SPLIT_PARTS
-                    + " kanban, here and in the rules that follow; send shorter lists, or filter with 'where'");
+                    + " kanban in this rule and the rules that follow; send shorter lists, or filter with 'where'");
         }
         if (steps > MAX_STEPS) {
             throw new RuleRefusalException(
                     "processing the kanban takes more than " + MAX_STEPS
-                            + " steps, here or in the rules that follow; compute the values that all elements share before 'split'");
+                            + " steps to evaluate in this rule and the rules that follow. Compute values that all list elements share in a rule before 'split'");
         }
     }
 }

@@ -76,7 +76,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
             return alarms.stream()
                     .filter(OriginSettings::hasLimits)
                     .findFirst()
-                    .map(alarm -> mixes("the tags and levels of '" + alarm.name() + "'", "remove 'by'"));
+                    .map(alarm -> mixes("the alarms for different tags and limits from '" + alarm.name() + "'", "remove 'by'"));
         }
         List<String> fields = inherited.fields();
         // A window behind an alarm counts its outputs, and hides none.
@@ -106,7 +106,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         && (!Collections.disjoint(dropped, needed) || (isNamed && dropped.contains("machine"))))
                 .findFirst()
                 .map(node -> mixes(
-                        "the origins whose names '" + node.name() + "' drops",
+                        "kanban of several sources, because '" + node.name() + "' drops the fields that identify them",
                         "drop those fields only after the alarm"));
     }
 

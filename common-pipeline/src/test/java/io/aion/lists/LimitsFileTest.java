@@ -119,7 +119,7 @@ class LimitsFileTest {
                         .errors())
                 .extracting(error -> error.split(":")[1])
                 .containsExactly("3", "4");
-        assertThat(file("Tag,Limit\nheat,80").errors().toString()).contains("no direction");
+        assertThat(file("Tag,Limit\nheat,80").errors().toString()).contains("no comparison operator");
     }
 
     @Test
@@ -218,13 +218,13 @@ class LimitsFileTest {
 
         assertThat(file.faults())
                 .containsExactlyInAnyOrder(
-                        "a.csv:4: error: the row needs a tag of one line and at most 256 characters",
+                        "a.csv:4: error: the row needs a tag name of at most 256 characters, without line breaks",
                         "a.csv:5: error: the low limit is above the high limit",
                         "a.csv:6: error: the high '80 bar' is not a plain number, as in 80 or -0.5",
                         "a.csv:7: warning: the hysteresis is negative. The alarm works without this setting",
                         "a.csv:8: warning: the hysteresis is wider than the range from low to high. The alarm works without this setting",
                         "a.csv:9: error: the row has more cells than the header (put quotes around a cell with a comma)",
-                        "a.csv:10: error: '1,200' may contain a thousands separator (for a decimal, append a 0; for thousands, remove the separator)",
+                        "a.csv:10: error: '1,200' may contain a thousands separator (if it is a decimal fraction, append a 0; otherwise remove the separator)",
                         "a.csv:11: error: a quote is not closed");
         assertThat(file.limits().isComplete()).isFalse();
     }

@@ -87,7 +87,7 @@ class AlarmSeriesTest {
         assertThat(warnings("window: {every: 9s, fields: {heat.max: [max]}}" + window("press")))
                 .contains("write by: press");
         assertThat(warnings("alarm: {by: tag, when: alarm.state = 'raised'}" + sender("m1", LIMITS)))
-                .contains("the tags and levels of 'm1'", "remove 'by'");
+                .contains("different tags and limits from 'm1'", "remove 'by'");
     }
 
     @Test

@@ -61,7 +61,7 @@ class ExpressionTest {
         refuses("raw / 0", "division by zero");
         refuses("0 / 0 > 1", "a division has no result");
         refuses("parts[mm > 5]", "has no value");
-        refuses("$sum", "gives a function");
+        refuses("$sum", "returns a function");
         refuses("$error('too warm')", "too warm");
     }
 
@@ -81,8 +81,8 @@ class ExpressionTest {
         refuses("($f := function($n) {$f($n + 1)}; $f(0))", "steps");
         refuses("($f := function($n) {1 + $f($n + 1)}; $f(0))", "levels deep");
         refuses("[1..9000000]", "elements");
-        refuses("($f := function($t) {$f($t & $t)}; $f('a'))", "a text would be longer");
-        refuses("$pad('a', 2000000000)", "a text would be longer");
+        refuses("($f := function($t) {$f($t & $t)}; $f('a'))", "would create a text longer");
+        refuses("$pad('a', 2000000000)", "would create a text longer");
     }
 
     @Test
@@ -136,7 +136,7 @@ class ExpressionTest {
         gives("$contains('STÖRUNG', /störung/i)", "true");
         refuses("$toMillis('1.3.26', '[D].[M].[Y]')", "a year of four digits");
         refuses("$toMillis('20260301')", "needs a format string");
-        refuses("$number('72F')", "not a number");
+        refuses("$number('72F')", "needs a numeric text");
         refuses("$formatNumber(1, '#,##,##0')", "does not support this format string");
         refuses("$now('[Q]')", "$now can't work with these arguments");
     }
@@ -168,8 +168,8 @@ class ExpressionTest {
         warns("'Door Open'", "uses no field");
         warns("温度　> 80", "as the name of a field");
         warns("温度(℃) > 80", "calls the field 温度");
-        warns("state = 'jam' or 'fault'", "only a text");
-        warns("2 < x < 8", "result of a comparison");
+        warns("state = 'jam' or 'fault'", "a quoted text instead of a condition");
+        warns("2 < x < 8", "chains two comparisons");
         warns("$now('[H]', 'Europe/Berln') = '6'", "time zone");
         for (String right :
                 List.of("true", "$sender = 'm1'", "`a b` > 1", "($n := 2; a#$i[$i < $n])", "$map(a, $string)")) {

@@ -68,8 +68,8 @@ class RuleChecksTest {
         String next = "\n    nextService: {default: [], clear: [], seen: []}";
         assertThat(faults("alarm: {when: bar > 180, until: bar < 185}" + next))
                 .satisfiesExactly(
-                        fault -> assertThat(fault).contains("'until' is also true for some values that raise"),
-                        fault -> assertThat(fault).contains("never sends the key 'clear'"));
+                        fault -> assertThat(fault).contains("'until' overlaps with 'when'"),
+                        fault -> assertThat(fault).contains("never sends kanban with the connection key 'clear'"));
         assertThat(faults("alarm: {when: bar < 5, until: bar >= 6}")).isEmpty();
         assertThat(faults("window: {every: 1d, soFar: 1m, fields: {v: [sum]}}" + next + "\ntimeZone: Asia/Tokyo")
                         .toString())

@@ -92,7 +92,7 @@ public final class ExpressionLinter {
                         && Jsonata.jsonata("$" + value).evaluate(null) == null) {
                     findings.add(new Finding(
                             Math.max(0, SyntaxTree.position(node) - value.length() - 1),
-                            "uses $" + value + ", which has no value",
+                            "uses $" + value + ", which is not a defined variable",
                             "write a field without the dollar sign: " + value));
                 }
             }
@@ -141,14 +141,14 @@ public final class ExpressionLinter {
         if (hasStringLiteral && (operator.equals("and") || operator.equals("or"))) {
             addFinding(
                     node,
-                    "has only a text on one side of '" + operator + "'",
-                    "as in: state in ['jam', 'fault']; " + BACKTICKS_HINT);
+                    "has a quoted text instead of a condition on one side of '" + operator + "'",
+                    "to test several values, write: state in ['jam', 'fault']; " + BACKTICKS_HINT);
         } else if (hasStringLiteral
                 && (isComparison ? operands.stream().allMatch(ExpressionLinter::isLiteral) : !operator.equals("&"))) {
             addFinding(node, "uses '" + operator + "' on a text in quotes, not on a field", BACKTICKS_HINT);
         } else if (operator.matches("[<>]=?")
                 && StrictComparison.OPERATORS.contains(SyntaxTree.operator(operands.getFirst()))) {
-            addFinding(node, "compares the result of a comparison", "as in: 2 < x and x < 8");
+            addFinding(node, "chains two comparisons, which JSONata does not support", "use 'and', as in: 2 < x and x < 8");
         }
     }
 

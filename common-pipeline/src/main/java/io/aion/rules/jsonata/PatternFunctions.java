@@ -110,17 +110,17 @@ public final class PatternFunctions {
     private static List<MatchResult> findMatches(String text, Object pattern, @Nullable Number limit) {
         long max = limit == null ? Long.MAX_VALUE : limit.longValue();
         if (max < 0) {
-            throw new UncomputableException("the limit of a search must not be negative");
+            throw new UncomputableException("the 'limit' argument of $match, $split or $replace must not be negative");
         }
         List<MatchResult> matches = new ArrayList<>();
         Matcher matcher = BoundedPattern.matcherFor(pattern, text);
         // Stop once a match has reached the end of the text, where only an empty match could follow.
         while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
             if (!matches.isEmpty() && matcher.start() == matcher.end()) {
-                throw new UncomputableException("a pattern repeatedly matches the empty text; write + instead of *");
+                throw new UncomputableException("a regular expression repeatedly matches the empty text; write + instead of *");
             }
             if (matches.size() == MAX_MATCHES) {
-                throw new UncomputableException("a pattern matches more than " + MAX_MATCHES + " times");
+                throw new UncomputableException("a search pattern matches more than " + MAX_MATCHES + " times");
             }
             matches.add(matcher.toMatchResult());
         }

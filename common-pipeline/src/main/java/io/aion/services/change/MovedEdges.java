@@ -152,18 +152,18 @@ public record MovedEdges(
             String names = String.join(", ", bypassed.keySet());
             String outcome = awaitsSpill()
                     ? "is too large for the dead-letter queue. The change waits until that backlog is delivered"
-                    : "is not shrinking. That backlog would skip or repeat a step, so it moves to the dead-letter queue";
+                    : "is not shrinking. On the new route, those kanban would skip a microservice or reach one twice, so AION moves them to the dead-letter queue";
             return Fault.warning(
                     1,
                     "this change reroutes kanban around " + names + ", whose backlog " + outcome,
                     "to bypass " + names
-                            + " and keep the backlog on its path, remove only the 'nextService' entry that leads to it,"
+                            + " and still deliver its backlog, remove only the 'nextService' entry that leads to it,"
                             + " and keep its own 'nextService'");
         }
         if (sources.isEmpty()) {
             return Fault.warning(
                     1,
-                    "a queue after " + String.join(", ", senders) + " has a backlog, so this change waits",
+                    "a microservice that receives from " + String.join(", ", senders) + " has a backlog, so this change waits",
                     "the change takes effect automatically, usually within 3 minutes");
         }
         return Fault.warning(
@@ -171,7 +171,7 @@ public record MovedEdges(
                 "this change reroutes kanban, so it waits for the kanban that are still in "
                         + String.join(", ", intermediates),
                 "new kanban from " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
-                        + " If a program in between stalls, its backlog moves to the dead-letter queue");
+                        + " If a microservice on the previous route stalls, its backlog moves to the dead-letter queue");
     }
 
     /**

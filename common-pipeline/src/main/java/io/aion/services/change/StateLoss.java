@@ -77,7 +77,7 @@ public final class StateLoss {
             return warning(
                     newRule.line(),
                     newRule,
-                    "forgets the kept values of " + String.join(", ", droppedFields),
+                    "forgets the values that 'keep' has stored for " + String.join(", ", droppedFields),
                     RECOVERABLE_HINT);
         }
         // A lower scale removes instances together with their state. A window rule loses nothing, because the open
@@ -86,7 +86,7 @@ public final class StateLoss {
                 ? warning(
                         newRule.line(),
                         newRule,
-                        "loses the " + stateDescription + " of each instance above number " + newRule.scale(),
+                        "loses the " + stateDescription + " of each instance with a number above " + newRule.scale(),
                         RECOVERABLE_HINT)
                 : Optional.empty();
     }

@@ -113,7 +113,7 @@ public final class EdgeChecks implements ServicesCheck {
                     edge.positionOf("name"),
                     describeScaleMismatch(edge.sender, target),
                     edge.sender.scale() > target.scale()
-                            ? "pattern \"0\" sends all kanban to instance 1"
+                            ? "to send all kanban to instance 1, set pattern: \"0\""
                             : sharingHint(target));
         }
     }
@@ -141,12 +141,12 @@ public final class EdgeChecks implements ServicesCheck {
                 + "' on " + describeNode(target) + ": AION can't pass kanban between nodes";
         String hint = "give both the same targetNode";
         if (senderNode.isEmpty() || targetNode.isEmpty()) {
-            faults.warning(edge.positionOf("name"), message, hint + ", unless the named node is this node");
+            faults.warning(edge.positionOf("name"), message, hint + ". Ignore this warning if both are in fact the same node");
         } else {
             faults.error(
                     edge.positionOf("name"),
                     message,
-                    hint + ", or join them as workers: aionctl device join CODE --manage");
+                    hint + ", or make each node a worker (a managed device) by running on it: aionctl device join CODE --manage");
         }
     }
 
@@ -154,7 +154,7 @@ public final class EdgeChecks implements ServicesCheck {
         String message = "pattern n between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
                 + "' (scale " + to.scale() + "): ";
         return from.scale() > to.scale()
-                ? message + "instance " + (to.scale() + 1) + " wraps around and sends to instance 1, and so on"
+                ? message + "sender instance " + (to.scale() + 1) + " wraps around and sends to instance 1, and so on"
                 : message
                         + (from.scale() + 1 == to.scale()
                                 ? "instance " + to.scale() + " receives"

@@ -55,6 +55,6 @@ public final class EnvChecks implements ServicesCheck {
         faults.error(
                 position,
                 "'" + Secrets.MASK + "' is what AION shows in place of a secret, not the secret itself",
-                "write the secret again, or its name: ${secret:name}");
+                "write the real value, or refer to a stored secret: ${secret:name}");
     }
 }

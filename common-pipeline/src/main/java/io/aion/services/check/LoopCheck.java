@@ -52,7 +52,7 @@ public final class LoopCheck implements ServicesCheck {
                     draft.keyPositionOf(first, "nextService"),
                     "a loop without a way out: " + String.join(" -> ", listedNames)
                             + "; every connection key leads back into the loop, so kanban circulate forever",
-                    "give one of these microservices a connection key that leaves the loop or ends the flow: 'done: []'");
+                    "give one of these microservices a connection key that leaves the loop or has no receivers, as in 'done: []'");
         }
     }
 

@@ -75,7 +75,7 @@ public final class NameChecks implements ServicesCheck {
             if (length > AMQP_MAX_BYTES) {
                 faults.error(
                         draft.positionOf(service, "nextService", key, index, "device"),
-                        "the names of device and service are too long: the name of their queue has " + length
+                        "the device name and the microservice name are too long together: the name of their queue has " + length
                                 + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
                         "each '.' counts as three bytes");
             }
@@ -91,7 +91,7 @@ public final class NameChecks implements ServicesCheck {
         if (length > AMQP_MAX_BYTES) {
             faults.error(
                     draft.keyPositionAt("devices", device),
-                    "the device's name is too long: the binding to its queue has " + length + " bytes, RabbitMQ allows "
+                    "the device's name is too long: the binding key of its queue has " + length + " bytes, RabbitMQ allows "
                             + AMQP_MAX_BYTES,
                     "each '.' counts as three bytes");
         }
@@ -109,14 +109,14 @@ public final class NameChecks implements ServicesCheck {
                 faults.error(
                         position,
                         "'renamedFrom: " + oldName + "' refers to a microservice that is still in the file",
-                        "remove one of the two");
+                        "remove that microservice, or remove 'renamedFrom'");
             }
             String otherSuccessor = successorsByOldName.putIfAbsent(oldName.toLowerCase(Locale.ROOT), service.name());
             if (otherSuccessor != null) {
                 faults.error(
                         position,
                         "'renamedFrom: " + oldName + "' is also set for '" + otherSuccessor + "'",
-                        "only one of them can take over the kanban");
+                        "only one microservice can take over the queued kanban of the old name");
             }
         }
     }

@@ -82,7 +82,7 @@ public final class OptionChecks implements ServicesCheck {
                         position,
                         "'interval: " + interval.toMillis()
                                 + "' is shorter than a program takes to start; the unit is milliseconds",
-                        "AION skips a start while the microservice still runs");
+                        "AION skips a start if the previous run has not finished");
             }
             if (service.always()) {
                 faults.warning(
@@ -132,7 +132,7 @@ public final class OptionChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionOf(service, "personalData", "folders"),
                     "'folders' is empty, so AION erases no files of '" + service.name() + "'",
-                    "add a folder, or remove 'folders' if all its files contain personal data");
+                    "add a folder, or remove 'folders' to treat all files of the microservice as personal data");
         }
         draft.emptyKeyPosition(service, "personalData", "keep")
                 .ifPresent(position -> faults.warning(
@@ -147,7 +147,7 @@ public final class OptionChecks implements ServicesCheck {
         if (service.order() == Order.STRICT && service.multiple()) {
             faults.error(
                     draft.positionOf(service, "order"),
-                    "'order: strict' keeps the order, but 'multiple: yes' does not",
+                    "'order: strict' can't be combined with 'multiple: yes', which processes kanban out of order",
                     "remove one of the two");
         }
         if (draft.hasKey(service, "maxInstances") && !service.multiple() && draft.isValid(service, "multiple")) {

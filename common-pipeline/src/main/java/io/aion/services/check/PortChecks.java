@@ -88,7 +88,7 @@ public final class PortChecks implements ServicesCheck {
         if (service.scale() > 1) {
             faults.warning(
                     position,
-                    "with 'scale: " + service.scale() + "' each instance needs nodePort " + port.nodePort(),
+                    "with 'scale: " + service.scale() + "', all instances would use nodePort " + port.nodePort(),
                     "only one instance can use that port");
         }
     }

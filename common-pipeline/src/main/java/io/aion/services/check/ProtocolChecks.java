@@ -82,7 +82,7 @@ final class ProtocolChecks {
                 .forEach(address -> faults.errorIfNew(
                         address.position(),
                         "the address " + address.value()
-                                + " does not exist, because X and Y addresses are octal on the series " + series,
+                                + " does not exist, because X and Y addresses are octal on the PLC series " + series,
                         "correct the address or 'series'"));
     }
 

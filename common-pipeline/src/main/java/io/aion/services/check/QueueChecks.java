@@ -121,7 +121,7 @@ public final class QueueChecks implements ServicesCheck {
             faults.warning(
                     draft.positionOf(service, "interval"),
                     "'" + service.name()
-                            + "' is a 'nextService' target, but its queue receives kanban only during runs that last over 15 s",
+                            + "' is a 'nextService' target, but with 'interval' it receives kanban only if a run lasts longer than 15 s",
                     "use 'always: yes' instead of 'interval'");
         }
         if (isRemote) {

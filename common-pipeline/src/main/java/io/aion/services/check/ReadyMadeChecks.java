@@ -97,7 +97,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
         faults.error(
                 position,
                 "'" + READY_MADE_KEY + "' does not name a built-in microservice",
-                "there are " + String.join(", ", ReadyMadeCatalog.names()));
+                "choose one of " + String.join(", ", ReadyMadeCatalog.names()));
     }
 
     /** Checks the ready-made against its senders, the microservice's other keys and the size limit. */
@@ -120,13 +120,13 @@ public final class ReadyMadeChecks implements ServicesCheck {
         if (service.withoutKanban()) {
             faults.error(
                     draft.keyPositionOf(service, "withoutKanban"),
-                    "a ready-made microservice needs a queue",
+                    "a built-in microservice ('readyMade') needs a queue",
                     "remove 'withoutKanban'");
         }
         if (service.multiple()) {
             faults.error(
                     draft.keyPositionOf(service, "multiple"),
-                    "copies of a ready-made microservice would share one session and process kanban out of order",
+                    "a built-in microservice can't use 'multiple': its copies would share one session and process kanban out of order",
                     "use 'scale' instead");
         }
         if (readyMade.toJson(Map.of()).getBytes(StandardCharsets.UTF_8).length > MAX_SETTINGS_BYTES) {

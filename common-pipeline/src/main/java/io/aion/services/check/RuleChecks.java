@@ -112,7 +112,7 @@ public final class RuleChecks implements ServicesCheck {
             if (!key.equals(Kanban.DEFAULT_KEY) && !rule.canSendKey(key)) {
                 faults.warning(
                         draft.keyPositionOf(service, "nextService", key),
-                        "'" + service.name() + "' never sends the key '" + key + "'",
+                        "'" + service.name() + "' never sends kanban with the connection key '" + key + "'",
                         "docs/ready-made/" + builtIn.name() + ".md lists its keys");
             }
         }
@@ -122,7 +122,7 @@ public final class RuleChecks implements ServicesCheck {
             faults.error(
                     draft.keyPositionOf(service, "nextService"),
                     "'" + service.name()
-                            + "' also sends interim results with the key 'soFar', which must not be mistaken for final results",
+                            + "' also sends interim results with the connection key 'soFar'. They need their own route, so that they are not mistaken for final results",
                     "add that key to 'nextService', as in: soFar: [{name: display}], or soFar: []");
         }
     }

@@ -100,7 +100,7 @@ final class ShowChecks {
             faults.error(
                     entry.position(),
                     "an entry of 'show' needs exactly one of " + String.join(", ", KINDS),
-                    kinds.isEmpty() ? "as in: - {value: press.strokes}" : "begin a new entry with '-' for each");
+                    kinds.isEmpty() ? "as in: - {value: press.strokes}" : "put each of these keys in its own entry, starting with '-'");
             return;
         }
         String kind = kinds.getFirst();
@@ -173,7 +173,7 @@ final class ShowChecks {
             faults.error(
                     position,
                     prefix + "reads no rows",
-                    "name a microservice with readyMade: {sql: {query: select ...}}");
+                    "choose a microservice with readyMade: {sql: {query: select ...}}");
         } else if (service.nextService().values().stream().anyMatch(targets -> !targets.isEmpty())) {
             faults.error(position, prefix + "has a 'nextService'", "use a separate sql microservice for the lookup");
         }
@@ -230,8 +230,8 @@ final class ShowChecks {
         if (draft.isValid(service, "readyMade") && !service.has(Trait.RAISES_ALARMS)) {
             faults.error(
                     position,
-                    "'" + service.name() + "' is in 'alarms', but is not an alarm",
-                    "name a microservice with readyMade: {alarm: ...}");
+                    "'" + service.name() + "' is in 'alarms', but is not an alarm rule",
+                    "choose a microservice with readyMade: {alarm: ...}");
         }
     }
 
@@ -251,7 +251,7 @@ final class ShowChecks {
             faults.error(
                     position,
                     "'show' sends to '" + service.name() + "', which does not accept kanban",
-                    "name another one");
+                    "choose a microservice that has a queue");
             return;
         }
         tagNames(service, "write")

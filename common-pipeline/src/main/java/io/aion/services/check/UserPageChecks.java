@@ -40,7 +40,7 @@ public final class UserPageChecks implements ServicesCheck {
                                 draft.positionAt("pages", page.name(), "access"),
                                 "the page '" + page.name() + "' lets every viewer write to the machine '" + machine
                                         + "'",
-                                "write 'access: screen', and give its users the role screen"));
+                                "write 'access: screen', and give the page's users the role 'screen'"));
             }
         }
         new ShowChecks(draft, faults).check();
@@ -80,7 +80,7 @@ public final class UserPageChecks implements ServicesCheck {
                             .microservice(name)
                             .filter(service -> !service.hasQueue())
                             .isPresent()) {
-                faults.error(position, prefix + " but has 'withoutKanban: yes'", "remove one of the two");
+                faults.error(position, prefix + " but has 'withoutKanban: yes'", "remove it from 'sends', or remove 'withoutKanban'");
             }
         }
     }

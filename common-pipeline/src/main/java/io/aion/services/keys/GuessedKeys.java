@@ -24,27 +24,27 @@ final class GuessedKeys implements KeyHints {
     }
 
     private static final Guess CONDITION = new Guess(
-            "put a rule before the microservice, as in: readyMade: {compute: {where: bar > 180}}; to send only once when a condition becomes true, use 'alarm'",
+            "to filter kanban, route them through a rule first, as in: readyMade: {compute: {where: bar > 180}}. To send only once when a condition becomes true, use 'alarm'",
             "when if unless condition conditions filter filters where match only threshold");
     private static final Guess SCHEDULE = new Guess(
-            "trigger the microservice with a schedule rule, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}; 'interval' starts a program repeatedly",
+            "to run at fixed times, let a schedule rule send to the microservice, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}. To start a program at a fixed interval instead, use 'interval'",
             "schedule schedules cron crontab at timer period every daily hourly");
     private static final Guess THROTTLING = new Guess(
-            "put a rule before the microservice: 'window' combines many kanban into one, and 'alarm' with 'for' waits until a condition has lasted",
+            "route the kanban through a rule first: 'window' combines many kanban into one, and 'alarm' with 'for' waits until a condition has lasted",
             "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
     private static final Guess ENABLING = new Guess(
-            "remove the entry, or put '#' before its lines", "enabled enable disabled disable active paused suspend");
+            "to disable an entry, remove it or comment it out with '#'", "enabled enable disabled disable active paused suspend");
     private static final Guess EDGE = new Guess(
             "list the receiver in the sender's 'nextService', as in: nextService: {default: [{name: report}]}",
             "next to then target targets sendto output outputs wires from input inputs source sources subscribe trigger triggers"
                     + " route routes flow flows pipeline pipelines edges connections");
     private static final Guess FAILURE = new Guess(
-            "a failed kanban goes to the dead-letter queue; to route errors, let the handler choose a connection key of 'nextService'",
+            "a failed kanban goes to the dead-letter queue. To route errors elsewhere, send them with their own connection key, and list that key in 'nextService'",
             "onerror onfailure fallback deadletter");
     private static final Guess PLACEMENT = new Guess(
             "use 'targetNode' to choose where the microservice runs", "node nodename nodeselector device worker runon");
     private static final Guess RULES = new Guess(
-            "a rule is a microservice, as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
+            "define each rule as an entry of 'microservices', as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
 
     /** Keys that only document an entry, and so are safe to ignore. */
     private static final List<String> DOCUMENTATION_KEYS = List.of("description", "comment", "note", "label");

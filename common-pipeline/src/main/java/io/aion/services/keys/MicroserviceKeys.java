@@ -53,7 +53,7 @@ public final class MicroserviceKeys {
                             "pattern",
                             new Choice(List.of("n", "0")),
                             "n",
-                            "which instance receives: `n` means the instance with the sender's number, `\"0\"` always means instance 1",
+                            "the receiving instance: `n` means the same instance number as the sender, `\"0\"` always means instance 1",
                             "numberPattern"),
                     Key.of(
                             "device",
@@ -174,7 +174,7 @@ public final class MicroserviceKeys {
                             "readyMade",
                             ReadyMadeKeys.GROUP,
                             "none",
-                            "a microservice that comes with AION, and its settings. `startup` and `always` are then yes by default",
+                            "runs a built-in microservice with these settings. Makes `startup` and `always` default to yes",
                             "use",
                             "uses"),
                     Key.of(
@@ -194,7 +194,7 @@ public final class MicroserviceKeys {
                             "keepAlive"),
                     Key.of(
                             "scale",
-                            new WholeNumber(1, MAX_SCALE, "instance numbers have three digits"),
+                            new WholeNumber(1, MAX_SCALE, "instance numbers have at most three digits"),
                             "1",
                             "number of instances, each with its own queue. To spread one sender's kanban over several processes, use `multiple`",
                             "replicas",
@@ -351,7 +351,7 @@ public final class MicroserviceKeys {
                             "inMemory",
                             BOOL,
                             "no",
-                            "for cycles of a few milliseconds: like `fast`, but kanban stay in memory only. A restart of"
+                            "keeps kanban in memory only, for latencies of a few milliseconds. Implies `fast`. A restart of"
                                     + " RabbitMQ loses the queued kanban",
                             "transient"),
                     Key.of(
@@ -365,7 +365,7 @@ public final class MicroserviceKeys {
                             "onTime",
                             new Text(Cycle.GOAL_FORMAT),
                             Cycle.DEFAULT_GOAL,
-                            "the percentage of cycles that must be on time",
+                            "the percentage of kanban that must meet the `cycle` deadline",
                             "goal"),
                     Key.of(
                             "traced",

@@ -82,7 +82,7 @@ public final class ServicesKeys {
                             "publicKey",
                             new Text(TextRules.PUBLIC_KEY),
                             "none",
-                            "the device's public key, which AION then trusts without a join. A master sets this for workers that exchange kanban")));
+                            "trusts the device with this public key, without `aionctl device join`. A master sets this for workers that exchange kanban")));
 
     public static final Group FILE = GuessedKeys.group(
             "the file",

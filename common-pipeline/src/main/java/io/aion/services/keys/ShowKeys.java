@@ -69,7 +69,7 @@ public final class ShowKeys {
                             "alarms",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_ITEMS, "- too-high"),
                             "none",
-                            "shows the raised alarms of these `alarm` rules at the top"),
+                            "shows active alarms of these `alarm` rules above other entries"),
                     Key.of(
                             "tags",
                             new Text(TextRules.SERVICE_NAME),
@@ -79,7 +79,7 @@ public final class ShowKeys {
                             "input",
                             SERVICE_FIELD,
                             "none",
-                            "shows an input box, and sends the entered value in this field",
+                            "shows an input box whose value is sent as this field",
                             "setpoint"),
                     Key.of(
                             "text",

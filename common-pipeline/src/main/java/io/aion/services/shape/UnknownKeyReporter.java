@@ -61,7 +61,7 @@ public final class UnknownKeyReporter {
             faults.errorIfNew(
                     entry.position(),
                     "unknown key '" + ShapeReader.truncate(name) + "' in " + group.title()
-                            + "; kanban would not be routed as intended",
+                            + "; if AION ignored it, kanban would not be routed as intended",
                     synonymMatch.map(ScalarReader::didYouMean).orElse(advice.get()));
             return;
         }

@@ -47,7 +47,7 @@ final class ValueWarnings {
             String anchor = ShapeReader.truncate(Secrets.mask(entry.key(), value.getAnchor()));
             faults.warning(
                     position,
-                    "'&" + anchor + "' is an anchor that no alias uses, and not part of the value"
+                    "'&" + anchor + "' is read as a YAML anchor, not as part of the value"
                             + (isEmpty ? ", which is empty" : ""),
                     "a text that begins with '&' needs quotes");
         }

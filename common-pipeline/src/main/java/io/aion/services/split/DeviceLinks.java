@@ -83,7 +83,7 @@ final class DeviceLinks {
                 faults.error(
                         NodeInfo.positionOf(next),
                         "no worker runs '" + name + "' yet, so kanban for it would be lost",
-                        "first join a worker that its targetNode matches");
+                        "first add a worker that matches its targetNode, with 'aionctl device join'");
             }
             return !placement.hasService(name) || devices.contains(from) ? List.of(from) : devices;
         }
@@ -92,7 +92,7 @@ final class DeviceLinks {
             faults.error(
                     NodeInfo.positionOf(next),
                     "'" + name + "' does not run on '" + declaredDevice + "'",
-                    "remove 'device', or correct its targetNode");
+                    "remove 'device', or correct the receiver's targetNode");
             return List.of();
         }
         return List.of(to);
@@ -132,11 +132,11 @@ final class DeviceLinks {
                 ? "give the master an 'addr' in 'devices', under its deviceName"
                 : "give '" + to + "' an 'addr' in 'devices'";
         if (runsOriginal(from)) {
-            faults.error(position, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
+            faults.error(position, "'" + from + "' runs the original AION (aion-core), which needs the receiver's address", hint);
         } else {
             faults.warning(
                     position,
-                    "'" + to + "' runs the original AION and has no address, so kanban for it stay queued",
+                    "'" + to + "' runs the original AION (aion-core) and has no address, so kanban for it stay queued",
                     hint);
         }
     }

@@ -36,11 +36,11 @@ final class OriginalWorkerCheck {
     private OriginalWorkerCheck() {}
 
     static void check(Node service, String worker, Faults faults) {
-        String prefix = "'" + worker + "' runs the original AION, which ";
+        String prefix = "'" + worker + "' runs the original AION (aion-core), which ";
         String hint = "update that worker, or change targetNode";
         YamlNodes.entries(service).forEach((key, value) -> {
             if (key.equals("readyMade")) {
-                faults.error(NodeInfo.positionOf(value), prefix + "does not support ready-made microservices", hint);
+                faults.error(NodeInfo.positionOf(value), prefix + "does not support built-in microservices ('readyMade')", hint);
             } else if (!SUPPORTED_KEYS.contains(key)) {
                 faults.warning(NodeInfo.positionOf(value), prefix + "ignores '" + key + "'", hint);
             }

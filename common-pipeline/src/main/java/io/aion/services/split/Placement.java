@@ -119,15 +119,15 @@ public final class Placement {
                 .forEach(device -> faults.warning(
                         position,
                         "the worker '" + device + "' was removed, so kanban for it stay queued",
-                        "join it again, or change targetNode"));
+                        "add it again with 'aionctl device join', or change targetNode"));
         if (devices.isEmpty()) {
-            faults.warning(position, "no worker matches '" + target + "' yet", "on each worker: " + JOIN_COMMAND);
+            faults.warning(position, "no worker matches '" + target + "' yet", "to add a worker, run on that device: " + JOIN_COMMAND);
         }
         if (!devices.contains(MASTER)) {
             return;
         }
         String hint = joinedDevices.contains(target)
-                ? "the device has joined; to make it a worker, run on that device: aionctl device allow "
+                ? "the device is paired, but not managed. To make it a worker, run on that device: aionctl device allow "
                         + (masterName.isEmpty() ? "MASTER" : masterName)
                         + " --manage. If --manage is not recognized, update AION on that device"
                 : Spelling.hint(target, workers.keySet(), "to make it a worker, run on that device: " + JOIN_COMMAND);

@@ -38,7 +38,7 @@ public final class YamlText {
             throw new InvalidYamlException(
                     FilePosition.START,
                     "the file has " + content.length + " bytes; at most " + MAX_BYTES + " are allowed",
-                    "it must fit into a ConfigMap");
+                    "the file must fit into a Kubernetes ConfigMap");
         }
         // toUtf8 leaves UTF-16 unchanged only if it cannot be decoded.
         if (!TextEncoding.detect(content).equals(StandardCharsets.UTF_8)) {

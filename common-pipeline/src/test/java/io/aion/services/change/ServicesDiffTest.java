@@ -119,13 +119,13 @@ class ServicesDiffTest {
         assertThat(loss(keep, "b: {}")).containsExactly("the rule 'a' is removed with its kept fields");
         assertThat(loss(keep, alarm)).containsExactly("the rule 'a' restarts without its kept fields");
         assertThat(loss(keep, keep.replace(", lot: null", "")))
-                .containsExactly("the rule 'a' forgets the kept values of lot");
+                .containsExactly("the rule 'a' forgets the values that 'keep' has stored for lot");
         assertThat(loss(alarm, alarm.replace("by: m", "by: n")))
                 .containsExactly("the rule 'a' clears its raised and shelved alarms");
         assertThat(loss(alarm, alarm.replace("2", "1")))
                 .singleElement()
                 .asString()
-                .endsWith("of each instance above number 1");
+                .endsWith("of each instance with a number above 1");
         assertThat(loss(alarm, alarm.replace("hot", "warm"))).isEmpty();
         assertThat(loss(keep.replace("a: {", "b: {renamedFrom: a, "), keep)).isEmpty();
     }

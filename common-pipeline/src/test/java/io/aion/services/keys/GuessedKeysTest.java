@@ -22,9 +22,9 @@ class GuessedKeysTest {
                         "nextService: {default: [{name: b, nextDevice: c}]}", "did you mean device?",
                         "schedule: 0 6 * * *", "schedule: {cron",
                         "rate_limit: 1/s", "'window'",
-                        "Enabled: no", "remove the entry",
+                        "Enabled: no", "comment it out",
                         "inputs: [b]", "nextService: {default",
-                        "on-error: b", "'dead'",
+                        "on-error: b", "dead-letter queue",
                         "mqtt: {url: x}", "below 'readyMade'")
                 .forEach((entry, advice) -> {
                     ParsedServices parsed = ServicesParser.parse(file(entry), "services.yml");

@@ -152,9 +152,9 @@ class ReadyMadeTest {
                         "11 unknown key 'sqll' in 'readyMade'; did you mean sql?",
                         "16 'url' and 'listen' of webhook exclude each other; remove one",
                         "17 'folder' has no settings; as in: folder: {path: inbox}",
-                        "19 'readyMade' does not name a built-in microservice; there are "
+                        "19 'readyMade' does not name a built-in microservice; choose one of "
                                 + String.join(", ", ReadyMadeCatalog.names()),
-                        "21 copies of a ready-made microservice would share one session and process kanban out of order; use 'scale' instead",
+                        "21 a built-in microservice can't use 'multiple': its copies would share one session and process kanban out of order; use 'scale' instead",
                         "23 'to' has too few entries; as in: [shift@example.com]",
                         "26 'url: tcp://broker' is not a URL of mqtt, mqtts, ws or wss without a user; as in: mqtts://broker.example.com:8883");
     }

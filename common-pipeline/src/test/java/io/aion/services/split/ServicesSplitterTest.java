@@ -205,7 +205,7 @@ class ServicesSplitterTest {
         assertThat(split(file.replace("pres-1", "old-1"), List.of()).faults())
                 .singleElement()
                 .satisfies(
-                        fault -> assertThat(fault.hint()).contains("the device has joined", "--manage", "update AION"));
+                        fault -> assertThat(fault.hint()).contains("the device is paired", "--manage", "update AION"));
     }
 
     @Test
