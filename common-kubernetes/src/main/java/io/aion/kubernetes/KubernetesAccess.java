@@ -33,8 +33,8 @@ public final class KubernetesAccess implements AutoCloseable {
         if (effectiveNamespace == null || effectiveNamespace.isEmpty()) {
             throw new IllegalStateException(
                     "aion.service-broker is configured for Kubernetes (runtime, leader-election or"
-                            + " services-config-map), but this process does not run in a cluster; set"
-                            + " aion.service-broker.kubernetes.namespace and KUBECONFIG, or runtime=local");
+                            + " services-config-map), but this process does not run in a cluster. Either set"
+                            + " aion.service-broker.kubernetes.namespace and KUBECONFIG, or set runtime=local");
         }
         int timeoutMillis = Math.toIntExact(requestTimeout.toMillis());
         Config config = new ConfigBuilder(detectedConfig)

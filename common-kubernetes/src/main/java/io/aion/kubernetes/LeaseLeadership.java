@@ -107,7 +107,7 @@ public final class LeaseLeadership implements Leadership {
      * elector.
      */
     private void runElection() {
-        LOG.info("competing for the lease {} as {}", settings.lease(), settings.name());
+        LOG.info("joining the leader election for the Kubernetes lease {} as {}", settings.lease(), settings.name());
         while (!closed) {
             CompletableFuture<?> round = new LeaderElector(client, config(), threads).start();
             currentElection = round;
@@ -216,7 +216,7 @@ public final class LeaseLeadership implements Leadership {
             } catch (RuntimeException e) {
                 if (e instanceof KubernetesClientException apiError
                         && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    LOG.info("there is no pod named {}, so no Service routes to this {}", name(), settings.service());
+                    LOG.info("there is no pod named {} to label as the leader, so no Kubernetes Service routes to this {}", name(), settings.service());
                     labelledTerm = term;
                     return;
                 }

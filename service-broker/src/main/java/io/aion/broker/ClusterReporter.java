@@ -117,7 +117,7 @@ final class ClusterReporter implements AutoCloseable {
             try {
                 eventWriter.accept(event);
             } catch (UncheckedIOException e) {
-                LOG.warn("could not create a Kubernetes Event for the refused file: {}", e.getMessage());
+                LOG.warn("could not create a Kubernetes Event for the rejected services.yml: {}", e.getMessage());
             }
         });
     }

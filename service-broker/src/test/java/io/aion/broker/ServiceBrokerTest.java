@@ -215,7 +215,7 @@ class ServiceBrokerTest {
                     file.formatted("second", "{name: rows}, {name: mail}")
                             + "  rows: {renamedFrom: table}\n  mail: {}\n");
             await().until(() -> call("GET", "/api/topology", "").body().contains("still has a consumer"));
-            await().until(() -> instance("gauge").toString().contains("does not have the routes"));
+            await().until(() -> instance("gauge").toString().contains("does not have the bindings"));
             assertThat(instance("gauge").path("state").asString()).isEqualTo("running");
             assertThat(call("GET", "/api/services/gauge/1/log", "").body()).doesNotContain("second");
         }

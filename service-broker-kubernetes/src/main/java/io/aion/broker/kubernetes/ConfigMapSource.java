@@ -118,7 +118,7 @@ public final class ConfigMapSource implements ServicesSource {
 
     @Override
     public void replace(byte[] content) throws ApplyException {
-        throw new ApplyException("services.yml comes from ConfigMap " + configMapName + ", change it there: "
+        throw new ApplyException("services.yml comes from ConfigMap " + configMapName + ". To change it, run: "
                 + updateCommand() + " (if it comes from Git, change it in Git)");
     }
 

@@ -218,7 +218,7 @@ final class ManagedCluster implements AutoCloseable {
     static final class ForeignObjectException extends RuntimeException {
         ForeignObjectException(HasMetadata existing) {
             super("a " + existing.getKind() + " " + existing.getMetadata().getName()
-                    + " already exists that AION did not create; rename or delete it");
+                    + " already exists, and AION did not create it; rename or delete it");
         }
     }
 

@@ -125,9 +125,9 @@ public final class PodLaunchResolver implements LaunchResolver {
             legacyDatabase(settings.home(), service, 1)
                     .ifPresent(path -> warnings.add(PodWarnings.warning(
                             service,
-                            "keeps using " + podSettings.nodeHome() + "/" + path
+                            "keeps using its existing SQLite database " + podSettings.nodeHome() + "/" + path
                                     + ", which no other microservice can access",
-                            "to share it, stop AION and move the files of that folder to " + podSettings.nodeHome()
+                            "to share the database, stop AION and move the files in the database's folder to " + podSettings.nodeHome()
                                     + "/config")));
         }
         splitFile

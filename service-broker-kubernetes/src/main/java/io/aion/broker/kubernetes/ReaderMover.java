@@ -97,7 +97,7 @@ final class ReaderMover implements AutoCloseable {
     private void move(Pod pod) {
         cluster.forceDelete(pod);
         LOG.warn(
-                "node {} has not renewed its Lease for {} s, so the pod {} is replaced on another node",
+                "node {} has not renewed its Lease for {} s, so AION replaces the pod {} with a pod on another node",
                 pod.getSpec().getNodeName(),
                 settings.moveReadersAfter().toSeconds(),
                 pod.getMetadata().getName());

@@ -107,8 +107,8 @@ final class RefusedNodeClients {
         try {
             if (REFUSAL.matcher(logs.apply(pod)).find() && refusedServices.add(service)) {
                 LOG.warn(
-                        "RabbitMQ seems to have refused the old Node.js client of {}. AION restarts it with a script that"
-                                + " lets it connect. If its image sets NODE_OPTIONS, repeat that value in 'env'.",
+                        "RabbitMQ seems to have refused the old Node.js client of {}. AION restarts the microservice with a compatibility script"
+                                + " in NODE_OPTIONS. If the image also sets NODE_OPTIONS, copy the image's value to 'env' in services.yml, or it is lost.",
                         service);
             }
         } catch (UncheckedIOException e) {

@@ -42,7 +42,7 @@ public final class DrainController {
         if (!drain.hasLeftovers(name)) {
             throw file.current().microservice(name).isPresent()
                     ? ProblemException.conflict(name
-                            + " is still in services.yml, so its instances handle their kanban themselves; to drain it, first remove it from"
+                            + " is still in services.yml, so its instances handle their kanban themselves. To drain its queue, first remove the microservice from"
                             + " services.yml and apply the file")
                     : ProblemException.notFound("there is no queue of " + name
                             + " to drain; GET /api/topology lists the queues that can be drained");

@@ -45,7 +45,7 @@ public final class EnvironmentController {
                 .orElseThrow(() -> ProblemException.notFound(
                         "services.yml has no microservice " + name + file.suggestionFor(name)));
         if (service.isRule()) {
-            throw ProblemException.conflict(name + " is a rule, and has no process");
+            throw ProblemException.conflict(name + " is a rule that runs inside AION, and has no process");
         }
         if (number < 1 || number > service.scale()) {
             throw ProblemException.notFound(

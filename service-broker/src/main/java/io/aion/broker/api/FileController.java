@@ -203,7 +203,7 @@ public final class FileController {
             // files.
             return MaskedYaml.mask(ProgramPins.strip(content)).getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw ProblemException.conflict(e.getMessage() + ", so only callers with the token may read it");
+            throw ProblemException.conflict(e.getMessage() + ", so only callers with the API token may read the file");
         }
     }
 

@@ -53,8 +53,8 @@ public final class ParkedErasureController {
         return new ErasureResponse(
                 erasedCount,
                 deadLetters.hasMore()
-                        ? "the dead-letter queue has more kanban than AION can search; resend or drop some of them"
-                                + " ('aionctl dead')"
+                        ? "the dead-letter queue has more kanban than AION can search, so some were not checked for erasure. Resend or drop some kanban"
+                                + " with 'aionctl dead', then erase again"
                         : "");
     }
 

@@ -107,7 +107,7 @@ public final class ProgramController {
                 .files();
         if (indexes.stream().anyMatch(index -> index == null || index < 0 || index >= manifestFiles.size())) {
             throw ProblemException.badRequest(
-                    "'files' must contain only indexes into the program's file list, from 0 and below "
+                    "'files' must contain only indexes into the program's file list, each at least 0 and less than "
                             + manifestFiles.size());
         }
         return indexes.stream()

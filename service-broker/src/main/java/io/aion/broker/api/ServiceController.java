@@ -146,7 +146,7 @@ public final class ServiceController {
             throws InterruptedException {
         int scale = file.current().microservice(name).map(Microservice::scale).orElseThrow(() -> notFound(name));
         if (isRule(name)) {
-            throw ProblemException.conflict(name + " is a rule, and has no process to restart");
+            throw ProblemException.conflict(name + " is a rule that runs inside AION, and has no process to restart");
         }
         if (number != null && (number < 1 || number > scale)) {
             throw ProblemException.notFound(
@@ -198,7 +198,7 @@ public final class ServiceController {
         validateLogRequest(number, lines);
         if (isRule(name)) {
             throw ProblemException.notFound(
-                    name + " is a rule, and has no log output; 'aionctl dead list' shows the kanban that it rejected");
+                    name + " is a rule that runs inside AION, and has no log output; 'aionctl dead list' shows the kanban that it rejected");
         }
         Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
         if (log.isEmpty() && !(follow && instanceExists(name, number))) {

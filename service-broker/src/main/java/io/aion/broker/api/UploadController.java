@@ -136,7 +136,7 @@ public final class UploadController {
         // After the last chunk, the store accepts the file only if its content matches the hash.
         if (Files.size(partialFile) >= size && !store.verifyAndCommit(new ProgramFile("", hash, size, false))) {
             throw ProblemException.conflict(
-                    "a file changed while it was uploaded; nothing was applied, so apply it again");
+                    "a file changed while it was uploaded, so nothing was applied. Apply services.yml again");
         }
     }
 

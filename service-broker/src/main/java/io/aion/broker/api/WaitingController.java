@@ -42,7 +42,7 @@ public final class WaitingController {
     public EmptyingProgress emptying(@PathVariable String name) {
         return emptier.progress(name)
                 .orElseThrow(() -> ProblemException.notFound(
-                        "the queues of " + name + " have not been emptied since the service broker started"));
+                        "there has been no request to empty the queues of " + name + " since the service broker started"));
     }
 
     private void startEmptying(String name, boolean setAside) {

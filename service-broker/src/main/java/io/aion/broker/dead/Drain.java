@@ -69,7 +69,7 @@ public final class Drain {
             results.add(drain(
                     queue.name(),
                     new DeadLetterDestination(
-                            queue.name(), service, "drained: " + service + " is no longer in the file", clock)));
+                            queue.name(), service, "drained: " + service + " is no longer in services.yml", clock)));
         }
         return results;
     }

@@ -59,7 +59,7 @@ final class HeldQueue {
         } catch (IOException e) {
             throw new IOException(
                     "could not read the queue " + name + " from RabbitMQ: " + BrokerConnection.describe(e)
-                            + "; the service broker creates that queue when it next checks this virtual host",
+                            + ". If the queue is missing, the service broker creates it when it next checks this virtual host",
                     e);
         }
         return heldMessages.values();

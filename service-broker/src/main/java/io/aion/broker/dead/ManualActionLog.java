@@ -55,7 +55,7 @@ final class ManualActionLog {
         } catch (IOException | ShutdownSignalException e) {
             KanbanLogLine.withIds(log.atWarn(), properties)
                     .log(
-                            "could not add a step to the trace of kanban {} (step '{}'): {}",
+                            "could not record a manual action in the trace of kanban {} (action '{}'): {}",
                             properties.getMessageId(),
                             action,
                             e.toString());

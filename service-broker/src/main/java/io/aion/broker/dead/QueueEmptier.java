@@ -35,9 +35,9 @@ public final class QueueEmptier {
     private static final Logger log = LoggerFactory.getLogger(QueueEmptier.class);
     private static final String OPERATOR_REASON = "set aside by an operator";
     private static final String BYPASS_REASON =
-            "it was queued for a stalled microservice when a change of services.yml rerouted the"
-                    + " pipeline around that microservice. To send it along the old path, roll the change back and"
-                    + " resend it";
+            "this kanban was queued for a stalled microservice when a change of services.yml rerouted the"
+                    + " pipeline around that microservice. To process the kanban as before, roll the change back and"
+                    + " resend the kanban";
 
     /** Restarts the instances of a microservice. */
     public interface Restarter {

@@ -40,8 +40,8 @@ public enum CauseCode {
             "The instance is running, but its remote system, such as a PLC, is unreachable or refuses its requests.",
             Platform.BOTH),
     RULE_CANT_JUDGE(
-            "The rule rejects every kanban, is too slow, or is blocked by Redis or a full queue.", Platform.BOTH),
-    RULE_NOT_RUN("The microservice is a rule, and the service status-kanban is not running it.", Platform.BOTH),
+            "The rule is not producing results: it rejects every kanban, is too slow, or is blocked by Redis or a full queue.", Platform.BOTH),
+    RULE_NOT_RUN("The microservice is a rule, which runs inside AION's service status-kanban, but that service is not running the rule.", Platform.BOTH),
     OUT_OF_MEMORY("The instance exceeded its memory limit.", Platform.POD),
     IMAGE_MISSING(
             "The image is not in the registry, or is missing on a node that is not allowed to pull it.", Platform.POD),
@@ -49,7 +49,7 @@ public enum CauseCode {
     PULL_SECRET_MISSING("The Secret for pulling the image does not exist.", Platform.POD),
     REGISTRY_UNREACHABLE("The image registry is unreachable.", Platform.POD),
     IMAGE_NAME_INVALID("The name of the image is invalid.", Platform.POD),
-    IMAGE_NOT_PULLED("The image can't be pulled for another reason.", Platform.POD),
+    IMAGE_NOT_PULLED("The image can't be pulled, for a reason that has no code of its own.", Platform.POD),
     NO_NODE_CPU("No node has enough free CPU.", Platform.POD),
     NO_NODE_MEMORY("No node has enough free memory.", Platform.POD),
     NO_NODE_GPU("No node has a free GPU.", Platform.POD),
@@ -57,7 +57,7 @@ public enum CauseCode {
             "The node that the pod must run on (`targetNode`, or AION's own node) does not exist.", Platform.POD),
     NO_NODE_TAINT("The node accepts only pods that tolerate its taint.", Platform.POD),
     NO_NODE_PRESSURE("The node is short of disk space, memory or process ids, and accepts no new pods.", Platform.POD),
-    NO_NODE_FITS("No node accepts the pod, for another reason.", Platform.POD),
+    NO_NODE_FITS("No node accepts the pod, for a reason that has no code of its own.", Platform.POD),
     NODE_OFFLINE("The pod's node is unreachable.", Platform.POD),
     EVICTED("The node evicted the instance's pod.", Platform.POD),
     QUOTA("The quota of the namespace is exhausted.", Platform.POD),
@@ -67,7 +67,7 @@ public enum CauseCode {
     NODE_PORT_TAKEN(
             "Another Service already uses the microservice's node port, or the port is out of range.", Platform.POD),
     NAME_TAKEN("A Kubernetes object with the same name already exists, and AION did not create it.", Platform.POD),
-    REFUSED("Kubernetes rejected the microservice for another reason.", Platform.POD),
+    REFUSED("Kubernetes rejected the microservice, for a reason that has no code of its own.", Platform.POD),
     NAMESPACE_MISSING("The namespace does not exist or is being deleted.", Platform.POD),
     VOLUME_MISSING("A folder or volume that the pod mounts does not exist.", Platform.POD),
     SECRET_MISSING("A Secret, or a key of it, does not exist.", Platform.POD),

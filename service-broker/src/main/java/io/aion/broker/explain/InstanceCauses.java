@@ -59,7 +59,7 @@ public final class InstanceCauses {
                                 CauseCode.NOT_CONNECTED,
                                 problem,
                                 isRunning
-                                        ? "Check that the program uses its 'env' variables. See 'aionctl get queues' and its output: aionctl logs "
+                                        ? "Check that the program connects to the queue specified in its 'env'. Run 'aionctl get queues', and read the program's output: aionctl logs "
                                                 + facts.id().service()
                                         : "Messages in a queue named in 'env' do not start a microservice. Set `startup: yes` and `always: yes`."));
             case InstanceState.Stopping stopping ->
@@ -86,7 +86,7 @@ public final class InstanceCauses {
                                 ? new Cause(
                                         CauseCode.OTHER_NODE,
                                         problem,
-                                        "Run the command on that node, or change targetNode in services.yml.")
+                                        "Run aionctl explain on the instance's node, or change targetNode in services.yml.")
                                 : new Cause(
                                         CauseCode.FINISHED,
                                         problem,
@@ -126,7 +126,7 @@ public final class InstanceCauses {
                 : new Cause(
                         CauseCode.RULE_CANT_JUDGE,
                         problem,
-                        "Fix the cause. The rule then resumes automatically. Until then, its outputs and alarms may be"
+                        "Fix the reported problem. The rule then resumes automatically. Until then, its outputs and alarms may be"
                                 + " missing.");
     }
 
@@ -210,8 +210,8 @@ public final class InstanceCauses {
             return new Cause(
                     CauseCode.QUEUE_TOO_NEW,
                     facts.id() + ": its queue " + facts.queue()
-                            + " is new. AION sends nothing to it for two seconds, because a crash of RabbitMQ could"
-                            + " lose it",
+                            + " is new. AION sends nothing to it for two seconds, because RabbitMQ could"
+                            + " lose such a new queue in a crash",
                     "Wait two seconds.");
         }
         List<String> rejections = rabbit.rejectedDeclarations().stream()
@@ -258,7 +258,7 @@ public final class InstanceCauses {
         }
         String service = facts.id().service();
         String sendAdvice = "To send this microservice a kanban, run: aionctl send " + service + " -n "
-                + facts.id().number() + ". Otherwise check the microservices that should send to it.";
+                + facts.id().number() + ". If you expected a kanban already, check the microservices that should send it.";
         return new Cause(
                 CauseCode.WAITING_FOR_KANBAN,
                 problem,

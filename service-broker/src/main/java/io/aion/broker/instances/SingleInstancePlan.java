@@ -169,7 +169,7 @@ final class SingleInstancePlan {
         Duration duration = Duration.between(run.startedAt(), exit.endedAt());
         switch (verdict) {
             case RunVerdict.Undecided undecided ->
-                throw new IllegalStateException("cannot apply the verdict of a run that is still undecided");
+                throw new IllegalStateException("cannot apply the outcome of a run before that outcome is known");
             case RunVerdict.Progressed(Optional<Head> head) -> {
                 state.backoff = FailureState.cleared(head);
                 // The progress may be due to other copies, while this copy fails at every start. Back off to be safe.

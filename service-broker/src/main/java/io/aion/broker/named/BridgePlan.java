@@ -98,22 +98,22 @@ final class BridgePlan {
         String exchangeType = host.tracedExchangeType().orElse(TOPIC);
         if (!exchangeType.equals(TOPIC)) {
             return "the exchange '" + TracedRoute.EXCHANGE + "' exists as " + exchangeType + " but should be " + TOPIC
-                    + "; nothing was changed. Rename it, or remove 'traced'";
+                    + "; nothing was changed. Use another name for that exchange, or remove 'traced' from services.yml";
         }
         if (existing != null && !existing.isPlain()) {
-            return "a queue with this name exists with other properties; nothing was changed. Delete it, or remove"
-                    + " 'traced'";
+            return "'traced' needs this queue name, but a queue with other properties already has it; nothing was changed. Delete that queue, or remove"
+                    + " 'traced' from services.yml";
         }
         if (existing != null
                 && !existing.policy().isEmpty()
                 && !existing.policy().equals(NamedPolicies.BRIDGE_POLICY)) {
             return "the policy '" + existing.policy()
-                    + "' applies to this queue and would keep messages in it; exclude names that begin with 'to.'"
+                    + "' applies to this queue and would stop its messages from being forwarded. Exclude queue names that begin with 'to.'"
                     + " from that policy";
         }
         if (existing != null && existing.policy().isEmpty() && existing.consumers() > 0) {
-            return "a queue with this name exists and has consumers; nothing was changed. Rename it, or remove"
-                    + " 'traced'";
+            return "'traced' needs this queue name, but an existing queue with that name has consumers; nothing was changed. Rename that queue, or remove"
+                    + " 'traced' from services.yml";
         }
         QueueInfo existingCopyQueue = isOwnHost ? null : host.queues().get(copyQueue);
         if (existingCopyQueue != null
@@ -121,7 +121,7 @@ final class BridgePlan {
                         || !(existingCopyQueue.policy().isEmpty()
                                 || existingCopyQueue.policy().equals(NamedPolicies.logCopiesPolicyName(copyQueue))))) {
             return "the queue '" + copyQueue + "' exists with other properties or another policy; nothing was changed. "
-                    + "Delete it, or remove 'traced'";
+                    + "Delete that queue, or remove 'traced' from services.yml";
         }
         if (!host.queues().containsKey(route.target()) && !namedQueues.contains(route.target())) {
             return "the target queue '" + route.target() + "' does not exist";

@@ -68,8 +68,8 @@ public record Bridges(
                 untracedOutputs.put(
                         id,
                         "'traced' has no effect on '" + target
-                                + "': together with service, number and virtual host, the queue's name exceeds "
-                                + MAX_NAME_BYTES + " bytes; choose a shorter name");
+                                + "': the queue name, microservice name, instance number and virtual host together exceed "
+                                + MAX_NAME_BYTES + " bytes; choose a shorter queue name");
                 return target;
             }
             routes.put(id, route);

@@ -111,7 +111,7 @@ final class NamedTopologyBuilder {
         }
         RabbitUrl url = parsed.get();
         if (!ownRabbit.matchesHost(url.host())) {
-            String reason = "on the RabbitMQ at " + url.host()
+            String reason = "the queue is on the RabbitMQ at " + url.host()
                     + ", which does not belong to this device, so AION does not create it";
             skip(service, namedQueues, url.virtualHost(), true, reason);
             return;

@@ -29,8 +29,8 @@ final class VirtualHostPlan {
     static final int MAX_PATTERN_LENGTH = 20_000;
 
     static final String TOO_MANY_QUEUES_REASON =
-            "this virtual host has too many queue names for one policy; delete those that 'aionctl get queues' shows as"
-                    + " unused, or move some of them to another virtual host";
+            "this virtual host has too many queues for one RabbitMQ policy pattern. Delete the queues that 'aionctl get queues' shows as"
+                    + " unused, or move some queues to another virtual host";
     private static final String FANOUT = "fanout";
 
     private final NamedTopology desired;

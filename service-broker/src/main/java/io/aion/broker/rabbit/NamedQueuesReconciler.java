@@ -304,7 +304,7 @@ public final class NamedQueuesReconciler implements AutoCloseable {
             settings.history().addAll(observed.hostDetails().keySet());
         } catch (IOException e) {
             // A full disk must not stop the queues. The next reconciliation tries again.
-            log.warn("could not record the virtual hosts used in services.yml: {}", e.toString());
+            log.warn("could not save the list of virtual hosts that services.yml uses: {}", e.toString());
         }
     }
 

@@ -142,7 +142,7 @@ public final class QueueTakeover implements AutoCloseable {
             if (!oldMessages.isEmpty()) {
                 String error = action.apply(oldMessages);
                 if (!error.isEmpty()) {
-                    return new MoveResult(kanbanCount, error + ", so the rest stays in " + queue);
+                    return new MoveResult(kanbanCount, error + ", so the remaining kanban stay in " + queue);
                 }
                 channel.basicAck(oldMessages.getLast().getEnvelope().getDeliveryTag(), true);
                 messageCount += oldMessages.size();

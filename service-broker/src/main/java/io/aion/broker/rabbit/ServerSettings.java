@@ -45,12 +45,12 @@ final class ServerSettings {
         if (versionNumber(actual.version()) < MIN_VERSION) {
             differences.add(
                     "RabbitMQ " + actual.version()
-                            + " is older than 3.10 and lacks message TTL for quorum queues, which bridge queues (to.<service>.<NNN>) need");
+                            + " is older than 3.10 and lacks message TTL for quorum queues, which AION needs for its forwarding queues (to.<service>.<NNN>)");
         }
         // Skip the check while RabbitMQ reports no plugins at all.
         for (String plugin : actual.plugins().isEmpty() ? Set.<String>of() : REQUIRED_PLUGINS) {
             if (!actual.plugins().contains(plugin)) {
-                differences.add("plugin " + plugin + " is not enabled: rabbitmq-plugins enable " + plugin);
+                differences.add("plugin " + plugin + " is not enabled; run: rabbitmq-plugins enable " + plugin);
             }
         }
         if (actual.diskFreeLimit() > 0

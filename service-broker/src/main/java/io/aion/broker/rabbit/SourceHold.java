@@ -151,7 +151,7 @@ final class SourceHold {
             if (!enterAndCheckElapsed(HoldPhase.REFUSED, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassedBacklogs.raiseAlert(movedEdges.senders(), "A downstream queue stayed half full");
+            bypassedBacklogs.raiseAlert(movedEdges.senders(), "A queue downstream of this microservice stayed at least half full during a route change");
         }
         if (movedEdges.sources().isEmpty()) {
             return true;
@@ -161,7 +161,7 @@ final class SourceHold {
             if (!enterAndCheckElapsed(HoldPhase.CLOSING, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not pause new kanban from this microservice");
+            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not pause new kanban from this microservice for a route change");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
@@ -173,7 +173,7 @@ final class SourceHold {
         }
         if (currentBacklogs.keySet().stream().allMatch(bypassedBacklogs::hasOutage)) {
             // No microservice is busy, except those that report an outage.
-            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "The microservice reports an outage");
+            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "The microservice reports an outage, and could not empty its queue before a route change");
             return true;
         }
         boolean isAnyProgramBusy = currentBacklogs.keySet().stream()
@@ -191,7 +191,7 @@ final class SourceHold {
             return false;
         }
         currentBacklogs.forEach((name, remaining) -> bypassedBacklogs.raiseAlert(
-                Set.of(name), "The microservice still had " + remaining + " kanban queued when the wait timed out"));
+                Set.of(name), "The microservice still had " + remaining + " kanban queued when the time limit for a route change expired"));
         return true;
     }
 
@@ -241,7 +241,7 @@ final class SourceHold {
     List<String> describePending() {
         if (phase == HoldPhase.SPILLED) {
             return List.of(
-                    "a change of services.yml reroutes kanban, and waits until a disk buffer on the old route is empty");
+                    "a route change in services.yml takes effect only after the kanban buffered on disk for the previous route are delivered");
         }
         if (phase == HoldPhase.REFUSED) {
             return List.of("a change of services.yml waits for free space in a queue downstream of "
@@ -249,8 +249,8 @@ final class SourceHold {
         }
         return phase == HoldPhase.NONE
                 ? List.of()
-                : List.of("a route is changing: new kanban wait in " + Names.HOLD_QUEUE
-                        + " until those on the old route have arrived");
+                : List.of("a route in services.yml has changed: new kanban wait in the queue " + Names.HOLD_QUEUE
+                        + " until the kanban already in transit have been processed");
     }
 
     /**

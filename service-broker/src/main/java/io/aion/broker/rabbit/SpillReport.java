@@ -144,7 +144,7 @@ public final class SpillReport {
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(
-                    "could not save the disk buffers' state, so the live status may show too few waiting kanban: "
+                    "could not save the disk buffers' state, so the displayed number of waiting kanban may be too low: "
                             + e));
         }
     }

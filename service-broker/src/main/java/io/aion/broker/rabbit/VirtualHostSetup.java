@@ -133,13 +133,13 @@ final class VirtualHostSetup {
 
     private void setCluster(boolean hasSeveralNodes) {
         if (hasSeveralNodes && !isCluster) {
-            log.info("RabbitMQ has several nodes, so AION uses no classic queues, even for 'fast' and 'inMemory'");
+            log.info("RabbitMQ has several nodes, so AION uses quorum queues instead of classic queues, even for microservices with 'fast' or 'inMemory'");
         }
         isCluster = hasSeveralNodes;
         try {
             clusterMarker.set(isCluster);
         } catch (IOException e) {
-            log.warn("could not tell the other services how many nodes RabbitMQ has: {}", e.toString());
+            log.warn("could not tell AION's other services how many nodes RabbitMQ has: {}", e.toString());
         }
     }
 

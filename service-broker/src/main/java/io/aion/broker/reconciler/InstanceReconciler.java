@@ -221,7 +221,7 @@ public final class InstanceReconciler implements AutoCloseable {
                 passListener.accept(Duration.ofNanos(System.nanoTime() - start));
             } catch (RuntimeException | OutOfMemoryError e) {
                 // Only this thread starts instances, so it must survive even when another component exhausts the heap.
-                LOG.error("could not reconcile the instances; AION retries at the next resync", e);
+                LOG.error("could not reconcile the instances; AION retries at its next periodic check", e);
                 nextPassAt = clock.now().plus(settings.resyncInterval());
             }
             try {

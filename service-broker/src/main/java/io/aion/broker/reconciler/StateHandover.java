@@ -54,12 +54,12 @@ public final class StateHandover {
                 if (!names.isEmpty()) {
                     warnings.add(Fault.warning(
                             service.line(),
-                            "'" + formerName + "' becomes '" + service.name() + "', but these entries stay in Data/"
+                            "'" + formerName + "' is renamed to '" + service.name() + "', but these files and folders stay in Data/"
                                     + formerName + "_" + number + ": "
                                     + String.join(", ", names.subList(0, Math.min(names.size(), 8)))
                                     + (names.size() > 8 ? " and " + (names.size() - 8) + " more" : ""),
-                            "Waiting kanban still find their files there. If '" + service.name()
-                                    + "' needs any of the other entries, move them to Data/" + service.name() + "_"
+                            "Files that queued kanban refer to can stay there. If '" + service.name()
+                                    + "' needs any other files, move them to Data/" + service.name() + "_"
                                     + number));
                 }
             }

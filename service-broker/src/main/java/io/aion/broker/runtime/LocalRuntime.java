@@ -213,7 +213,7 @@ public final class LocalRuntime implements InstanceRuntime {
         try {
             output.endLine();
         } catch (IOException e) {
-            LOG.warn("could not terminate the last output line of {}: {}", id, e.getMessage());
+            LOG.warn("could not append a newline to the output log of {}: {}", id, e.getMessage());
         }
     }
 

@@ -79,7 +79,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
             return ResolvedLaunch.notReady(
                     new Launchable.Invalid(
                             "it is a built-in connector, but " + connectorScript
-                                    + " does not exist; set aion.service-broker.ready-made-dir to the folder 'microservices' of AION"),
+                                    + " does not exist; set aion.service-broker.ready-made-dir to the 'microservices' folder of the AION installation"),
                     queue);
         }
         Path localDirectory = settings.home()
@@ -98,7 +98,7 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                             buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
                     .orElseGet(() -> ResolvedLaunch.notReady(
                             new Launchable.NoCommand(
-                                    "it has no command, and " + directory.resolve("run") + " does not exist"),
+                                    "it has no command in services.yml, and the default start script " + directory.resolve("run") + " does not exist"),
                             queue));
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), queue);

@@ -51,6 +51,6 @@ public final class StrandedKanbanCheck {
                 kanbanCount + " kanban are queued for " + service
                         + ", but this file lacks that microservice or some of its instances, so nothing will handle them",
                 "after you apply the file, 'aionctl drain " + service
-                        + "' moves them to the dead-letter queue, or with --to SERVICE to another microservice");
+                        + "' moves them to the dead-letter queue. Add --to SERVICE to move them to another microservice instead");
     }
 }

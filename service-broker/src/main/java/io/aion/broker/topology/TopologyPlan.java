@@ -149,7 +149,7 @@ public final class TopologyPlan {
                 problems.add("queue " + queue.name() + " exists as "
                         + existing.queue().kind() + " but should be "
                         + queue.kind()
-                        + "; RabbitMQ can't change that, and it may hold kanban, so AION leaves it alone. "
+                        + "; RabbitMQ can't change that, and it may hold kanban, so AION does not modify the queue. "
                         + "Empty and delete it, and AION creates it again");
             }
         }
@@ -167,9 +167,9 @@ public final class TopologyPlan {
                 && existing.firstSeenAt().plus(COUNT_TIMEOUT).isBefore(now)) {
             problems.add("RabbitMQ has reported no message count of " + Names.LOG_STREAM + " for "
                     + COUNT_TIMEOUT.toSeconds()
-                    + " s. If senders get the error \"Stream not found\", the stream exists by name only: delete "
+                    + " s. If senders get the error \"Stream not found\", the stream is broken. In that case, delete "
                     + Names.LOG_STREAM
-                    + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
+                    + " in RabbitMQ's management UI, and AION creates it again (docs/internals/topology.md)");
         }
     }
 

@@ -82,7 +82,7 @@ class DrainTest {
         List<GetResponse> dead = taken("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
         DeadHeaders.FailureInfo why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
-        assertThat(why.reason()).isEqualTo("drained: gone is no longer in the file");
+        assertThat(why.reason()).isEqualTo("drained: gone is no longer in services.yml");
         assertThat(why.queue()).isEqualTo("before.gone.002");
         assertThat(why.service()).isEqualTo("gone");
         assertThat(why.number()).isEqualTo(2);

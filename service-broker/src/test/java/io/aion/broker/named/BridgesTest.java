@@ -64,7 +64,7 @@ class BridgesTest {
         assertThat(topology.bridges()).isEmpty();
         assertThat(topology.skippedQueues())
                 .singleElement()
-                .satisfies(unmade -> assertThat(unmade.reason()).contains("exceeds 255 bytes"));
+                .satisfies(unmade -> assertThat(unmade.reason()).contains("exceed 255 bytes"));
         assertThat(topology.queues()).containsKey(new QueueId("v", target));
     }
 

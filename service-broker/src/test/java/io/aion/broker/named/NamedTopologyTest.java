@@ -179,6 +179,6 @@ class NamedTopologyTest {
                                 .filter(action -> action instanceof NamedQueueAction.MakeQueue)
                                 .count())
                 .isEqualTo(201);
-        assertThat(plan.conflicts().values()).allMatch(why -> why.contains("too many queue names"));
+        assertThat(plan.conflicts().values()).allMatch(why -> why.contains("too many queues"));
     }
 }

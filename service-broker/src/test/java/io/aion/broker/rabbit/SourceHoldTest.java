@@ -62,7 +62,7 @@ class SourceHoldTest {
         while (minute.incrementAndGet() < 60) {
             assertThat(hold.drain(plan, moved, FILE)).isFalse();
         }
-        assertThat(hold.describePending().toString()).contains("until a disk buffer on the old route is empty");
+        assertThat(hold.describePending().toString()).contains("buffered on disk for the previous route");
     }
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")

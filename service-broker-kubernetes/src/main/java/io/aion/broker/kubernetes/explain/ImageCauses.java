@@ -71,7 +71,7 @@ final class ImageCauses {
             return Optional.of(new Cause(
                     CauseCode.IMAGE_NAME_INVALID,
                     instanceName + ": the image name " + image + " is invalid: " + KubernetesMessages.oneLine(message),
-                    "Correct the name of the microservice, its tag or REPOSITORY_PREFIX: lower case, digits"
+                    "Correct the microservice's name, its tag or REPOSITORY_PREFIX. Only lower-case letters, digits"
                             + " and -_./ are valid."));
         }
         if (reason.equals("ErrImageNeverPull")) {

@@ -42,7 +42,7 @@ final class NodeCauses {
                 new Cause(
                         cause.code(),
                         cause.problem()
-                                + "; can't read nodes for more details, because AION lacks the permission to list them",
+                                + "; AION can't read nodes for more details, because it lacks the permission to list them",
                         cause.advice()
                                 + " To let AION read nodes, build its manifests with WITH=nodes (docs/reference/explain.md).");
             default -> cause;

@@ -46,7 +46,7 @@ final class RefusalCauses {
                             + (error.contains("already allocated")
                                     ? " is already used by another Service"
                                     : " is out of the cluster's range: " + error),
-                    "Choose another nodePort in services.yml, or remove it. To see which Service uses it:"
+                    "Choose another nodePort in services.yml, or remove it. To see which Service uses the port:"
                             + " kubectl get services -A");
         }
         if (error.contains("exceeded quota") || error.contains("failed quota")) {
@@ -54,7 +54,7 @@ final class RefusalCauses {
                     CauseCode.QUOTA,
                     instanceName + ": the namespace's quota does not allow this microservice: " + error,
                     error.contains("must specify")
-                            ? "Set the required 'resources' for the microservice in services.yml. Or add a LimitRange to the namespace: build AION"
+                            ? "Set the required 'resources' for the microservice in services.yml. Alternatively, add a LimitRange to the namespace by building AION's manifests"
                                     + " with the Kustomize component 'quota'."
                             : "Raise the ResourceQuota, or stop other pods in that namespace.");
         }

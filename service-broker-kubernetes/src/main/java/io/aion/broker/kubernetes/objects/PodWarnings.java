@@ -82,7 +82,7 @@ public final class PodWarnings {
             if (LOOPBACK_ADDRESS.matcher(value).matches()) {
                 add(
                         "uses localhost in '" + key + "', but in a pod localhost reaches only that pod",
-                        "to reach a microservice NAME that has 'ports', write $(AION_HOST_NAME); to reach the node, write the node's address");
+                        "to reach another microservice that has 'ports', write $(AION_HOST_NAME), replacing NAME with its name. To reach the node, write the node's address");
             }
         });
         if (connectorSettings.containsKey("listen")
@@ -92,7 +92,7 @@ public final class PodWarnings {
         for (Microservice other : HostVariables.referencedBy(file, service)) {
             if (InstanceServices.exposedPorts(other).isEmpty()) {
                 add(
-                        "calls '" + other.name() + "', which has no Service",
+                        "calls '" + other.name() + "', which has no Kubernetes Service and so can't be reached",
                         "add 'ports' to the called microservice, as in: ports: [{port: 8080}]");
             }
         }
@@ -106,17 +106,17 @@ public final class PodWarnings {
                         "sets '" + key + "' to a path that is not mounted from the node into its pod",
                         path.startsWith("/dev/")
                                 ? "request the device from a device plugin in 'resources'"
-                                : "write $(AION_SERVICES_DIR)/..., or add the path to 'volumeMountPathList'");
+                                : "use a path under $(AION_SERVICES_DIR), or add the path to 'volumeMountPathList'");
             }
         }
         if (NamedFiles.isMountNeeded(service) && new PodStorage(podSettings, service, false).hasSeparateStorage()) {
             add(
                     "needs the files next to services.yml, which its targetNode does not have",
-                    "remove 'targetNode', or make that node a worker");
+                    "remove 'targetNode', or run that node as an AION worker device");
         }
         if (!service.fromFolder()
                 && service.command().stream().anyMatch(word -> word.matches("\\$\\(AION_SERVICES_DIR\\).*\\.py"))) {
-            add("needs an image of its own", "set 'fromFolder: yes' to run it in AION's Python image instead");
+            add("runs a Python script, and needs an image of its own on Kubernetes", "set 'fromFolder: yes' to run it in AION's Python image instead");
         }
     }
 
@@ -133,7 +133,7 @@ public final class PodWarnings {
         }
         if (CyclePriority.isNeeded(service)) {
             add(
-                    "has a cycle so short that RabbitMQ also needs real-time priority, which RabbitMQ's pod can't get",
+                    "has such a short cycle time that RabbitMQ also needs real-time priority, which RabbitMQ's pod can't get",
                     "run these microservices on a worker installed from AION's package, or use a longer cycle");
         }
     }

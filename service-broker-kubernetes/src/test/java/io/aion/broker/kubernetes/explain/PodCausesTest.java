@@ -30,7 +30,7 @@ class PodCausesTest {
             command-not-found ! command-not-found ! its image has no program /app/camera
             command-not-executable ! command-not-executable ! /etc/passwd can't be run: permission denied
             no-node-cpu ! no-node-cpu ! it requests 1k of cpu, and node master does not have that much left (master has
-            no-node-cpu-without-nodes ! no-node-cpu ! it requests 1k of cpu, and node master does not have that much left; can't read nodes for
+            no-node-cpu-without-nodes ! no-node-cpu ! it requests 1k of cpu, and node master does not have that much left; AION can't read nodes for
             no-node-memory ! no-node-memory ! it requests 900Ti of memory, and node master does not have that much left (master has 16Gi in total)
             no-node-gpu ! no-node-gpu ! it requests 1 of nvidia.com/gpu, and node master does not have that much left (master has none in total)
             no-node-target ! no-node-target ! it must run on node edge-9, which does not exist; the nodes are called master, worker
@@ -60,7 +60,7 @@ class PodCausesTest {
             suspended ! suspended ! Job suspended-001-1
             failed-job !  !
             node-offline ! node-offline ! its node worker has not responded since 2026-11-22T23:58:03Z: Kubelet stopped posting node status.
-            node-offline-without-nodes ! node-offline ! its node worker has not responded; can't read nodes for
+            node-offline-without-nodes ! node-offline ! its node worker has not responded; AION can't read nodes for
             node-offline-ending ! node-offline ! its node worker has not responded since
             node-offline-new ! node-offline ! its node worker has not responded since
             """;

@@ -58,7 +58,7 @@ class FolderInPodTest {
         assertThat(warnings("env: {DB: 'mysql://me:hush@localhost:3306/a'}"))
                 .contains("localhost in 'DB'")
                 .doesNotContain("hush");
-        assertThat(warnings("env: {PEER: $(AION_HOST_CAMERA)}")).contains("has no Service");
+        assertThat(warnings("env: {PEER: $(AION_HOST_CAMERA)}")).contains("has no Kubernetes Service");
         assertThat(warnings("readyMade: {webhook: {listen: 8101}}")).contains("address: 0.0.0.0");
         assertThat(warnings("readyMade: {folder: {path: /srv/in}}")).contains("volumeMountPathList");
         assertThat(warnings("readyMade: {folder: {path: /srv/in}}, volumeMountPathList: ['/srv:/srv']"))

@@ -50,7 +50,7 @@ final class ProjectCalls {
         // Reject an empty setting: aion-core's aionctl sends one for any YAML or JSON file that is not a services.yml.
         if (microserviceNames(setting).isEmpty()) {
             return failureResponse(List.of("error: the file has no microservices; is it a services.yml?"
-                    + " To run nothing, apply 'microservices: {}' with the aionctl of this AION"));
+                    + " To stop all microservices, apply 'microservices: {}' with AION's own aionctl, not aion-core's"));
         }
         return replaceFile(OriginalSetting.toYaml(setting), _ -> true);
     }
