@@ -118,7 +118,7 @@ public record AvisBackendProperties(
             }
             if (!users.isEmpty() && sharedKey.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "aion.avis-backend.forward.shared-key must be set with forward.users, because the protocol"
+                        "aion.avis-backend.forward.shared-key must be set when forward.users is set, because the Fluent Forward protocol"
                                 + " needs both");
             }
         }

@@ -129,7 +129,7 @@ class GatewayTest {
 
     @Test
     void itsOwnCallsStayHere() throws Exception {
-        assertProblem(send(service.post("/api/page/sign-in", "{\"code\":\"x\"}")), 403, "this code");
+        assertProblem(send(service.post("/api/page/sign-in", "{\"code\":\"x\"}")), 403, "this sign-in code");
     }
 
     @Test

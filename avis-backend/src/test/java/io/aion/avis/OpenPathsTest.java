@@ -121,7 +121,7 @@ class OpenPathsTest {
             }
             assertProblem(send(direct(print)), 401, "sign-in");
             assertThat(send(print).statusCode()).as("on the machine itself").isEqualTo(200);
-            assertProblem(send(far(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this code");
+            assertProblem(send(far(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }
     }
 

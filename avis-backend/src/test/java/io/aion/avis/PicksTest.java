@@ -303,7 +303,7 @@ class PicksTest {
     void badInputIsAnsweredWithWhatIsRight() throws Exception {
         assertProblem(service.get("/api/picks?from=yesterday"), 400, "15m");
         assertProblem(service.get("/api/picks?from=1h&to=2h"), 400, "'from' must be earlier than 'to'");
-        assertProblem(send("POST", "/api/picks/ab-1/acknowledge", ""), 404, "there is no pick ab-1");
+        assertProblem(send("POST", "/api/picks/ab-1/acknowledge", ""), 404, "with the ID ab-1");
         assertProblem(send("POST", "/api/picks/ab-1/mute", "{\"for\":\"soon\"}"), 400, "90s, 30m, 12h or 7d");
         assertProblem(
                 send("POST", "/api/picks/groups/merge", "{\"groups\":[\"ab-1\"]}"), 400, "two or more existing groups");

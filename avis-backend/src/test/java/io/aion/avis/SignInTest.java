@@ -46,8 +46,8 @@ class SignInTest {
         HttpRequest.Builder elsewhere =
                 service.post(SIGN_IN, "{\"code\":\"x\"}").header("Origin", "https://elsewhere.example");
         assertThat(send(elsewhere).statusCode()).isEqualTo(403);
-        assertProblem(send(service.post(SIGN_IN, "{}")), 403, "this code");
-        assertProblem(send(service.post(SIGN_IN, "{\"code\":\"x\"}")), 403, "this code");
+        assertProblem(send(service.post(SIGN_IN, "{}")), 403, "this sign-in code");
+        assertProblem(send(service.post(SIGN_IN, "{\"code\":\"x\"}")), 403, "this sign-in code");
         String right = code(service);
         assertProblem(send(service.post(SIGN_IN, "{\"code\":\"" + right + "\"}")), 429, "in a minute");
     }

@@ -39,7 +39,7 @@ public record DataSweeperProperties(
     public DataSweeperProperties {
         Assert.isTrue(
                 enough >= 0 && enough < full && full <= 100,
-                "aion.data-sweeper.enough must be below aion.data-sweeper.full, and both must be from 0 to 100; the values are "
+                "aion.data-sweeper.enough must be below aion.data-sweeper.full, and both must be from 0 to 100 (disk usage in percent); the values are "
                         + enough + " and " + full);
         Assert.isTrue(every.toMillis() >= 100, "aion.data-sweeper.every must be 100ms or more");
         Assert.isTrue(

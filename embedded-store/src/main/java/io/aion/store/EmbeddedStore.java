@@ -86,7 +86,7 @@ public final class EmbeddedStore implements AutoCloseable {
             file.close();
             throw new StoreUnavailableException(
                     "can't listen on " + options.bindAddress() + ":" + options.port() + " (" + e.getMessage()
-                            + "); choose another --port, or 0 for a free one",
+                            + "); choose another --port, or 0 for any free port",
                     e);
         }
         return new EmbeddedStore(file, server, server.getLocalAddress().getPort(), termination);

@@ -91,7 +91,7 @@ final class StoreFile implements AutoCloseable {
         } catch (IOException | MVStoreException e) {
             throw new StoreUnavailableException(
                     "can't open the data in " + dataFolder + ": " + e.getMessage()
-                            + "; another store may be running on it, or the folder can't be written",
+                            + "; another store process may be using the folder, or the folder is not writable",
                     e);
         }
     }

@@ -26,9 +26,9 @@ public record StoreOptions(
 
     static final String USAGE = """
             usage: java -jar embedded-store.jar [--port N] [--bind ADDRESS] [--data DIR] [--ready-file FILE] [--cache MB]
-              --port N           port to listen on, 0 = a free one (default 27017)
+              --port N           port to listen on, 0 = any free port (default 27017)
               --bind ADDRESS     address to listen on (default 127.0.0.1; there is no password)
-              --data DIR         folder of the data (default data)
+              --data DIR         folder for the data file (default ./data)
               --ready-file FILE  file to write the port to when the store is ready
               --cache MB         how much of the data file to keep in memory (default 16)""";
 

@@ -23,7 +23,7 @@ final class ActiveRequests {
         if (threads.size() == limit) {
             throw ProblemException.unavailable(
                     "avis-backend is already forwarding " + limit
-                            + " calls, which is the limit of aion.avis-backend.gateway.calls. Close a browser tab that shows AION.");
+                            + " API requests, which is the limit of aion.avis-backend.gateway.calls. Close a browser tab that shows AION.");
         }
         threads.add(Thread.currentThread());
     }

@@ -56,7 +56,7 @@ final class LineHistory {
             writer.flush().get(FLUSH_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException | TimeoutException | CancellationException e) {
-            LOG.debug("lines are not stored yet", e);
+            LOG.debug("the newest log lines are not stored yet", e);
             return false;
         }
     }
@@ -90,7 +90,7 @@ final class LineHistory {
         try {
             store.read(block, lines::add);
         } catch (IllegalStateException e) {
-            LOG.warn("skipped some of the stored logs: {}", e.getMessage());
+            LOG.warn("skipped unreadable stored logs while looking for important log lines: {}", e.getMessage());
         }
         return lines;
     }

@@ -79,7 +79,7 @@ public final class PickRules {
             faults.add(new Line(
                     1,
                     "the log rules are too slow: " + picker.skippedLineCount()
-                            + " lines were not checked (use 'from' to limit a rule to some microservices)"));
+                            + " lines were not checked (add 'from' to a rule, so that it checks only the microservices that you list)"));
         }
         return new Content(new String(reloadableFile.readContent(), StandardCharsets.UTF_8), faults);
     }

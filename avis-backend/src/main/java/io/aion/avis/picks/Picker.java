@@ -178,7 +178,7 @@ public final class Picker implements AutoCloseable {
         } catch (RuntimeException e) {
             // One bad line must not stop the processing of the others.
             LOG.error(
-                    "could not check line {} of {}",
+                    "could not check log line {} of {} for importance",
                     line.sequence(),
                     line.line().service(),
                     e);

@@ -108,7 +108,7 @@ public final class RuleTrial {
                 if (System.nanoTime() > deadline) {
                     faults.add(new PickRules.Line(
                             1,
-                            "the check timed out, so not all lines were compared (use 'from' to limit the rules to some"
+                            "the test of the log rules timed out, so not all lines were compared (add 'from' to limit a rule to specific"
                                     + " microservices)"));
                     break;
                 }

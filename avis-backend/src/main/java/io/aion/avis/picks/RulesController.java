@@ -53,7 +53,7 @@ public final class RulesController {
             LOG.warn("{} can't be written: {}", PickRulesFile.FILE_NAME, e.toString());
             throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be written: "
                     + (rules.isReadOnly()
-                            ? "its folder is mounted read-only here, as on Kubernetes; change the file on the node"
+                            ? "its folder is mounted read-only, which is usual on Kubernetes. Edit the file directly on the node."
                             : "AION's user needs write permission and free disk space"));
         }
     }

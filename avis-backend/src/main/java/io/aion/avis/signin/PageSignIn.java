@@ -55,7 +55,7 @@ public final class PageSignIn {
         if (caller.remote() && !caller.encrypted() && !settings.plainText()) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "this connection is not encrypted, so others could read the password; give the page a 'certificate' in services.yml");
+                    "this connection is not encrypted, so others could read the password; to enable HTTPS, set 'certificate' for this web page in services.yml");
         }
         SignedInPerson person = passwords.authenticate(name, password, caller);
         if (!admits(page, person.role())) {

@@ -112,7 +112,7 @@ class SecurityConfiguration {
                 HttpStatus.FORBIDDEN,
                 reason instanceof CsrfException
                         ? "this page's session has expired; reload the page"
-                        : "a viewer may not change anything. To get the operator role, run 'aionctl web user add NAME --role operator'"
+                        : "your role (viewer) may not change anything. To get the operator role, run 'aionctl web user add NAME --role operator'"
                                 + " on the device.");
     }
 }

@@ -104,8 +104,8 @@ public final class SessionController {
         Caller caller = callers.resolve(request);
         if (!caller.remote()) {
             throw ProblemException.conflict(
-                    "password sign-in is not available on the device itself; 'aionctl web' prints an address"
-                            + " that allows changes");
+                    "password sign-in is not available on the device itself; run 'aionctl web' to get a sign-in link"
+                            + " instead");
         }
         requireEncryption(caller, settings);
         SignedInPerson person = credentials.code().isEmpty()
@@ -132,9 +132,9 @@ public final class SessionController {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "this connection is not encrypted, so others could read the password. Use https through a reverse"
-                            + " proxy that sends X-Forwarded-Proto (if the proxy is on another machine, name it in"
-                            + " aion.avis-backend.sign-in.proxies), or an SSH tunnel to this device;"
-                            + " aion.avis-backend.sign-in.plain-text=true allows it anyway");
+                            + " proxy that sends X-Forwarded-Proto (if the proxy is on another machine, add its address to"
+                            + " aion.avis-backend.sign-in.proxies), or an SSH tunnel to this device."
+                            + " To allow unencrypted sign-in, set aion.avis-backend.sign-in.plain-text=true.");
         }
     }
 
@@ -142,7 +142,7 @@ public final class SessionController {
         SignedInPerson person = passwords.authenticate(credentials.name(), credentials.password(), caller);
         if (person.role() == Role.SCREEN) {
             throw ProblemException.conflict(
-                    "users with the role 'screen' can sign in only to the pages defined in services.yml. Open the URL of your page instead.");
+                    "users with the role 'screen' can sign in only to the custom web pages defined in services.yml, not to AION's built-in web UI. Open the URL of a custom page instead.");
         }
         return person;
     }

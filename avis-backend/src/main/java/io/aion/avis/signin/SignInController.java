@@ -102,10 +102,10 @@ public final class SignInController {
             return codes.exchange(code)
                     .orElseThrow(() -> ProblemResponses.of(
                             HttpStatus.FORBIDDEN,
-                            "this code is wrong, has expired, or was already used; 'aionctl web' prints an address with"
-                                    + " a new one"));
+                            "this sign-in code is wrong, has expired, or was already used. Run 'aionctl web' to get"
+                                    + " a new sign-in link."));
         } catch (SignInCodes.TooManyCodeAttemptsException e) {
-            throw ProblemResponses.of(HttpStatus.TOO_MANY_REQUESTS, "too many wrong codes; try again in a minute");
+            throw ProblemResponses.of(HttpStatus.TOO_MANY_REQUESTS, "too many wrong sign-in codes; try again in a minute");
         }
     }
 

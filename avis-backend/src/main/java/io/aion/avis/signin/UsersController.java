@@ -64,10 +64,10 @@ public final class UsersController {
     public UserView put(@PathVariable String name, @RequestBody NewUser newUser) {
         String userName = User.name(name)
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "a name may have up to 64 characters: letters, digits, and . _ - @"));
+                        "a user name may have up to 64 characters: letters, digits, and . _ - @"));
         Role role = Role.fromName(newUser.role())
                 .orElseThrow(() -> ProblemException.badRequest(
-                        "the role must be screen (uses your pages), viewer (reads) or operator (may change"
+                        "the role must be screen (may use only the web pages defined in services.yml), viewer (read-only) or operator (may change"
                                 + " everything), not '" + newUser.role() + "'"));
         User user = new User(userName, role, passwords.hash(newUser.password()));
         users.put(user);

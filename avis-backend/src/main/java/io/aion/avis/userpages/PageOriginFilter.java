@@ -40,7 +40,7 @@ final class PageOriginFilter extends OncePerRequestFilter {
             ProblemResponses.write(
                     response,
                     HttpStatus.FORBIDDEN,
-                    "a page of another origin may not call AION here; use the calls of /aion/page.js instead");
+                    "a custom web page may not call AION's main API from another origin. Use the JavaScript functions in /aion/page.js instead.");
         } else {
             chain.doFilter(request, response);
         }

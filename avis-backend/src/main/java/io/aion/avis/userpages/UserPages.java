@@ -222,7 +222,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
                 }
                 PageServer server = new PageServer(page, pem, tls, new PageServlet(page, dependencies, access));
                 servers.put(page.name(), server);
-                LOG.info("the page {} is at {}", page.name(), server.address());
+                LOG.info("the page {} is served at {}", page.name(), server.address());
             }
             checkFiles(page);
             problems.remove(page.name());
@@ -242,7 +242,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         if (page.folder().isEmpty()) {
             if (!dependencies.frontendFiles().contains(PageServlet.SCREEN_HTML)) {
                 throw new IOException(
-                        "this AION was built without its web page, which is needed to display screens. Install Node.js and npm, and build AION again");
+                        "this AION was built without its web UI, which a page with a 'show' list needs. Install Node.js and npm, and build AION again");
             }
             return;
         }

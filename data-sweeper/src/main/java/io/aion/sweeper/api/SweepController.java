@@ -116,7 +116,7 @@ public final class SweepController {
         } catch (KeptPathException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            log.warn("the list of kept files can't be written: {}", e.toString());
+            log.warn("could not save the list of files protected by 'aionctl keep': {}", e.toString());
             throw ProblemException.unavailable(
                     "could not save the list of files protected by 'aionctl keep'. Is the disk full?");
         }

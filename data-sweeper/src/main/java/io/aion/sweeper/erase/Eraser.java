@@ -183,7 +183,7 @@ public final class Eraser implements AutoCloseable {
     private void reopenIfRestored() throws IOException {
         Path marker = stateDir.resolve("restored");
         if (Files.exists(marker)) {
-            log.info("a backup was restored, so AION repeats {} erasures", reopenAll());
+            log.info("a backup was restored, so AION repeats {} erasures of personal data that the backup may contain", reopenAll());
             Files.delete(marker);
         }
     }
@@ -215,12 +215,12 @@ public final class Eraser implements AutoCloseable {
         attempt.run(services);
         if (erasure.isKeyLost(personKey.readOrCreate())) {
             attempt.retryReasons()
-                    .add("the key that identifies this person is not on this device; request the erasure again");
+                    .add("AION can't find this person's data, because the key used to hash the person's ID is no longer on this device; request the erasure again");
         }
         if (requestTimes.isInFuture(erasure)) {
             attempt.retryReasons()
                     .add(
-                            "the clock was set back after the request; AION retries until the time of the request has passed");
+                            "the clock was set back after the erasure was requested. AION repeats the erasure until the clock reaches the request's timestamp");
         }
         if (dryRun) {
             return erasure.withAttempt(

@@ -139,7 +139,7 @@ public record Erasure(
     /** Describes the data to erase, for display. */
     public String description() {
         if (person == null && span == null) {
-            return "kanban that another device has erased";
+            return "local copies of kanban that another device has erased";
         }
         return span == null
                 ? "a person"

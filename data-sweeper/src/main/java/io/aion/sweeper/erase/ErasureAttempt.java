@@ -121,7 +121,7 @@ final class ErasureAttempt {
         notices.devicesWithPendingNotices(
                         notifiedDevices.stream().filter(listedDevices::contains).toList())
                 .forEach(device -> retryReasons.add("device " + device
-                        + " may not have received the erasure request yet: it is still queued, or there is no route"));
+                        + " may not have received the erasure request yet: the request is still queued, or there is no route to that device"));
     }
 
     private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
@@ -161,13 +161,13 @@ final class ErasureAttempt {
             if (needsOldFilesNote && logStart != null) {
                 unerasable.add(
                         OLD_FILES_NOTE_PREFIX + logStart.truncatedTo(ChronoUnit.SECONDS)
-                                + " used were not found, because the kanban log starts at that time. Erase these files with 'aionctl erase service'");
+                                + " refer to were not erased. AION finds files through the kanban log, which starts at that time. Erase the older files with 'aionctl erase service'");
             }
             for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {
                 eraseBatch(batch);
             }
             if (page.more()) {
-                retryReasons.add("the kanban log has more matches than AION erases in one pass");
+                retryReasons.add("the kanban log has more matching kanban than AION erases at once; the rest follow automatically");
             }
             cursor = page.next();
         } while (!cursor.isEmpty());

@@ -118,7 +118,7 @@ public final class ErasureNotices implements AutoCloseable {
                 // Discard the sender, because its unconfirmed message would block all later ones.
                 sender = null;
                 currentSender.close();
-                throw new IOException("device " + device + " can't be notified now", e);
+                throw new IOException("could not send the erasure request to device " + device, e);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

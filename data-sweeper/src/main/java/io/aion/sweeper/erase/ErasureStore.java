@@ -105,7 +105,7 @@ final class ErasureStore {
         write(erasures.stream()
                 .map(erasure -> erasure.asked().isAfter(until)
                         ? erasure
-                        : erasure.reopened("a backup was restored after this erasure"))
+                        : erasure.reopened("this erasure must be repeated, because a backup was restored after it"))
                 .toList());
     }
 

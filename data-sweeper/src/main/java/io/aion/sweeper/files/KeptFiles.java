@@ -68,7 +68,7 @@ public final class KeptFiles {
             return snapshot;
         } catch (IOException e) {
             // Abort the caller, which must not delete anything without the list.
-            throw new UncheckedIOException("the list of kept files can't be read", e);
+            throw new UncheckedIOException("could not read the list of files protected by 'aionctl keep'", e);
         }
     }
 
@@ -131,7 +131,7 @@ public final class KeptFiles {
         if (updated.size() > MAX_PATHS) {
             throw new KeptPathException(
                     MAX_PATHS
-                            + " paths are already protected, which is the maximum. Release some paths, or protect their folder instead.");
+                            + " paths are already protected, which is the maximum. Unprotect some with 'aionctl keep --release', or protect a whole folder instead.");
         }
         write(updated);
         return relative;
@@ -188,7 +188,7 @@ public final class KeptFiles {
                     relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN_DIR + "/");
             // The list file can't store a line break. U+FFFD marks a name that could not be decoded.
             if (!isInSweptFolder || relative.indexOf('\n') >= 0 || relative.indexOf('\uFFFD') >= 0) {
-                throw new KeptPathException("'" + path + "' is not a file that AION sweeps. AION sweeps only in "
+                throw new KeptPathException("'" + path + "' is not a path that AION cleans up. AION deletes files only in "
                         + home.resolve(RuleScope.DATA) + ". Use a path such as Data/camera_1/a.jpg");
             }
             return relative;

@@ -104,7 +104,7 @@ public record LinkedFolders(Map<String, Path> targets, Map<String, String> skipR
         boolean isLink = Files.isSymbolicLink(home.resolve(name));
         String messagePrefix =
                 isLink ? "it is a link to " + target + ", which overlaps with " : "its mount overlaps with ";
-        String advice = isLink ? "; link it to a folder of its own" : "; mount a folder of its own";
+        String advice = isLink ? "; point the link to a separate folder" : "; mount a separate folder instead";
         // A mount lies inside AION's home and inside its instance's folder, so it always overlaps with both. Check
         // those two overlaps only for a link.
         if (isLink

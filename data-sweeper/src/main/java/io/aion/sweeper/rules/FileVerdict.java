@@ -8,7 +8,7 @@ public enum FileVerdict {
     /** The file is older than the rule's {@code olderThan}. */
     OLD(true, "older than the rule allows"),
     /** No kanban has used the file within the rule's {@code unusedFor}. */
-    UNUSED(true, "not used for longer than the rule allows"),
+    UNUSED(true, "unused for longer than the rule allows"),
     /** The file is among the oldest, which exceed the rule's {@code maxFiles} or {@code maxSize}. */
     OVER(true, "exceeds maxFiles or maxSize"),
     /** The file is deleted to free space on a full disk. */
@@ -18,13 +18,13 @@ public enum FileVerdict {
     /** The file was written long ago, but a kanban may have used it within the rule's {@code unusedFor}. */
     RECENT(false, "a kanban may have used it recently"),
     /** The file may be deleted on a full disk, but its space is not needed now. */
-    ROOM(false, "stays while the disk has space"),
+    ROOM(false, "kept until the disk is full"),
     /** The file is below the minimum age for any deletion. */
     YOUNG(false, "too young"),
     /** The file is among the newest, which the rule's {@code keepLast} protects. */
     LAST(false, "protected by keepLast"),
     /** The file's rule is not due in this sweep. */
-    LATER(false, "its rule is not due yet"),
+    LATER(false, "its rule is not due to run yet"),
     /** A user has protected the file with {@code aionctl keep}. */
     KEPT(false, "protected by 'aionctl keep'"),
     /** A kanban, a process or a database table may need the file. */
@@ -36,7 +36,7 @@ public enum FileVerdict {
     /** The entry is a symbolic link. */
     LINK(false, "a link, which AION does not follow"),
     /** The file is in a linked or mounted folder, where a rule for all of {@code Data} does not apply. */
-    BEHIND_LINK(false, "behind a link or mount: only a rule with its service or folder deletes there"),
+    BEHIND_LINK(false, "in a linked or mounted folder, so only a rule for that folder or its service can delete it"),
     /** The entry is not a regular file, but a socket, for example. */
     OTHER(false, "not a regular file");
 

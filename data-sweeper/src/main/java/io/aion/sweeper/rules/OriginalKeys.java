@@ -91,7 +91,7 @@ final class OriginalKeys {
             SCHEDULE_KEY,
             List.of(
                     Key.of("sweepStartType", new Choice(List.of("alarm", "interval")), "alarm", "what starts a sweep"),
-                    Key.of("sweepCheckInterval", milliseconds(1), "600000", "pause between two sweeps"),
+                    Key.of("sweepCheckInterval", milliseconds(1), "600000", "pause between two file cleanups"),
                     Key.of("sweepCheckAlarm", TIME_OF_DAY, "00:00:00", "time of day of the sweep")),
             true);
 
@@ -160,8 +160,8 @@ final class OriginalKeys {
                 && !file.invalidKeys().contains("database")) {
             faults.warning(
                     targets.getFirst().position(),
-                    "this file has no 'database', so AION also deletes the files that the original data-sweeper keeps because its database lists them",
-                    "add 'database' with the values of the original's MYSQL_* variables. If no table lists files to keep, rewrite these targets as 'rules'");
+                    "this file has no 'database' key. The original data-sweeper keeps the files listed in its MySQL database, but without this key AION may delete them",
+                    "add 'database' with the values of the original data-sweeper's MYSQL_* environment variables. If you have no such database, rewrite these entries under the key 'rules'");
         }
         for (Fields target : targets) {
             if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {

@@ -49,7 +49,7 @@ public final class RulesFile {
     private static final TextRule SERVICE_NAME =
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "camera");
     private static final TextRule FILE_PATTERN = TextRule.of("[^/\\u0000]+", 255, "a file name pattern", "'*.jpg'")
-            .withReason(text -> text.contains("/") ? "has a '/': put the folder in the key 'folder'" : "");
+            .withReason(text -> text.contains("/") ? "must not contain '/': put the folder in the key 'folder'" : "");
 
     /** The keys that define when files are deleted. */
     private static final List<String> LIMIT_KEYS = List.of("olderThan", "unusedFor", "maxFiles", "maxSize", "whenFull");
@@ -116,8 +116,8 @@ public final class RulesFile {
                             "size"),
                     Key.of("keepLast", FILE_COUNT, "0", "number of newest files that are always kept", "keep"),
                     Key.of("whenFull", new Bool(), "no", "deletes the oldest files when the disk is full", "onFull"),
-                    Key.of("every", DURATION, "10m", "pause between two sweeps", "schedule", "interval"),
-                    Key.of("dryRun", new Bool(), "no", "deletes nothing, and only lists the files in the plan", "dry")),
+                    Key.of("every", DURATION, "10m", "pause between two runs of the rule", "schedule", "interval"),
+                    Key.of("dryRun", new Bool(), "no", "deletes nothing, and only lists the files in 'aionctl sweep plan'", "dry")),
             true);
 
     private static final Text HOST =

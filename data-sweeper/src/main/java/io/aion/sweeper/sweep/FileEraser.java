@@ -41,7 +41,7 @@ public final class FileEraser {
 
     private static final Predicate<TreeWalker.Entry> MATCH_ALL = entry -> true;
     private static final String MOUNT_MESSAGE = "files behind a mount point were not erased; add the mount point to"
-            + " 'folders' of personalData in services.yml, or erase them manually";
+            + " personalData.folders in services.yml, or delete the files manually";
 
     private final Path home;
     private final KeptFiles keptFiles;
@@ -130,7 +130,7 @@ public final class FileEraser {
         public void eraseFolders(String service, List<String> folders, Predicate<TreeWalker.Entry> filter) {
             if (folders.isEmpty()) {
                 addUnerasable("all files of " + service
-                        + " were kept, because 'folders' of its personalData in services.yml is empty");
+                        + " were kept, because its personalData.folders list in services.yml is empty");
             }
             RuleScope.Service serviceScope = new RuleScope.Service(service);
             String[] names = home.resolve(RuleScope.DATA).toFile().list();

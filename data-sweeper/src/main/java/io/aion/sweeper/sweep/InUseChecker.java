@@ -82,7 +82,7 @@ record InUseChecker(FilesInUse kanbanFiles, OpenFiles openFiles, DatabasePaths d
         if (reason.isEmpty() && !ignoreUnknownUse) {
             reason = databasePaths.error().isEmpty()
                     ? kanbanFiles.uncertaintyReason(entry.writtenAt())
-                    : "AION can't currently read the protected paths from the database";
+                    : "AION can't currently read the list of protected files from the database";
         }
         return reason.isEmpty() && openFiles.isOpen(entry.id()) ? "a process has it open" : reason;
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
     static final String FILE_FOUND_MESSAGE =
-            "a file was not erased, because AION does not follow symbolic links; delete it manually";
+            "a file was not erased, because AION does not follow symbolic links. List the links with 'find AION_HOME/Data -type l', and delete the personal data behind them manually";
     static final String UNREADABLE_MESSAGE =
-            "a folder behind a symbolic link can't be read; delete its personal data manually";
+            "a folder behind a symbolic link can't be read. List the links with 'find AION_HOME/Data -type l', and delete the personal data behind them manually";
 
     /** Every ext4 disk has this folder. Only root can read it, and no microservice writes to it. */
     static final String LOST_AND_FOUND = "/lost+found";
@@ -59,12 +59,12 @@ final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
     @Override
     public void onDeleted(long bytes) {
-        throw new IllegalStateException("nothing was to be deleted");
+        throw new IllegalStateException("a read-only scan tried to delete a file");
     }
 
     @Override
     public void onDeleteFailed(String folder, String name, String reason) {
-        throw new IllegalStateException("nothing was to be deleted");
+        throw new IllegalStateException("a read-only scan tried to delete a file");
     }
 
     @Override

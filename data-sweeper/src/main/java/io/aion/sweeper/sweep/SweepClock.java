@@ -30,7 +30,7 @@ final class SweepClock {
 
     /** The note that the sweep plan shows after a clock jump. */
     static final String JUMP_NOTE =
-            "the clock has jumped forward. AION calculates the age of existing files from the old date until it has"
+            "the clock has jumped forward. To avoid deleting files too early, AION ignores the jump in the age of existing files until AION has"
                     + " run with the new date for " + TrustedClock.JUMP_GRACE_PERIOD.toHours() + " h";
 
     private static final Logger log = LoggerFactory.getLogger(SweepClock.class);
@@ -135,7 +135,7 @@ final class SweepClock {
         try {
             file.lastModified(time);
         } catch (IOException e) {
-            log.debug("the date of {} could not be set", file, e);
+            log.debug("could not set the modification time of {}", file, e);
         }
     }
 }

@@ -27,7 +27,7 @@ final class SweepHistory {
                     .limit(MAX_SWEEPS)
                     .forEach(line -> SweepResult.parseLine(line).ifPresent(sweeps::addLast));
         } catch (IOException e) {
-            log.warn("could not read the history of sweeps: {}", e.toString());
+            log.warn("could not read the history of sweeps (file cleanups): {}", e.toString());
         }
     }
 
@@ -43,7 +43,7 @@ final class SweepHistory {
         try {
             file.write(sweeps.stream().map(SweepResult::toLine).collect(Collectors.joining("\n", "", "\n")));
         } catch (IOException e) {
-            log.debug("could not save the history of sweeps", e);
+            log.debug("could not save the history of sweeps (file cleanups)", e);
         }
     }
 }

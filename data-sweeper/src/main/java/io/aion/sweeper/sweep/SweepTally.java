@@ -20,7 +20,7 @@ final class SweepTally {
     /** The rule index for files that no rule matches. */
     static final int NO_RULE = Integer.MAX_VALUE;
 
-    private static final String NO_MATCH_REASON = "matches no file, or only files of earlier rules";
+    private static final String NO_MATCH_REASON = "matches no file, or only files that an earlier rule already matches";
 
     private static final int MAX_FAILURE_MESSAGES = 20;
     /** Limits the distinct in-use reasons, so that the plan stays readable with hundreds of microservices. */

@@ -192,7 +192,7 @@ public final class Sweeper implements AutoCloseable {
         executor.shutdownNow();
         try {
             if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("the running sweep did not stop within {} s", STOP_TIMEOUT.toSeconds());
+                log.warn("the running file cleanup did not stop within {} s", STOP_TIMEOUT.toSeconds());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -296,7 +296,7 @@ public final class Sweeper implements AutoCloseable {
         String firstFailure =
                 result.troubles().isEmpty() ? "" : result.troubles().getFirst();
         if (!firstFailure.isEmpty() && !firstFailure.equals(lastFailure)) {
-            log.warn("{} files or folders could not be swept: {}", result.failed(), firstFailure);
+            log.warn("could not clean up {} files or folders. The first error: {}", result.failed(), firstFailure);
         }
         lastFailure = firstFailure;
     }

@@ -50,7 +50,7 @@ record Volume(List<String> folders, DiskUsage usage, SpaceToFree spaceToFree, Li
                             .add(folder);
                 }
             } catch (IOException e) {
-                log.warn("{} is not swept, because its disk does not respond: {}", folder, e.toString());
+                log.warn("skipped the file cleanup of {}, because its disk did not respond: {}", folder, e.toString());
             }
         }
         return byDevice.values().stream()

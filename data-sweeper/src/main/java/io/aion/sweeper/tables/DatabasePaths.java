@@ -61,7 +61,7 @@ public final class DatabasePaths {
         return error.isEmpty()
                 ? ""
                 : "AION could not read the list of protected files from " + error
-                        + ". Your rules delete no files until AION can read the list";
+                        + ". Your cleanup rules delete no files until AION can read the list";
     }
 
     /**

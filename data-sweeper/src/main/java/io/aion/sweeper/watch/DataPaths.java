@@ -109,8 +109,8 @@ public final class DataPaths {
                         .resolve(file)
                         .normalize();
                 if (!file.isEmpty() && dataFolders.stream().noneMatch(path::startsWith) && Files.exists(path)) {
-                    return "a file was not erased, because it is outside " + home.resolve(RuleScope.DATA)
-                            + "; delete it manually";
+                    return "a file listed in an erased kanban was not erased, because it is outside " + home.resolve(RuleScope.DATA)
+                            + ". AION does not record the file's name. Check where your microservices write outside that folder, and delete the file manually";
                 }
             } catch (InvalidPathException e) {
                 // An invalid path cannot refer to a file.

@@ -12,7 +12,7 @@ final class InUseReasons {
     static String of(KanbanLocation location) {
         return switch (location) {
             case KanbanLocation.Nowhere() -> "";
-            case KanbanLocation.Parked() -> "a kanban in the dead-letter queue may need it ('aionctl dead')";
+            case KanbanLocation.Parked() -> "a kanban in the dead-letter queue may need the file (see 'aionctl dead')";
             case KanbanLocation.Queue(String queue) -> "a kanban " + describeQueue(queue) + "needs it";
         };
     }

@@ -100,7 +100,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         return state.unseenBefore()
                         .filter(date -> writtenAt <= date || isInFuture)
                         .isPresent()
-                ? "a kanban that AION has not seen may need it"
+                ? "an older kanban that AION could not inspect may still be queued and need the file"
                 : "";
     }
 
@@ -119,7 +119,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         if (!logWatch.isCaughtUp()) {
             String reason = logWatch.error().isEmpty() ? " yet" : ": " + logWatch.error();
             return "AION can't see which kanban are queued" + reason
-                    + ". Your rules delete no files until AION can check the queues";
+                    + ". Your cleanup rules delete no files until AION can check the queues";
         }
         if (!drainWatch.error().isEmpty()) {
             return "RabbitMQ's management API did not respond, so files are kept longer than needed: "
@@ -127,9 +127,9 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         }
         return state.unseenBefore()
                 .map(
-                        date -> "AION has not seen all kanban from before "
+                        date -> "AION does not know which files are needed by kanban sent before "
                                 + Instant.ofEpochMilli(date).truncatedTo(ChronoUnit.SECONDS)
-                                + ". Older files are kept until these kanban are handled and the dead-letter queues are empty ('aionctl dead')")
+                                + ". Older files are kept until these kanban are processed and the dead-letter queues are empty (see 'aionctl dead')")
                 .orElse("");
     }
 

@@ -164,7 +164,7 @@ class ErasureAttemptTest {
                     .satisfiesExactly(
                             log -> assertThat(log).contains("from before 2026-11-01T10:00:00Z"),
                             device -> assertThat(device).startsWith("device scrapped may still have"),
-                            file -> assertThat(file).startsWith("a file was not erased, because it is outside"),
+                            file -> assertThat(file).startsWith("a file listed in an erased kanban was not erased"),
                             file -> assertThat(file)
                                     .startsWith("a file was not erased, because AION does not follow symbolic links"));
         } finally {

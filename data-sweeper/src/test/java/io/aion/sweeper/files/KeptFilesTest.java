@@ -48,6 +48,6 @@ class KeptFilesTest {
         Files.delete(file);
         kept.unprotect(real);
         assertThat(kept.all()).isEmpty();
-        assertThatThrownBy(() -> kept.protect(disk.toString())).hasMessageContaining("not a file that AION sweeps");
+        assertThatThrownBy(() -> kept.protect(disk.toString())).hasMessageContaining("not a path that AION cleans up");
     }
 }

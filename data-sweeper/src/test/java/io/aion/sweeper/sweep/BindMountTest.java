@@ -70,7 +70,7 @@ class BindMountTest {
             FileEraser.ErasureRun unnamed = scene.erasure();
             unnamed.eraseFolders("camera", List.of(""), entry -> true);
             assertThat(picture).exists();
-            assertThat(unnamed.unerasable()).singleElement().asString().contains("mount point", "'folders'");
+            assertThat(unnamed.unerasable()).singleElement().asString().contains("mount point", "personalData.folders");
 
             FileEraser.ErasureRun named = scene.erasure();
             named.eraseFolders("camera", List.of("frames"), entry -> true);

@@ -82,7 +82,7 @@ class LinkedFolderTest {
                 "sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]")) {
             scene.rules(rules);
             assertThat(scene.sweep().files()).isZero();
-            assertThat(scene.plan().files().getFirst().reason()).startsWith("behind a link");
+            assertThat(scene.plan().files().getFirst().reason()).startsWith("in a linked or mounted folder");
         }
     }
 

@@ -145,7 +145,7 @@ class IgnoreTableReaderTest {
                     .contains("list of protected files from the database")
                     .doesNotContain("password");
             assertThat(plan.files().getFirst().reason())
-                    .contains("AION can't currently read the protected paths from the database");
+                    .contains("AION can't currently read the list of protected files from the database");
             rules(server.getPort());
             assertThat(sweeper.sweep().get(50, TimeUnit.SECONDS).files()).isEqualTo(1);
             assertThat(camera.resolve("a.jpg")).exists();

@@ -24,13 +24,13 @@ class ParkedKanbanTest extends WatchScene {
         send("failing", "Data/camera_1/failing");
         try (BrokerConnection receiving = BrokerConnection.open(address, "test");
                 KanbanReceiver failing = receive(receiving, "failing")) {
-            awaitWhy("Data/camera_1/failing", "a kanban in the dead-letter queue may need it ('aionctl dead')");
+            awaitWhy("Data/camera_1/failing", "a kanban in the dead-letter queue may need the file (see 'aionctl dead')");
         }
 
         watch.close();
         watch = start(address);
         assertThat(why("Data/camera_1/failing"))
-                .isEqualTo("a kanban in the dead-letter queue may need it ('aionctl dead')");
+                .isEqualTo("a kanban in the dead-letter queue may need the file (see 'aionctl dead')");
         assertThat(why("Data/camera_1/slow")).isEqualTo("a kanban for slow-001 needs it");
         long dropped = CLOCK.millis();
         assertThat(channel.basicGet(Names.DEAD, true)).isNotNull();

@@ -39,7 +39,7 @@ final class ChunkAcknowledger implements AutoCloseable {
         PendingChunk chunk = new PendingChunk(chunkId, stored);
         // Once the sender has left, nothing empties the queue. Its remaining lines must still be read to the end.
         while (thread.isAlive() && !pending.offer(chunk, 1, TimeUnit.SECONDS)) {
-            LOG.trace("a sender waits for its acknowledgements");
+            LOG.trace("paused reading from a log sender until its earlier logs are acknowledged");
         }
     }
 

@@ -79,7 +79,7 @@ final class ForwardSession {
                 readMessages(in, stream, acknowledger, sender);
             }
         } catch (MessageInsufficientBufferException e) {
-            LOG.debug("{} disconnected in the middle of a message", sender, e);
+            LOG.debug("the log sender {} disconnected in the middle of a message", sender, e);
         } catch (MessagePackException e) {
             LOG.warn(
                     "closed the connection of the log sender {}, because its data is not a valid Fluent Forward message: {}",

@@ -184,8 +184,8 @@ public final class LogWriter implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.error("no logs are stored until avis-backend restarts", e);
-            problem = "no logs are stored until avis-backend restarts: " + e;
+            LOG.error("log storage stopped after an error, and no logs are stored until you restart avis-backend", e);
+            problem = "log storage stopped after an error, and no logs are stored until you restart avis-backend: " + e;
         } finally {
             cancelPendingWrites();
         }

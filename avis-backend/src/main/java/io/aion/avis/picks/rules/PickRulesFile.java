@@ -107,7 +107,7 @@ public final class PickRulesFile {
                             "pattern",
                             PATTERN_FORMAT,
                             "any",
-                            "pattern that a line must contain",
+                            "regular expression that must match part of the log line",
                             "regex",
                             "match",
                             "text"),
@@ -143,7 +143,7 @@ public final class PickRulesFile {
                             "reason",
                             REASON_FORMAT,
                             "the name",
-                            "explains why a matching line is important",
+                            "your explanation of why a matching log line is important",
                             "message",
                             "description"),
                     Key.of("webhook", WEBHOOK_FORMAT, "none", "URL to notify when the rule triggers", "url"),
@@ -205,7 +205,7 @@ public final class PickRulesFile {
                     .filter(name -> !names.add(name))
                     .ifPresent(name -> faults.error(
                             positionOf(rule, "name"),
-                            "another rule is called '" + name + "' too",
+                            "another rule is already named '" + name + "'",
                             "give each rule a unique name"));
             text(rule, "pattern").ifPresent(pattern -> checkPattern(pattern, positionOf(rule, "pattern"), faults));
             fieldPatterns(rule).forEach((name, pattern) -> checkPattern(pattern, positionOf(rule, "field"), faults));
@@ -274,7 +274,7 @@ public final class PickRulesFile {
         } catch (PatternSyntaxException e) {
             faults.error(
                     position,
-                    "the regular expression is wrong: " + e.getDescription() + " '" + e.getPattern() + "'",
+                    "the regular expression is invalid: " + e.getDescription() + " '" + e.getPattern() + "'",
                     "AION uses the syntax of RE2, which has no backreferences and no lookahead");
         }
     }

@@ -33,11 +33,11 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
     public String refusalReason(Map<String, ?> claims) {
         List<String> values = claimValues(claims);
         return values.isEmpty()
-                ? "the provider sent no value of the claim " + claim + ", only the claims "
+                ? "the OpenID Connect provider sent no value for the role claim " + claim + ", only the claims "
                         + formatForLog(new TreeSet<>(claims.keySet()))
                         + ". Configure the provider to add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
-                : "the user matches no role: the claim " + claim + " has " + formatForLog(values)
-                        + ", but aion.avis-backend.sign-in.operators has " + operators + " and .viewers has " + viewers;
+                : "the user matches no role: the claim " + claim + " contains " + formatForLog(values)
+                        + ", but aion.avis-backend.sign-in.operators lists " + operators + " and aion.avis-backend.sign-in.viewers lists " + viewers;
     }
 
     /**

@@ -144,7 +144,7 @@ public final class ServiceCalls {
         try (ServiceResponse response = sendOrThrow(service, "GET", path, NO_BODY)) {
             return response.readJson(JsonNode.class);
         } catch (IOException e) {
-            throw ProblemException.unavailable("a service of AION aborted its response");
+            throw ProblemException.unavailable("the response from an internal AION service was incomplete or invalid");
         }
     }
 
@@ -177,7 +177,7 @@ public final class ServiceCalls {
             headers.forEach(request::header);
             return request.send();
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("the address of the call contains invalid characters");
+            throw ProblemException.badRequest("the URL of the request contains invalid characters");
         } catch (IOException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -191,11 +191,11 @@ public final class ServiceCalls {
             byte[] bytes = response.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
-                        HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB, the most that a page can read");
+                        HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB of static (retained) kanban, which is the maximum that a web page can read");
             }
             return JsonMapper.shared().readTree(bytes);
         } catch (IOException | JacksonException e) {
-            throw ProblemException.unavailable("a service of AION aborted its response");
+            throw ProblemException.unavailable("the response from an internal AION service was incomplete or invalid");
         }
     }
 }

@@ -89,7 +89,7 @@ public final class PageSending {
         if (replyService != null) {
             if (!replyService.isEmpty()
                     && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
-                throw ProblemException.badRequest("'from' must name a microservice of services.yml");
+                throw ProblemException.badRequest("the option 'from' of page.ask() must be the name of a microservice in services.yml");
             }
             if (!pipeline.feed().awaitUpToDate()) {
                 throw ProblemException.unavailable("RabbitMQ did not respond; nothing was sent");
@@ -187,7 +187,7 @@ public final class PageSending {
         try {
             Files.createDirectories(folder);
             if (Files.getFileStore(folder).getUsableSpace() - contentLength < MIN_FREE_BYTES) {
-                throw ProblemException.unavailable("the disk has less than 1.5 GB free, so pages may not send files");
+                throw ProblemException.unavailable("the disk has less than 1.5 GB free, so web pages may not upload files");
             }
             for (JsonNode file : files) {
                 Path path = safePath(folder, file.path("name").asString(""));
@@ -196,7 +196,7 @@ public final class PageSending {
                         FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                     if (size < 0 || out.transferFrom(Channels.newChannel(body), 0, size) < size) {
                         throw ProblemException.badRequest(
-                                "the length of the body does not match the 'size' of its files");
+                                "the length of the request body does not match the 'size' values declared for the uploaded files");
                     }
                     out.force(true);
                 }

@@ -77,7 +77,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
         return runAudited("shelve", () -> {
             if (role.filter(Role::mayShelve).isEmpty()) {
                 throw ProblemResponses.of(
-                        HttpStatus.FORBIDDEN, "to shelve an alarm, sign in with the role 'screen' or 'operator'");
+                        HttpStatus.FORBIDDEN, "to shelve (temporarily suppress) an alarm, sign in with the role 'screen' or 'operator'");
             }
             JsonNode body = readBody();
             show.alarms().shelve(body, user);
@@ -99,7 +99,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
             if (!role.equals(Optional.of(Role.OPERATOR))) {
                 throw ProblemResponses.of(
                         HttpStatus.FORBIDDEN,
-                        "only a signed-in operator may delete an alarm's state; use Alarms on AION's own page");
+                        "only a signed-in operator may delete an alarm's state. Sign in as an operator, or open Alarms in AION's built-in web UI.");
             }
             JsonNode body = readBody();
             show.forget(index, body, user);

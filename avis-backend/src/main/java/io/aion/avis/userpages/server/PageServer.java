@@ -113,7 +113,7 @@ public final class PageServer implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(
                     "AION can't listen on " + page.listen() + ", port " + page.port() + " (" + e.getMessage()
-                            + "); change 'port' or 'listen'",
+                            + "); change 'port' or 'listen' of this page in services.yml",
                     e);
         }
     }

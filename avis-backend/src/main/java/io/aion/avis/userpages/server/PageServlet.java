@@ -139,7 +139,7 @@ public final class PageServlet extends HttpServlet {
         if (!ApiGuard.isReadOnly(request)
                 || !SCREEN_FILE_PATHS.matcher(path).matches()
                 || !dependencies.frontendFiles().send(path.equals("/") ? SCREEN_HTML : path, request, response)) {
-            throw ProblemException.notFound("this screen has no such file");
+            throw ProblemException.notFound("the requested file does not exist on this web page");
         }
     }
 
@@ -250,7 +250,7 @@ public final class PageServlet extends HttpServlet {
                 .signIn()
                 .user(page, sessionId(request))
                 .orElseThrow(() ->
-                        ProblemResponses.of(HttpStatus.UNAUTHORIZED, "this page needs a sign-in at /aion/sign-in"));
+                        ProblemResponses.of(HttpStatus.UNAUTHORIZED, "you are not signed in to this page. Sign in at /aion/sign-in"));
     }
 
     /** Authenticates a modifying request, applies the page's rate limit, and returns the user. */

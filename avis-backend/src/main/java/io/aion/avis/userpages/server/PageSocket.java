@@ -129,7 +129,7 @@ final class PageSocket extends Endpoint {
 
     @Override
     public void onError(Session socket, Throwable error) {
-        LOG.debug("a socket of the page {} failed: {}", page.name(), error.toString());
+        LOG.debug("a WebSocket of the page {} failed: {}", page.name(), error.toString());
     }
 
     /**

@@ -113,7 +113,7 @@ final class PageUpdates implements AutoCloseable {
         if (!isFeedUpToDate) {
             reportProblem(
                     "unavailable",
-                    "AION can't read RabbitMQ's log stream right now, or is still catching up with the stream");
+                    "The values on this page may be out of date. AION can't read the latest kanban from RabbitMQ right now, or is still catching up.");
         }
         if (round != request.path("round").asLong(0)) {
             round = request.path("round").asLong(0);

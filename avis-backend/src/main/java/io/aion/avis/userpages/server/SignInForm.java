@@ -54,7 +54,7 @@ final class SignInForm {
 
     private static final String NO_USERS_HINT = """
             <p>Nobody can sign in yet. On the device, run <code>aionctl web user add NAME --role %s</code>.
-            Or give this page <code>access: open</code> in services.yml.</p>
+            To turn off sign-in instead, set <code>access: open</code> for this page in services.yml.</p>
             """;
 
     /** The translations, keyed by the start of the English text. */

@@ -143,7 +143,7 @@ public final class PageShow {
     private ShowItem requireEntry(String index, JsonNode body) {
         if (!body.path("revision").asString("").equals(revision)) {
             throw ProblemException.badRequest(
-                    "the page's 'show' list has changed since this browser loaded the page; nothing was sent");
+                    "the page's 'show' list in services.yml has changed since this browser loaded the page, so nothing was sent. Reload the page.");
         }
         return itemAt(ShowJson.inIndexOrder(page), index);
     }
@@ -156,7 +156,7 @@ public final class PageShow {
     private static Thing requireThing(ShownThings things, JsonNode body) {
         return things.find(body.path("thing").asString(""))
                 .orElseThrow(() ->
-                        ProblemException.notFound("this screen has no tile or row of that name; nothing was sent"));
+                        ProblemException.notFound("the selected tile or row is not on this page, so nothing was sent"));
     }
 
     private static ShowItem itemAt(List<ShowItem> show, String index) {

@@ -123,7 +123,7 @@ final class ShowControls {
                 .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
                 .orElseThrow(() ->
-                        ProblemException.notFound("AION no longer has the kanban of this picture; nothing was sent"));
+                        ProblemException.notFound("the button sent nothing, because AION no longer has the kanban that contained this picture"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
         String subject =

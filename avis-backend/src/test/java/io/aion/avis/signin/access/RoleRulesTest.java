@@ -35,7 +35,7 @@ class RoleRulesTest {
     void aRefusalNamesWhatCame() {
         assertThat(GROUPS.refusalReason(in("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
         assertThat(GROUPS.refusalReason(Map.of("sub", "4711", "roles", "x")))
-                .contains("no value of the claim groups", "[roles, sub]")
+                .contains("no value for the role claim groups", "[roles, sub]")
                 .doesNotContain("4711");
     }
 }
