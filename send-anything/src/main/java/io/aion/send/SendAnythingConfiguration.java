@@ -120,7 +120,7 @@ public class SendAnythingConfiguration {
             MeterRegistry registry) {
         if (properties.plainText()) {
             LOG.warn(
-                    "{} is on: kanban are sent unencrypted to devices that have not joined, and anyone who reaches port {} or {} can"
+                    "{} is on: kanban are sent unencrypted to devices that have not joined (paired with) this device, and anyone who reaches port {} or {} can"
                             + " send kanban to this device",
                     PlainTextPolicy.PROPERTY_NAME,
                     properties.device().port(),

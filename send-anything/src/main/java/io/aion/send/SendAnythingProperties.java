@@ -58,7 +58,7 @@ public record SendAnythingProperties(
         Assert.isTrue(
                 window >= 1 && window <= MAX_WINDOW,
                 "aion.send-anything.window must be 1 to " + MAX_WINDOW + ", not " + window
-                        + ": RabbitMQ delivers no more than that to one consumer");
+                        + ": RabbitMQ limits the number of unacknowledged messages per consumer");
         Assert.isTrue(
                 brokerUrl.matches("|https?://[^\\s/]+/*"),
                 "aion.send-anything.broker-url must be like http://127.0.0.1:11080");

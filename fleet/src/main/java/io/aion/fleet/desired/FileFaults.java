@@ -30,7 +30,7 @@ final class FileFaults {
     static List<Fault> unreadable(String fileName, IOException e) {
         return e instanceof AccessDeniedException
                 ? error(fileName, "the file can't be read", "give AION's user read permission")
-                : error(fileName, "the file can't be read: " + e.getMessage(), "put a readable file in its place");
+                : error(fileName, "the file can't be read: " + e.getMessage(), "replace it with a file that AION can read");
     }
 
     /**
@@ -70,7 +70,7 @@ final class FileFaults {
         return error(
                 fileName,
                 "the roll-out of this file was rolled back" + (reason.isEmpty() ? "" : ": " + reason),
-                "correct it and apply it again, or keep the earlier one with: aionctl rollback");
+                "fix the file and apply it again, or restore the previous file with: aionctl rollback");
     }
 
     /**
@@ -100,7 +100,7 @@ final class FileFaults {
                         1,
                         1,
                         "this device gets its services.yml from '" + master + "', which will overwrite this change",
-                        "change the file there, or run here: aionctl device allow " + master + " --no-manage"));
+                        "change the file on that master, or stop it from managing this device by running here: aionctl device allow " + master + " --no-manage"));
     }
 
     /** Formats faults for the log. */

@@ -89,7 +89,7 @@ final class FolderSource implements ServicesSource {
             Path targetFolder = AtomicFile.shared(file).folder();
             if (!Files.isWritable(targetFolder)) {
                 throw new ApplyException(targetFolder
-                        + " is not writable: if it is a mounted ConfigMap, change that, otherwise give AION's"
+                        + " is not writable. If it is a mounted ConfigMap, edit the ConfigMap instead. Otherwise give AION's"
                         + " user write permission");
             }
             AtomicFile.shared(file).write(content);

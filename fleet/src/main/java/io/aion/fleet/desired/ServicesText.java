@@ -56,7 +56,7 @@ public final class ServicesText {
                     1,
                     1,
                     "the file has more than " + maxBytes + " bytes",
-                    "raise aion.service-broker.file-limit, or use several devices")));
+                    "raise aion.service-broker.file-limit, or split the microservices across several devices")));
         }
         SplitFile split = ServicesSplitter.split(
                 content,

@@ -204,17 +204,17 @@ final class Troubles {
         }
         addIf(
                 !board.redisWorks(),
-                PipelineTrouble.UNKNOWN.createAlert("Redis", "the state of the rules can't be saved"));
+                PipelineTrouble.UNKNOWN.createAlert("Redis", "AION can't save the state of its rules, such as totals and alarms"));
         addIf(
                 board.ruleStorage().noReplica(),
-                PipelineTrouble.NO_REPLICA.createAlert("Redis", "a failover would lose the latest state of the rules"));
+                PipelineTrouble.NO_REPLICA.createAlert("Redis", "a failover would lose the latest state of the rules, such as totals and alarms"));
         board.ruleStorage()
                 .stateLosses()
                 .forEach((rule, time) -> alerts.add(PipelineTrouble.STATE_LOST
-                        .createAlert(rule, "Redis returned an older state. Check the rule's totals and alarms")
+                        .createAlert(rule, "Redis lost this rule's latest state and returned an older one. Check the rule's totals and alarms")
                         .withStart(time.toString())));
         for (HealthFacts.MissedCycle cycle : board.cycles()) {
-            String reason = cycle.onTime() + " % of its cycles are on time, and the goal is " + cycle.goal() + " %";
+            String reason = cycle.onTime() + " % of its kanban are delivered within one cycle time, but the goal is " + cycle.goal() + " %";
             alerts.add(PipelineTrouble.CYCLE
                     .createAlert(cycle.service(), reason)
                     .withCause(cycle.cause(), "")
@@ -240,7 +240,7 @@ final class Troubles {
         }
         // staysAtPercent() is the disk usage that remains after a sweep; null unless it is too high.
         if (facts.disk().staysAtPercent() instanceof Double percent) {
-            String reason = "the rules of the data-sweeper delete too few files";
+            String reason = "the data-sweeper's cleanup rules do not delete enough files";
             alerts.add(PipelineTrouble.DISK.createAlert("", reason).withFigures(Map.of("percent", percent)));
         } else if (facts.disk().hoursUntilFull() instanceof Double hours && hours <= DISK_FULL_WARNING_HOURS) {
             alerts.add(PipelineTrouble.DISK_FILLS.createAlert("", "").withFigures(Map.of("hours", hours)));

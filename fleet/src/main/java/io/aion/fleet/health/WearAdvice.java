@@ -37,7 +37,7 @@ final class WearAdvice {
                 .max(Comparator.comparingDouble(EdgeRate::rate))
                 .map(edge -> String.format(
                         Locale.ROOT,
-                        "The busiest edge is %s -> %s, with %.1f kanban a second. Give %2$s 'inMemory: yes' if it may lose"
+                        "The busiest route is %s -> %s, with %.1f kanban a second. Set 'inMemory: yes' on %2$s if you can accept losing"
                                 + " its queued kanban in a power cut. Otherwise send less often, or use an SSD",
                         edge.from(),
                         edge.to(),

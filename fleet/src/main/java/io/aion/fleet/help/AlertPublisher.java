@@ -56,7 +56,7 @@ public record AlertPublisher(BrokerAddress address, ManagementQueues management,
         // A new exchange briefly has no binding. RabbitMQ would confirm the kanban, but move it to the queue for
         // unrouted kanban.
         if (!mayBeBound(target)) {
-            throw new IOException("the microservice's queue is not bound yet");
+            throw new IOException("the microservice's queue is not bound to its exchange yet");
         }
         String id = KanbanId.newFlowId(clock);
         // The kanban starts a new flow, so its ID is also the flow's ID, and it has no parents.

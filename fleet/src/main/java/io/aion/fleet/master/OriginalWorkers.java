@@ -90,15 +90,15 @@ public final class OriginalWorkers {
             return Optional.of("NODE_NAME is not a valid node name");
         }
         if (name.equals(masterName())) {
-            return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
+            return Optional.of("'" + name + "' is the master, which runs its microservices itself and needs no worker; delete this worker");
         }
         if (workers.whereRunsOriginal(false).stream()
                 .anyMatch(other -> other.name().equals(name) && !other.removed())) {
-            return Optional.of("the name '" + name + "' belongs to a worker that has joined this master");
+            return Optional.of("the name '" + name + "' is already used by another worker that has joined this master");
         }
         if (sessions.get(name) instanceof WorkerSession other
                 && !other.address().equals(address)) {
-            return Optional.of("a worker '" + name + "' is connected from another address");
+            return Optional.of("another worker named '" + name + "' is connected from another address");
         }
         registeredWorkers.removeIf(other -> other.name().equals(name));
         if (registeredWorkers.size() >= MAX_WORKERS) {
@@ -205,14 +205,14 @@ public final class OriginalWorkers {
         if (session == null) {
             return new Decision(
                     State.AWAY,
-                    "this worker can connect only while aion.service-broker.original.address is set",
+                    "not connected; this worker can connect only if aion.service-broker.original.address is set on the master",
                     false);
         }
         if (!part.text().equals(session.lastSentText())) {
             return new Decision(State.PENDING, "", true);
         }
         return hasNothingToRun(part)
-                ? new Decision(State.UNUSED, "no targetNode matches this worker", false)
+                ? new Decision(State.UNUSED, "no targetNode in services.yml matches this worker", false)
                 : new Decision(State.CURRENT, "", false);
     }
 

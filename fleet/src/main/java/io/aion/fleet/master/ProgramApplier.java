@@ -115,6 +115,6 @@ public final class ProgramApplier {
                         RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
                                 + WorkerHolds.UNKNOWN_PART_TEXT
                                 + ". A worker keeps that configuration until you apply a change for that worker",
-                        "to send a worker this file's configuration anyway, run: aionctl device release NAME"));
+                        "to overwrite a worker's configuration with this file now, run: aionctl device release NAME"));
     }
 }

@@ -82,7 +82,7 @@ final class StoredJson<T> {
         } catch (IOException | JacksonException e) {
             if (!isFailureLogged) {
                 log.error(
-                        "{} can't be {}, so its state is lost at a restart: {}",
+                        "{} can't be {}, so the state that AION keeps in this file will be lost at a restart: {}",
                         file,
                         isDirty ? "written" : "read",
                         e.toString());

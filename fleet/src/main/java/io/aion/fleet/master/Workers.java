@@ -352,8 +352,8 @@ public final class Workers {
         String duplicateHost = isRosterFresh() ? roster.duplicates().get(worker) : null;
         if (duplicateHost != null) {
             return "a second device with this name and key connects from " + duplicateHost
-                    + " and is refused. On that device, delete AION_HOME/devices, set another deviceName, and join again."
-                    + " If there is only one device, it has lost its old connection, and this message will disappear";
+                    + " and is refused. On that device, delete AION_HOME/devices, set another deviceName, and run 'aionctl device join' again."
+                    + " If there is no second device, the worker is only reconnecting, and this message will disappear";
         }
         if (state.manuallyEditedAt != null) {
             return "its services.yml was changed by hand at " + state.manuallyEditedAt

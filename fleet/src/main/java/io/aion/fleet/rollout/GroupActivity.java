@@ -51,7 +51,7 @@ record GroupActivity(List<ComparedWorker> workers, Activity current, Activity ba
                 ? periodText
                 : String.format(
                         Locale.ROOT,
-                        "%s; before, %.0f in %.0f s",
+                        "%s; before the change, %.0f in %.0f s",
                         periodText,
                         events.applyAsDouble(baseline),
                         baseline.seconds() / deviceCount);

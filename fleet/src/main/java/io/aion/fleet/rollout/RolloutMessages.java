@@ -16,7 +16,7 @@ public final class RolloutMessages {
         String step =
                 "step " + (rollout.current() + 1) + " of " + rollout.steps().size();
         String suffix =
-                rollout.underEvaluation() ? " AION keeps evaluating the change until enough kanban have arrived." : "";
+                rollout.underEvaluation() ? " AION keeps evaluating the change until the workers have processed enough kanban to judge it." : "";
         return switch (rollout.state()) {
             case RUNNING -> "The roll-out is at " + step + ": " + describePhase(rollout, workers) + ".";
             case PAUSED -> "The roll-out is paused at " + step + ".";
@@ -32,17 +32,17 @@ public final class RolloutMessages {
         return switch (RolloutPlan.phase(rollout, workers)) {
             case ALL_AWAY ->
                 workers.stream().anyMatch(AffectedWorker::isHeld)
-                        ? "waiting for a worker that is connected and not held"
+                        ? "waiting for a worker that is connected and not held (excluded from updates)"
                         : "waiting for a worker to connect";
-            case DELIVERING -> "the change is on its way to " + devices;
+            case DELIVERING -> "the change is being sent to " + devices;
             case UNDELIVERED -> "waiting for a worker that accepts the change";
             case UNTRIED -> {
                 List<String> untested = RolloutPlan.untestedServices(rollout, workers).stream()
                         .map(name -> name.equals(ActivityHistory.WHOLE_DEVICE) ? "the change" : name)
                         .toList();
-                yield "waiting for kanban to test " + formatNames(untested) + " on " + devices;
+                yield "waiting for enough kanban to evaluate " + formatNames(untested) + " on " + devices;
             }
-            case WATCHING -> "AION watches " + devices;
+            case WATCHING -> "AION is monitoring " + devices;
             case SILENT -> "waiting for the next report from " + devices;
         };
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class RolloutPlan {
 
-    private static final String FEW_KANBAN_NOTE = "no regression found, but only a few kanban so far";
+    private static final String FEW_KANBAN_NOTE = "no regression found, but only a few kanban were processed so far";
 
     /**
      * The slots for which a regression must last before the roll-out stops. Workers report at different times, so a

@@ -114,7 +114,7 @@ final class ServiceComparison {
         long baselineAttempts =
                 canary.baseline().kanbanCount() + canary.baseline().givenUp();
         if (baselineAttempts > 0) {
-            text += "; before, " + canary.baseline().givenUp() + " of " + baselineAttempts;
+            text += "; before the change, " + canary.baseline().givenUp() + " of " + baselineAttempts;
         }
         return toEvidence("givenUp", isRegression, canary, control, ratio(Activity::givenUp, attempts), text);
     }
@@ -188,7 +188,7 @@ final class ServiceComparison {
                 && currentMillis > MAX_TIME_RATIO * baselineMillis * drift + NEGLIGIBLE_MILLIS;
         String text = String.format(
                 Locale.ROOT,
-                "%s takes %.0f ms per kanban on %s; before, %.0f ms",
+                "%s takes %.0f ms per kanban on %s; before the change, %.0f ms",
                 service,
                 currentMillis,
                 canary.formatNames(),
@@ -235,7 +235,7 @@ final class ServiceComparison {
         Function<Activity, @Nullable Double> rate = ratio(Activity::kanbanCount, Activity::seconds);
         String text = String.format(
                 Locale.ROOT,
-                "%s handles %.1f kanban per second on %s; before, %.1f",
+                "%s handles %.1f kanban per second on %s; before the change, %.1f",
                 service,
                 orZero(rate.apply(canary.current())),
                 canary.formatNames(),

@@ -38,12 +38,12 @@ public record TrialVerdict(Outcome outcome, String text) {
 
     /** Returns the verdict for a dry run in progress. */
     public static TrialVerdict running(String worker) {
-        return new TrialVerdict(Outcome.RUNNING, "AION is testing the change in a dry run on the log of " + worker);
+        return new TrialVerdict(Outcome.RUNNING, "AION is testing the change in a dry run on the logged kanban of " + worker);
     }
 
     /** Returns the verdict for a dry run that failed. */
     public static TrialVerdict failed(String worker, String reason) {
-        return new TrialVerdict(Outcome.OPEN, "AION could not do a dry run on the log of " + worker + ": " + reason);
+        return new TrialVerdict(Outcome.OPEN, "AION could not do a dry run on the logged kanban of " + worker + ": " + reason);
     }
 
     /**
@@ -95,7 +95,7 @@ public record TrialVerdict(Outcome outcome, String text) {
 
     private static String describeFailures(Receiver receiver) {
         // givenUp() groups the failed kanban by their reason, which is subject().
-        return receiver.name() + " fails on " + formatCount(receiver.failureCount()) + " instead of "
+        return receiver.name() + " fails on " + formatCount(receiver.failureCount()) + " kanban instead of "
                 + formatCount(receiver.gaveUpBefore()) + ": "
                 + receiver.givenUp().getFirst().subject();
     }

@@ -59,7 +59,7 @@ public final class DeviceApi implements HealthSource {
     LinkAnswer call(LinkCall call, Duration timeout) {
         String path = call.path().split("\\?", 2)[0];
         if (!path.startsWith("/api/") || OpenPath.isAmbiguous(path)) {
-            return LinkAnswer.failed(400, "a call to another device needs a plain path below /api/");
+            return LinkAnswer.failed(400, "a call to another device needs a normalized path that starts with /api/");
         }
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         try (ServiceResponse response = request(call, timeout).send()) {

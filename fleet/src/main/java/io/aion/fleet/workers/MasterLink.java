@@ -215,7 +215,7 @@ public final class MasterLink implements AutoCloseable {
     }
 
     private void connectAndRunSession(String master) throws InterruptedException {
-        String reason = "this device has no address for the master; join the master again";
+        String reason = "this device has no address for the master; run 'aionctl device invite' on the master, and 'aionctl device join CODE --manage' here";
         for (MasterAddress address : candidateAddresses(master)) {
             try (JsonSocket socket =
                     new JsonSocket(dialer.connect(address, settings.connectTimeout()), settings.idleTimeout())) {
@@ -227,7 +227,7 @@ public final class MasterLink implements AutoCloseable {
         }
         if (!closed && !reason.equals(disconnectReason)) {
             LOG.info(
-                    "no connection to the master {}, so this device keeps running its current file: {}",
+                    "no connection to the master {}, so this device keeps running its current services.yml: {}",
                     master,
                     reason);
         }

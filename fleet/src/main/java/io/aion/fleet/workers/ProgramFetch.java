@@ -191,6 +191,6 @@ final class ProgramFetch {
 
     private static IOException hashMismatchError(String subject) {
         return new IOException(
-                subject + " arrived with a wrong hash. If that persists, apply the file on the master again");
+                subject + " arrived with a wrong hash. If that persists, run 'aionctl apply' on the master again");
     }
 }

@@ -240,14 +240,14 @@ public final class WorkerLinks implements AutoCloseable {
     /** Registers a connection. Returns the reason for a refusal, or an empty string. */
     private synchronized String register(String name, WorkerLink link) {
         if (!devices.publicKeys().containsKey(name)) {
-            return "the devices have not joined; " + ConnectionFaults.JOIN_ADVICE;
+            return "the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE;
         }
         WorkerLink existing = linksByWorker.get(name);
         if (existing != null && existing.report.processId() != link.report.processId()) {
             duplicates.put(name, new DuplicateConnection(link.socket.remoteHost(), System.nanoTime()));
             return "another device called '" + name + "' is connected, from " + existing.socket.remoteHost()
-                    + ". If this device is a clone of it, delete AION_HOME/devices, set another deviceName, and join again."
-                    + " If both are the same device, it is accepted once the master notices that its old connection is lost";
+                    + ". If this device is a clone, delete its AION_HOME/devices, set another deviceName, and run 'aionctl device join' again."
+                    + " If this device is only reconnecting, the master will accept it after detecting that the old connection is lost";
         }
         if (existing != null) {
             existing.socket.close();

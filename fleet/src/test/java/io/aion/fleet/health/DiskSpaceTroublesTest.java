@@ -23,7 +23,7 @@ class DiskSpaceTroublesTest {
 
         assertThat(said(new RemainingSpace(spills, Map.of(), "", List.of())))
                 .containsExactly("spill " + EIGHT
-                        + ": 1200 kanban are waiting on disk; the disk buffer lasts for about 31 hours");
+                        + ": 1200 kanban are waiting on disk; the disk buffer will be full in about 31 hours");
     }
 
     @Test

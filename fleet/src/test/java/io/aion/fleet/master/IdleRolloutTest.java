@@ -36,7 +36,7 @@ class IdleRolloutTest {
         assertThat(fleet.rollout().untried()).isFalse();
         fleet.run(3_600);
 
-        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for kanban to test press on press-01");
+        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for enough kanban to evaluate press on press-01");
         assertThat(fleet.rollout().untried()).isTrue();
         kanbanEachSecond(10);
         fleet.runToEnd();
@@ -55,7 +55,7 @@ class IdleRolloutTest {
 
         assertThat(fleet.rollout().summary())
                 .as("nor does the end of a shift stop it")
-                .contains("waiting for kanban to test alarm on press-01");
+                .contains("waiting for enough kanban to evaluate alarm on press-01");
     }
 
     @Test

@@ -167,7 +167,7 @@ class ProgramApplierTest {
                 .asString()
                 .contains(
                         ":3:1: error: the folder ./press of 'press'",
-                        "out leads out",
+                        "out points outside the folder",
                         "forms a loop",
                         "lost points to a file that does not exist");
         assertThat(file.isLoaded()).isFalse();

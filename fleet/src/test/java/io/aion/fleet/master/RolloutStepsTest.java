@@ -105,7 +105,7 @@ class RolloutStepsTest {
 
         fleet.apply(text("good"));
         assertAllRun("good");
-        assertThatThrownBy(() -> fleet.workers().changeRollout(State.RUNNING)).hasMessageContaining("apply it again");
+        assertThatThrownBy(() -> fleet.workers().changeRollout(State.RUNNING)).hasMessageContaining("apply the change again");
     }
 
     @Test

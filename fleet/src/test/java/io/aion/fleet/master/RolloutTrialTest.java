@@ -48,7 +48,7 @@ class RolloutTrialTest {
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary())
-                .isEqualTo("The roll-out is done. AION keeps evaluating the change until enough kanban have arrived.");
+                .isEqualTo("The roll-out is done. AION keeps evaluating the change until the workers have processed enough kanban to judge it.");
         assertThat(fleet.rollout().steps())
                 .extracting(StepView::note)
                 .allMatch(note -> note.contains("no output differs"));
@@ -61,7 +61,7 @@ class RolloutTrialTest {
 
         assertThat(fleet.rollout().summary())
                 .contains(
-                        "rolled back: in a dry run on 864,000 logged kanban of press-01, zfilter fails on 40 instead of 1: raw is null");
+                        "rolled back: in a dry run on 864,000 logged kanban of press-01, zfilter fails on 40 kanban instead of 1: raw is null");
     }
 
     @Test
@@ -104,14 +104,14 @@ class RolloutTrialTest {
         change("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
         fleet.runToEnd();
 
-        assertThat(fleet.rollout().summary()).contains("rolled back", "history fails on 40 instead of 0");
+        assertThat(fleet.rollout().summary()).contains("rolled back", "history fails on 40 kanban instead of 0");
     }
 
     @Test
     void aFailedTrialSaysWhy() throws Exception {
         change("good").completeExceptionally(new IOException("there is no kanban in this span"));
 
-        stillWaits("could not do a dry run on the log of press-01: there is no kanban");
+        stillWaits("could not do a dry run on the logged kanban of press-01: there is no kanban");
     }
 
     @Test
@@ -141,7 +141,7 @@ class RolloutTrialTest {
 
     private void stillWaits(String finding) {
         fleet.run(400);
-        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for kanban", finding);
+        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for enough kanban", finding);
         assertThat(fleet.rollout().untried()).isTrue();
     }
 

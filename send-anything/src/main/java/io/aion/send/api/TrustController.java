@@ -243,7 +243,7 @@ public final class TrustController {
 
     private static ProblemException unknownDevice(String name) {
         return ProblemException.notFound(
-                "no device '" + name + "' is joined; 'aionctl get devices' lists the joined devices");
+                "no device '" + name + "' is joined (paired) with this device; 'aionctl get devices' lists the joined devices");
     }
 
     private static Set<String> validateNames(@Nullable Set<String> requested) {
@@ -252,7 +252,7 @@ public final class TrustController {
                 .filter(name -> !TrustedDevice.isValidName(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw ProblemException.badRequest("'" + name + "' can't be the name of a microservice");
+                    throw ProblemException.badRequest("'" + name + "' is not a valid microservice name");
                 });
         return names;
     }
@@ -270,7 +270,7 @@ public final class TrustController {
                     (hasNoPort ? text : text.substring(0, colon)).replaceAll("[\\[\\]]", ""),
                     hasNoPort ? defaultPort : Integer.parseInt(text.substring(colon + 1)));
         } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("an address is HOST or HOST:PORT, not '" + text + "'");
+            throw ProblemException.badRequest("the address must be HOST or HOST:PORT, not '" + text + "'");
         }
     }
 

@@ -90,7 +90,7 @@ public final class WorkerCallController {
         List<DeviceAnswer> traces = deviceCalls.callAll("/api/trace/" + encodedFlow);
         if (traces.isEmpty()) {
             throw ProblemException.notFound(
-                    "this device has no workers; use GET /api/trace/FLOW to trace a flow on this device");
+                    "this device has no workers; use GET /api/trace/FLOW to trace a flow (a chain of related kanban) on this device");
         }
         FlowAcrossDevices merged = FlowAcrossDevices.of(flow, traces, deadLetters.get());
         // The flow is unknown only if no device has it and every device has responded.

@@ -320,7 +320,7 @@ public final class IncomingFiles implements AutoCloseable {
         checkNoFileOpen();
         if (chunkCount != progress.writtenChunks()) {
             throw new ProtocolViolationException(
-                    progress.writtenChunks() + " of " + chunkCount + " chunks have arrived");
+                    "the transfer ended after " + progress.writtenChunks() + " of " + chunkCount + " chunks");
         }
         // After a resume, the files of earlier attempts may not be synced yet, so they are included.
         DiskSyncer.syncTree(stagingFolder, batch, partialChunksBelow > 0);

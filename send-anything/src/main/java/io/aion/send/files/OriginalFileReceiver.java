@@ -96,7 +96,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
         String name = currentFolder.isEmpty() ? uniqueName(sentName) : sentName;
         if (++fileCount > OutgoingFiles.MAX_ENTRIES) {
             throw new ProtocolViolationException(
-                    "more than " + OutgoingFiles.MAX_ENTRIES + " files were sent; pack them into one file");
+                    "more than " + OutgoingFiles.MAX_ENTRIES + " files were sent; put them into one archive");
         }
         if (info.getSize() < 0) {
             throw new ProtocolViolationException("file " + name + " has a negative size");
@@ -118,8 +118,8 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void append(Chunk chunk) throws IOException {
         CurrentFile file = requireCurrentFile();
         if (chunk.getRefNum() != file.chunkCount) {
-            throw new ProtocolViolationException("part " + chunk.getRefNum() + " of file " + file.name
-                    + " arrived, but " + file.chunkCount + " was expected");
+            throw new ProtocolViolationException("chunk " + chunk.getRefNum() + " of file " + file.name
+                    + " arrived, but chunk " + file.chunkCount + " was expected");
         }
         file.chunkCount++;
         // aion-core's protocol calls the content "context".
@@ -162,7 +162,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void begin(DirInfo info) throws IOException {
         checkNoFileOpen();
         if (!currentFolder.isEmpty()) {
-            throw new ProtocolViolationException("a new folder started before the end of folder " + currentFolder);
+            throw new ProtocolViolationException("the sender started a new folder before it had finished sending folder " + currentFolder);
         }
         currentFolder = uniqueName(joinPath(info.getRelParentPath(), info.getDirName()));
         getOrBeginTransfer().write(new FileSegment(toTransferPath(currentFolder), true, 0, 0, ByteBuffer.allocate(0)));
@@ -172,7 +172,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void endFolder() throws IOException {
         checkNoFileOpen();
         if (currentFolder.isEmpty()) {
-            throw new ProtocolViolationException("received the end of a folder that was never started");
+            throw new ProtocolViolationException("received an end-of-folder message without a preceding start-of-folder message");
         }
         addEntry(currentFolder);
         currentFolder = "";
@@ -181,7 +181,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     private void addEntry(String entry) throws ProtocolViolationException {
         if (fileListEntries.size() == KanbanLimits.GRPC.maxFiles()) {
             throw new ProtocolViolationException(
-                    "more than " + KanbanLimits.GRPC.maxFiles() + " files were sent; send their folder instead");
+                    "more than " + KanbanLimits.GRPC.maxFiles() + " files were sent with one kanban; list their folder in fileList instead");
         }
         fileListEntries.add(entry);
         usedNames.add(entry);
@@ -244,7 +244,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     private CurrentFile requireCurrentFile() throws ProtocolViolationException {
         if (currentFile == null) {
-            throw new ProtocolViolationException("received a part of a file that was never started");
+            throw new ProtocolViolationException("received file data without a preceding start-of-file message");
         }
         return currentFile;
     }

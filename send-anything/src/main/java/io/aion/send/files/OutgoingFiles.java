@@ -151,12 +151,12 @@ public final class OutgoingFiles implements AutoCloseable {
                 Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (name.indexOf('\uFFFD') >= 0) {
             throw new UnsendableException("the name of the file " + source
-                    + " is not UTF-8, or AION runs with another character set; rename it, or set LC_ALL=C.UTF-8");
+                    + " is not UTF-8, or AION runs with another character set; rename the file, or start AION with LC_ALL=C.UTF-8");
         }
         if (attributes.isDirectory()) {
             if (depth >= TransferPaths.MAX_DEPTH) {
                 throw new UnsendableException("the folder " + abbreviate(source) + " is more than "
-                        + TransferPaths.MAX_DEPTH + " folders deep; pack it into one file");
+                        + TransferPaths.MAX_DEPTH + " folders deep; send it as one archive");
             }
             add(new OutgoingEntry(name, root, true, 0, 0));
             for (Path child : sortedChildren(source)) {
@@ -201,14 +201,14 @@ public final class OutgoingFiles implements AutoCloseable {
     private void add(OutgoingEntry entry) throws IOException, UnsendableException {
         if (entries.size() == MAX_ENTRIES) {
             throw new UnsendableException(
-                    "the kanban has more than " + MAX_ENTRIES + " files and folders; pack them into one file");
+                    "the kanban has more than " + MAX_ENTRIES + " files and folders; put them into one archive");
         }
         if (entries.size() == LARGE_LIST_ENTRIES) {
             if (waitsForPermit) {
                 LARGE_LIST_PERMIT.acquireUninterruptibly();
             } else if (!LARGE_LIST_PERMIT.tryAcquire()) {
                 throw new IOException("another kanban with more than " + LARGE_LIST_ENTRIES
-                        + " files is being sent; this kanban waits until that has finished");
+                        + " files is being sent; this kanban waits until that transfer has finished");
             }
         }
         entries.add(entry);

@@ -100,7 +100,7 @@ final class IncomingConnection implements AutoCloseable {
             if (socket.receive() instanceof Frame.Hello hello) {
                 return hello;
             }
-            throw new ProtocolViolationException("a connection must begin with a greeting");
+            throw new ProtocolViolationException("a connection must begin with a greeting (handshake) frame");
         }
     }
 
@@ -114,7 +114,7 @@ final class IncomingConnection implements AutoCloseable {
                 .filter(local -> local.servicesFile().devices().containsKey(device))
                 .isEmpty()) {
             LOG.info(
-                    "device {} gets no kanban from this device, because it is not listed under 'devices' in services.yml",
+                    "this device will not send kanban to device {}, because it is not listed under 'devices' in services.yml",
                     device);
         }
     }

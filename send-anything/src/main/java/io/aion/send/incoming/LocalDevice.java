@@ -56,10 +56,10 @@ public record LocalDevice(
      */
     String checkImpersonation(String claimedName) {
         return permits.allowedByDevice().containsKey(claimedName)
-                ? "device '" + claimedName + "' has joined '" + name
+                ? "device '" + claimedName + "' has joined (paired with) '" + name
                         + "', so its connections have to be encrypted. If it was"
                         + " reinstalled, run 'aionctl device remove " + claimedName + "' on '" + name
-                        + "', and join it again"
+                        + "', then pair them again with 'aionctl device invite'"
                 : "";
     }
 

@@ -105,7 +105,7 @@ final class ReverseDialer implements AutoCloseable {
             if (connection.version() < Frame.REVERSE_SINCE_VERSION) {
                 connection
                         .socket()
-                        .close("this device opened a reverse connection, which needs a newer AION on the other device");
+                        .close("the receiver opened a connection to the sender (a reverse connection), which needs a newer AION on the sender");
                 return OLD_PEER_RETRY_INTERVAL;
             }
             lastLoggedReason = "";
@@ -145,7 +145,7 @@ final class ReverseDialer implements AutoCloseable {
                 // A heartbeat shows that the connection is stable.
                 case Frame.Heartbeat() -> backoff.reset();
                 case Frame.Bye bye -> throw new IOException(bye.reason());
-                default -> throw new IOException("the device sent an unexpected frame instead of a greeting");
+                default -> throw new IOException("the device sent an unexpected frame instead of a greeting (handshake)");
             }
         }
     }
@@ -166,7 +166,7 @@ final class ReverseDialer implements AutoCloseable {
      */
     private void logFailure(String reason) {
         if (closed.getCount() > 0 && !reason.equals(lastLoggedReason)) {
-            LOG.info("device {} can't send kanban over a reverse connection: {}", device.name(), reason);
+            LOG.info("device {} can't send kanban to this device over a connection that this device opens: {}", device.name(), reason);
         }
         lastLoggedReason = reason;
     }

@@ -82,7 +82,7 @@ record DeviceDialer(
         if (connection == null) {
             throw new IOException(
                     peer.hasAddress()
-                            ? "the device has not opened another reverse connection yet"
+                            ? "waiting for the other device to open a new connection to this device"
                             : reverseConnections.describeAbsence(peer.name()));
         }
         return connection;

@@ -129,7 +129,7 @@ final class OriginalChannel implements AutoCloseable {
         }
         throw new DeviceRefusedException(
                 "AION on the other device responds at port " + port
-                        + ", but not at its device-to-device port. If the devices have not joined, "
+                        + ", but not at its device-to-device port. If the devices have not joined (paired) yet, "
                         + ConnectionFaults.JOIN_ADVICE
                         + "; otherwise correct aionPort on this device, or aion.send-anything.device.address on the other device");
     }

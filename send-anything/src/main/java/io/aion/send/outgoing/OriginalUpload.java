@@ -35,7 +35,7 @@ final class OriginalUpload {
     private static final long DISK_BYTES_PER_SECOND = 10_000_000;
 
     private static final String DUPLICATE_WARNING =
-            ". The original AION delivers a kanban even after a failure, so its next microservice may"
+            ". The original AION delivers a kanban even if its transfer fails, so the receiving microservice may"
                     + " already have this kanban, perhaps without its files; check that before you run 'aionctl dead resend'";
 
     private final OriginalChannel channel;

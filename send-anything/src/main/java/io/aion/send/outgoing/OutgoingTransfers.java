@@ -137,7 +137,7 @@ final class OutgoingTransfers implements AutoCloseable {
         if (waitReasons.put(queue.queue(), reason) == null) {
             KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
-                            "the files of a kanban for device {} in {} cannot be sent yet: {}; retrying until they are delivered",
+                            "the files of a kanban for device {} in queue {} cannot be sent yet: {}; retrying until they are delivered",
                             context.peer().name(),
                             queue.queue(),
                             reason);

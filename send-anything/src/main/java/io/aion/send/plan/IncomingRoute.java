@@ -126,7 +126,7 @@ public sealed interface IncomingRoute {
     private static IncomingRoute routeByKey(ServicesFile file, String ownDevice, Address address) {
         Microservice producer = file.microservices().get(address.service());
         if (producer == null || !InstanceRoutes.publishes(producer)) {
-            return new Refused("device '" + ownDevice + "' has no route for kanban of '" + address.service()
+            return new Refused("device '" + ownDevice + "' has no route for kanban sent by '" + address.service()
                     + "'; add '" + address.service() + "' with its nextService to that device's services.yml");
         }
         int number = localInstanceNumber(address, producer);

@@ -14,7 +14,7 @@ public final class PlainTextPolicy {
     public static String refusalToSend(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION would send kanban unencrypted to " + address.getHostAddress() + ", which is another host; "
+                : "AION refuses to send kanban unencrypted to " + address.getHostAddress() + ", which is another host; "
                         + hint();
     }
 
@@ -22,7 +22,7 @@ public final class PlainTextPolicy {
     public static String refusalToListen(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION would accept unencrypted kanban from anybody who reaches " + address.getHostAddress() + "; "
+                : "AION refuses to listen, because it would accept unencrypted kanban from anybody who reaches " + address.getHostAddress() + "; "
                         + hint();
     }
 

@@ -147,13 +147,13 @@ public final class ReverseConnections {
                     .sum();
             if (idleCount >= maxIdleConnections) {
                 throw new ProtocolViolationException(
-                        maxIdleConnections + " devices already keep a reverse connection open, which is the limit;"
-                                + " raise aion.send-anything.device.max-connections on the device that accepts them");
+                        maxIdleConnections + " devices already keep a connection open to receive kanban, which is the limit;"
+                                + " raise aion.send-anything.device.max-connections on the device that they connect to");
             }
             if (peer == null) {
                 peer = new ConnectedDevice(processId, connection.socket().remoteAddress());
                 devices.put(device, peer);
-                LOG.info("device {} has connected from {}, and can be sent kanban", device, peer.remoteAddress);
+                LOG.info("device {} has connected from {}; this device can now send kanban to it", device, peer.remoteAddress);
             }
             peer.sockets.add(connection.socket());
             peer.idleConnections.addFirst(connection);
@@ -170,7 +170,7 @@ public final class ReverseConnections {
 
     private static DeviceRefusedException refuseDuplicateName(String device, ConnectedDevice peer, FrameSocket socket) {
         String reason = "another device called '" + device + "' is connected, from " + peer.remoteAddress
-                + "; give one of them another deviceName. If both are the same device, it is accepted"
+                + "; give one of them another deviceName. If the same device is only reconnecting, it will be accepted"
                 + " once the loss of its old connection is detected";
         if (!peer.isDuplicateNameLogged) {
             peer.isDuplicateNameLogged = true;
@@ -281,7 +281,7 @@ public final class ReverseConnections {
             } catch (IOException e) {
                 failure = e;
             } catch (ExecutionException | TimeoutException e) {
-                failure = new IOException("the device did not respond on its reverse connection", e);
+                failure = new IOException("the device did not respond on the connection that it had opened to this device", e);
             }
             connection.socket().close();
         }
@@ -303,6 +303,6 @@ public final class ReverseConnections {
         return (lastConnected == null
                         ? device + " has not connected yet"
                         : device + " has not been connected since " + lastConnected.truncatedTo(ChronoUnit.SECONDS))
-                + "; it has no addr in this device's services.yml, so it must open the connection";
+                + "; it has no addr in this device's services.yml, so this device has to wait for it to connect";
     }
 }

@@ -33,7 +33,7 @@ public final class PausedDevices {
             devices = Set.copyOf(lines.subList(Math.min(1, lines.size()), lines.size()));
         } catch (IOException e) {
             LOG.warn(
-                    "sending resumes to all devices, because the list of paused devices in {} can't be read ({}); pause again"
+                    "AION resumes sending kanban to all devices, because the list of paused devices in {} can't be read ({}); pause again"
                             + " with aionctl transfer pause",
                     file,
                     e.toString());

@@ -50,7 +50,7 @@ public final class DeviceKey {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
                     "the key of this device in " + file + " is damaged; restore the file, or delete " + folder
-                            + " and join all devices again",
+                            + " and pair all devices again with 'aionctl device invite'",
                     e);
         } catch (IOException e) {
             throw new IOException(

@@ -52,8 +52,8 @@ record JoinCode(String host, int port, String secret) {
                 .replace('I', '1')
                 .replace('L', '1');
         if (secret.length() != SECRET_LENGTH || !secret.chars().allMatch(letter -> ALPHABET.indexOf(letter) >= 0)) {
-            throw new IllegalArgumentException("after the '/', a code must have " + SECRET_LENGTH
-                    + " letters and digits, without U; this one has '" + matcher.group(3) + "'");
+            throw new IllegalArgumentException("the text after the '/' in a join code must have " + SECRET_LENGTH
+                    + " letters and digits (never the letter U), but it is '" + matcher.group(3) + "'");
         }
         int port = matcher.group(2) == null ? DEFAULT_PORT : Integer.parseInt(matcher.group(2));
         if (port < 1 || port > 65_535) {

@@ -73,12 +73,12 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
                     invitations.find(secret -> transcript.isValidProof(proof, secret, "joins"));
             if (invitation.isEmpty()) {
                 throw new DeviceRefusedException(
-                        "the code is wrong, was used, or is older than an hour; 'aionctl device invite' on '" + ownName
+                        "the join code is wrong, was already used, or is older than an hour; 'aionctl device invite' on '" + ownName
                                 + "' prints a new one");
             }
             checkPeer(transcript.joiningName(), transcript.joiningKey());
             if (!invitations.consume(invitation.get())) {
-                throw new DeviceRefusedException("the code was just used by another device");
+                throw new DeviceRefusedException("the join code was just used by another device; 'aionctl device invite' prints a new code");
             }
             TrustedDevice joined = devices.trust(
                     transcript.joiningName(),
@@ -114,7 +114,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
         }
         if (!transcript.isValidProof(in.readNBytes(MAC_BYTES), secret, "invites")) {
             throw new DeviceRefusedException(
-                    "the device at that address does not know the code, so it is not the device that issued it");
+                    "the device at that address does not know the code, so the code was issued by a different device; check the address in the join code");
         }
         return devices.trust(transcript.invitingName(), transcript.invitingKey(), ownName, allowedServices);
     }
@@ -153,7 +153,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
     private void checkPeer(String peerName, String peerKey) throws DeviceRefusedException {
         if (peerKey.equals(ownKey)) {
             throw new DeviceRefusedException(
-                    "a device cannot join itself or a copy of its AION_HOME; to make a copy a separate device,"
+                    "a device cannot join itself or a copy of its AION_HOME; to turn the copy into a separate device,"
                             + " delete its folder AION_HOME/devices and start AION again");
         }
         if (peerName.equals(ownName)) {

@@ -33,7 +33,7 @@ final class PendingHandshakes {
         }
         if (oldest != null) {
             LOG.debug(
-                    "{} did not identify itself, and is disconnected to make room for other connections",
+                    "{} did not identify itself, so AION closed its connection to accept other connections",
                     oldest.getRemoteSocketAddress());
             oldest.close();
         }

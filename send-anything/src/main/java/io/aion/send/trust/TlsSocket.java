@@ -103,7 +103,7 @@ final class TlsSocket extends SocketWrapper {
                 return true;
             }
             if (status == Status.BUFFER_OVERFLOW) {
-                throw new SSLException("a record is larger than TLS allows");
+                throw new SSLException("a TLS record exceeds the maximum size");
             }
             if (status == Status.CLOSED || !readFromNetwork()) {
                 return false;
@@ -206,7 +206,7 @@ final class TlsSocket extends SocketWrapper {
         SSLEngineResult result = engine.wrap(source, encryptedOut);
         if (result.getStatus() == Status.BUFFER_OVERFLOW) {
             if (encryptedOut.position() == 0) {
-                throw new SSLException("a record is larger than TLS allows");
+                throw new SSLException("a TLS record exceeds the maximum size");
             }
             flush();
         }

@@ -84,7 +84,7 @@ public final class TrustedDevices implements JoinedDevices {
             LOG.debug("no other device is trusted yet");
         } catch (IOException | IllegalArgumentException | DateTimeException | IndexOutOfBoundsException e) {
             error = "the list of trusted devices in " + file + " can't be read (" + e.getMessage()
-                    + "); restore the file, or delete it and join all devices again. Then start AION again";
+                    + "); restore the file, or delete it and pair all devices again with 'aionctl device invite'. Then start AION again";
             LOG.error("no other device is trusted: {}", error);
         }
         loadError = error;
@@ -194,7 +194,7 @@ public final class TrustedDevices implements JoinedDevices {
     /** Returns why a device cannot join under the name, or an empty string if it can. */
     String nameConflict(String name, String key) {
         if (!TrustedDevice.isValidName(name)) {
-            return "a device can't be called '" + name + "'; set deviceName in its services.yml";
+            return "'" + name + "' is not a valid device name; set another deviceName in that device's services.yml";
         }
         return findByName(name)
                         .map(TrustedDevice::key)
@@ -222,7 +222,7 @@ public final class TrustedDevices implements JoinedDevices {
             updated.remove(previous.name());
         });
         if (updated.size() >= MAX_DEVICES) {
-            throw new IOException("a device can join at most " + MAX_DEVICES + " other devices");
+            throw new IOException("a device can join (pair with) at most " + MAX_DEVICES + " other devices");
         }
         TrustedDevice device = new TrustedDevice(
                 name,

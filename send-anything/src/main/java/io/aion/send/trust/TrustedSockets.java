@@ -168,7 +168,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             }
             // An IOException that is not a refusal lets the caller fall back to the protocol of aion-core, the original
             // AION.
-            throw new IOException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
+            throw new IOException("the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
         }
         return connectWithTls(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
     }
@@ -223,11 +223,11 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         }
         if (!keyOwner.isEmpty()) {
             return "the device at that address is '" + keyOwner + "'; correct addr or aionPort of '" + device
-                    + "' under 'devices' in this device's services.yml. If the device was renamed, join it again";
+                    + "' under 'devices' in this device's services.yml. If the device was renamed, pair it again with 'aionctl device invite'";
         }
         return "the device at that address has a different key than '" + device
-                + "', so somebody else may have its address. If it was reinstalled, run 'aionctl device remove "
-                + device + "' here and join it again";
+                + "', so another machine may be using its address. If the device was reinstalled, run 'aionctl device remove "
+                + device + "' here, then pair it again with 'aionctl device invite'";
     }
 
     /**
@@ -240,7 +240,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         deviceBySocket.put(socket, identity);
         if (!isTrusted(identity)) {
             socket.close();
-            throw new DeviceRefusedException("the devices have not joined; " + ConnectionFaults.JOIN_ADVICE);
+            throw new DeviceRefusedException("the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
         }
         devices.markSeen(device);
         return socket;
@@ -322,7 +322,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             return new AcceptedSocket(
                     tlsSocket,
                     "",
-                    "the devices have not joined, or one has removed the other; " + ConnectionFaults.JOIN_ADVICE);
+                    "the devices have not joined (paired with) each other, or one has removed the other; " + ConnectionFaults.JOIN_ADVICE);
         }
         return new AcceptedSocket(
                 register(tlsSocket, device.get().name()), device.get().name(), "");

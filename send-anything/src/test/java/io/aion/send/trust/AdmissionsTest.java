@@ -51,7 +51,7 @@ class AdmissionsTest {
             String code = master.sockets.joiner().inviteMany("127.0.0.1", master.port, 5, 2);
             assertRefused(clone, replaced, "replaced");
             assertRefused(clone, code.replace(":" + master.port, ":" + other.port), "did not issue the invitation");
-            assertRefused(clone, code.substring(0, code.indexOf('+')), "the code is wrong");
+            assertRefused(clone, code.substring(0, code.indexOf('+')), "the join code is wrong");
             assertThat(master.sockets.joiner().admissions().applicants()).isEmpty();
             assertThat(restarted(master, 1).hasValidInvitation()).isTrue();
             assertThat(restarted(master, 3).hasValidInvitation()).isFalse();

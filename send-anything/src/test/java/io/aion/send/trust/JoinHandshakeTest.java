@@ -32,20 +32,20 @@ class JoinHandshakeTest {
             String wrong = code.substring(0, code.length() - 1) + (code.endsWith("0") ? "1" : "0");
             assertThatThrownBy(() -> two.sockets.joiner().join(wrong, Set.of()))
                     .isInstanceOf(DeviceRefusedException.class)
-                    .hasMessageContaining("'edge-1' refuses: the code is wrong, was used, or is older than an hour");
+                    .hasMessageContaining("'edge-1' refuses: the join code is wrong, was already used, or is older than an hour");
             two.sockets.joiner().join(code, Set.of());
             assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
-                    .hasMessageContaining("was used");
+                    .hasMessageContaining("was already used");
             assertThat(one.sockets.devices().joinedDevices()).hasSize(1);
             assertThat(three.sockets.devices().joinedDevices()).isEmpty();
             String next = one.invite();
             for (int i = 0; i < 20; i++) {
                 assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
-                        .hasMessageContaining("was used");
+                        .hasMessageContaining("was already used");
             }
             assertThatThrownBy(() -> three.sockets.joiner().join(next, Set.of()))
                     .as("after 20 wrong tries")
-                    .hasMessageContaining("was used");
+                    .hasMessageContaining("was already used");
             assertThatThrownBy(() -> two.sockets.joiner().join("edge-1", Set.of()))
                     .hasMessageContaining("a join code must look like");
         }
@@ -87,7 +87,7 @@ class JoinHandshakeTest {
                 SocketDevice anew = new SocketDevice("edge-1");
                 SocketDevice three = new SocketDevice("edge-3")) {
             assertThatThrownBy(() -> two.connect(one))
-                    .hasMessageContaining("have not joined; run 'aionctl device invite'");
+                    .hasMessageContaining("have not joined (paired with) each other; run 'aionctl device invite'");
             SocketDevice.join(one, two);
             assertThatThrownBy(() -> two.connect(anew)).hasMessageContaining("a different key than 'edge-1'");
             SocketDevice.join(three, two);
