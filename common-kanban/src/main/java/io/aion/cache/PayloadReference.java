@@ -107,7 +107,7 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
         return Optional.ofNullable(members.get(name))
                 .filter(String.class::isInstance)
                 .map(String.class::cast)
-                .orElseThrow(() -> new BadReference(name + " is not text"));
+                .orElseThrow(() -> new BadReference("the field '" + name + "' is not text"));
     }
 
     /** Reads an integer. Also accepts a value such as 5.0, which some languages write for integers. */
@@ -115,6 +115,6 @@ public record PayloadReference(Place place, String of, String key, long bytes, i
         if (value instanceof Long || (value instanceof Double number && number == Math.rint(number))) {
             return ((Number) value).longValue();
         }
-        throw new BadReference(name + " is not a whole number");
+        throw new BadReference("the field '" + name + "' is not a whole number");
     }
 }

@@ -204,7 +204,7 @@ public final class Payloads implements AutoCloseable {
                     throw e;
                 }
                 if (fallbackLogThrottle.shouldLog()) {
-                    LOG.warn("storing a payload in a file instead (logged at most once a minute): {}", e.getMessage());
+                    LOG.warn("could not store a payload in the Redis cache, so it goes to a file (logged at most once a minute): {}", e.getMessage());
                 }
             }
         }
@@ -239,7 +239,7 @@ public final class Payloads implements AutoCloseable {
         byte[] bytes = cachedBytes.orElseThrow(() -> goneException(
                 name,
                 "not in the cache as " + reference.cacheKey() + " (" + describeTtl()
-                        + ", less when the cache is full)"));
+                        + ", or less when the cache is full)"));
         if (bytes.length != reference.bytes()) {
             throw goneException(name, describeSizeMismatch(reference, bytes.length));
         }
@@ -259,7 +259,7 @@ public final class Payloads implements AutoCloseable {
     private String describeTtl() {
         Duration ttl = settings.payloadKeep();
         boolean isWholeHours = ttl.toSeconds() % Duration.ofHours(1).toSeconds() == 0;
-        return "kept " + (isWholeHours ? ttl.toHours() + " h" : ttl.toSeconds() + " s") + " at most";
+        return "payloads are kept " + (isWholeHours ? ttl.toHours() + " h" : ttl.toSeconds() + " s") + " at most";
     }
 
     private static PayloadGone goneException(String name, String reason) {

@@ -35,7 +35,7 @@ public record Trail(
     public Trail {
         if (parents.size() > MAX_PARENTS) {
             throw new IllegalArgumentException("a kanban can have at most " + MAX_PARENTS + " parents, not "
-                    + parents.size() + "; finish some of them without an output of their own");
+                    + parents.size() + ". Combine fewer input kanban into one output");
         }
         parents = List.copyOf(parents);
     }

@@ -45,13 +45,13 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
         String scheme = parsed.getScheme();
         if (!"amqp".equals(scheme) && !"amqps".equals(scheme)) {
             throw new IllegalArgumentException(
-                    "the broker's address " + redact(uri) + " must begin with amqp:// or amqps://");
+                    "RabbitMQ's address " + redact(uri) + " must begin with amqp:// or amqps://");
         }
         if (parsed.getHost() == null) {
-            throw new IllegalArgumentException("the broker's address " + redact(uri) + " has no host" + ENCODING_HINT);
+            throw new IllegalArgumentException("RabbitMQ's address " + redact(uri) + " has no host" + ENCODING_HINT);
         }
         if ("amqp".equals(scheme) && BrokerTls.caFile(parsed).isPresent()) {
-            throw new IllegalArgumentException("the broker's address " + redact(uri)
+            throw new IllegalArgumentException("RabbitMQ's address " + redact(uri)
                     + " has a cacertfile, which needs amqps:// instead of amqp://");
         }
     }
@@ -83,7 +83,7 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
             }
             setUri(factory, parsed);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the broker's address " + redact(uri) + " can't be used", e);
+            throw new IllegalArgumentException("RabbitMQ's address " + redact(uri) + " can't be used", e);
         }
         if (factory.getVirtualHost().isEmpty()) {
             factory.setVirtualHost("/");
@@ -123,7 +123,7 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
             return new URI(uri);
         } catch (URISyntaxException e) {
             // Omit the cause, because it quotes the address with its password.
-            throw new IllegalArgumentException("the broker's address " + redact(uri)
+            throw new IllegalArgumentException("RabbitMQ's address " + redact(uri)
                     + " is not a URI; expected amqp://user:password@host:port/vhost" + ENCODING_HINT);
         }
     }

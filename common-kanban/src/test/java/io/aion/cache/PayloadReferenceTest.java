@@ -52,7 +52,7 @@ class PayloadReferenceTest {
                 List.of("", ".", "..", "a/b", "../camera_1", "/etc", "a\0b", "x".repeat(256), "ü".repeat(128))) {
             bad("'of' is not an instance name", with("of", of));
         }
-        bad("of is not text", with("of", 1L));
+        bad("'of' is not text", with("of", 1L));
         for (String key : List.of(
                 "",
                 "x",
@@ -75,7 +75,7 @@ class PayloadReferenceTest {
         for (String name : List.of("in", "of", "key", "bytes")) {
             Map<String, Object> without = new HashMap<>(GOOD.toMetadata());
             without.remove(name);
-            bad(name + " is", without);
+            bad("the field '" + name + "'", without);
         }
     }
 
@@ -180,7 +180,7 @@ class PayloadReferenceTest {
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() ->
                         attach(Kanban.empty(), Map.of("a", Payload.of(large).in(Place.CACHE))))
-                .withMessageContaining("the cache takes 16777216 at most");
+                .withMessageContaining("the cache accepts 16777216 at most");
         for (int readers : new int[] {0, 1_001}) {
             assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> attach(

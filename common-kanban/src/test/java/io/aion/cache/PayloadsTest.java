@@ -78,7 +78,7 @@ class PayloadsTest {
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
                 .withMessage("its payload 'image' is gone: not in the cache as " + reference.cacheKey()
-                        + " (kept 24 h at most, less when the cache is full); send it again");
+                        + " (payloads are kept 24 h at most, or less when the cache is full); send it again");
         reader.close();
     }
 
@@ -103,7 +103,7 @@ class PayloadsTest {
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
                 .withMessage(
-                        "its payload 'image' is gone: not in the file " + file + " (kept 24 h at most); send it again");
+                        "its payload 'image' is gone: not in the file " + file + " (payloads are kept 24 h at most); send it again");
         reader.close();
     }
 

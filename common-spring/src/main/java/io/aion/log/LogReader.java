@@ -129,7 +129,7 @@ public final class LogReader implements AutoCloseable {
                     subscription.missedCount(missedCount);
                     if (missedCount > 0) {
                         log.warn(
-                                "the stream {} now starts at offset {}: RabbitMQ dropped {} entries after {} before {} could"
+                                "the stream {} now starts at offset {}: RabbitMQ dropped {} entries that followed offset {} before {} could"
                                         + " read them. Use a larger stream or a faster reader to avoid this",
                                 settings.stream(),
                                 last.offset() + missedCount + 1,

@@ -19,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  */
 public enum AionMeter {
     IN("aion.kanban.in", Kind.COUNTER, "", "Kanban for which an instance called its handler", Tag.SERVICE, Tag.NUMBER),
-    OUT("aion.kanban.out", Kind.COUNTER, "", "Kanban that an instance finished", Tag.SERVICE, Tag.NUMBER),
+    OUT("aion.kanban.out", Kind.COUNTER, "", "Kanban that an instance sent as its output", Tag.SERVICE, Tag.NUMBER),
     WAITING(
             "aion.kanban.waiting",
             Kind.GAUGE,
@@ -38,7 +38,7 @@ public enum AionMeter {
             "aion.kanban.hop",
             Kind.GAUGE,
             "seconds",
-            "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 512 hops to an"
+            "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 512 kanban delivered to an"
                     + " instance",
             Tag.SERVICE,
             Tag.NUMBER,
@@ -47,15 +47,15 @@ public enum AionMeter {
             "aion.kanban.hop.overall",
             Kind.GAUGE,
             "seconds",
-            "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 4,096 hops on this device",
+            "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 4,096 kanban delivered on this device",
             Tag.QUANTILE),
-    FINISHED("aion.kanban.finished", Kind.COUNTER, "", "Kanban finished on this device, each counted once"),
+    FINISHED("aion.kanban.finished", Kind.COUNTER, "", "Kanban that the microservices of this device sent, not counting duplicates"),
     REPEATED("aion.kanban.repeated", Kind.COUNTER, "", "Kanban that appear in the log more than once"),
     REORDERED(
             "aion.kanban.reordered",
             Kind.COUNTER,
             "",
-            "Kanban logged out of order: after a newer kanban from the same instance with the same key"),
+            "Kanban logged out of order: after a newer kanban from the same instance with the same connection key"),
     LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that were sent, but neither arrived nor are in any queue"),
     // Kanban in the dead-letter queue.
     DEAD("aion.kanban.dead", Kind.GAUGE, "", "Kanban in the dead-letter queue `dead`"),
@@ -63,8 +63,8 @@ public enum AionMeter {
             "aion.kanban.unrouted",
             Kind.GAUGE,
             "",
-            "Kanban in the queue `unrouted`, because their connection key leads to no next service"),
-    LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of alarm limits: one per machine, tag and level", Tag.SERVICE),
+            "Kanban in the queue `unrouted`, because no next service is configured for their connection key (routing key)"),
+    LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of configured alarm limits (thresholds). Each combination of machine, tag and alarm level counts as one", Tag.SERVICE),
     LIMITS_CHECKED(
             "aion.alarm.limits.checked",
             Kind.GAUGE,
@@ -75,24 +75,24 @@ public enum AionMeter {
             "aion.cycle.on.time",
             Kind.GAUGE,
             "",
-            "Fraction of the last hour's cycles that were on time, from 0 to 1; NaN without cycles",
+            "Fraction of the last hour's processing cycles that met their deadline, from 0 to 1; NaN if there were no cycles",
             Tag.SERVICE,
             Tag.NUMBER),
     CYCLE_GOAL(
             "aion.cycle.goal",
             Kind.GAUGE,
             "",
-            "Fraction of cycles that must be on time, from 0 to 1",
+            "Target fraction of processing cycles that must meet their deadline, from 0 to 1",
             Tag.SERVICE,
             Tag.NUMBER),
     CYCLE_LONGEST(
             "aion.cycle.longest.delay",
             Kind.GAUGE,
             "seconds",
-            "Longest delay of a cycle in the last hour",
+            "Longest delay of a processing cycle in the last hour",
             Tag.SERVICE,
             Tag.NUMBER),
-    CYCLE_LATE("aion.cycle.late", Kind.GAUGE, "", "Late cycles in the last hour", Tag.SERVICE, Tag.NUMBER, Tag.CAUSE),
+    CYCLE_LATE("aion.cycle.late", Kind.GAUGE, "", "Processing cycles that missed their deadline in the last hour", Tag.SERVICE, Tag.NUMBER, Tag.CAUSE),
     HIDDEN(
             "aion.meters.hidden",
             Kind.GAUGE,
@@ -123,7 +123,7 @@ public enum AionMeter {
             "aion.cache.endless",
             Kind.GAUGE,
             "",
-            "Keys of microservices without an expiry. Redis never evicts them, and refuses writes when only such keys"
+            "Redis keys that microservices stored without an expiry. Redis never evicts them, and refuses writes when only such keys"
                     + " are left"),
     CACHE_EVICTED("aion.cache.evicted", Kind.COUNTER, "", "Keys that Redis evicted because it was full"),
 
@@ -151,8 +151,8 @@ public enum AionMeter {
             "aion.broker.resync",
             Kind.TIMER,
             "seconds",
-            "Time to compare the running state with services.yml and to correct it (part=topology: RabbitMQ; part=instances:"
-                    + " processes and queues)",
+            "Time taken to reconcile the running state with services.yml. The tag `part` is `topology` for RabbitMQ, or `instances` for"
+                    + " processes and queues",
             Tag.PART),
     REACHABLE(
             "aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while the service broker can reach RabbitMQ, else 0"),
@@ -199,29 +199,29 @@ public enum AionMeter {
             "aion.replicator.missed",
             Kind.COUNTER,
             "",
-            "Entries that the stream dropped before the replicator read them"),
+            "Entries that RabbitMQ dropped from the kanban log stream before the replicator could store them in MongoDB"),
     ATTEMPTS(
             "aion.replicator.attempts",
             Kind.COUNTER,
             "",
-            "Times that the replicator had to restart reading the stream"),
-    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban per batch that the replicator reads from the stream"),
+            "Times that the replicator had to restart reading the kanban log stream in RabbitMQ"),
+    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban per batch that the replicator reads from the kanban log stream in RabbitMQ"),
     BEHIND(
             "aion.replicator.behind",
             Kind.GAUGE,
             "seconds",
-            "Lag of the stored kanban log. The lag also grows while the replicator can't store kanban"),
+            "Time by which the kanban log in MongoDB lags behind the live traffic. The lag also grows while the replicator can't store kanban"),
     REMOVED(
             "aion.replicator.removed",
             Kind.COUNTER,
             "",
             "Kanban deleted from the log by the retention limits on age, count or size"),
-    SPANS_SENT("aion.traces.sent", Kind.COUNTER, "", "Spans that the collector accepted"),
+    SPANS_SENT("aion.traces.sent", Kind.COUNTER, "", "Trace spans that the OpenTelemetry collector accepted"),
     SPANS_DROPPED(
             "aion.traces.dropped",
             Kind.COUNTER,
             "",
-            "Trace spans dropped because the collector was too slow, did not respond or refused them"),
+            "Trace spans dropped because the OpenTelemetry collector was too slow, did not respond or refused them"),
     SWEPT_FILES("aion.sweeper.files", Kind.COUNTER, "", "Files that the data-sweeper deleted"),
     SWEPT_BYTES("aion.sweeper.bytes", Kind.COUNTER, "", "Total size of the files that the data-sweeper deleted"),
     // Files that remain after a sweep, which is one cleanup pass of the data-sweeper.
@@ -229,7 +229,7 @@ public enum AionMeter {
             "aion.sweeper.left",
             Kind.GAUGE,
             "",
-            "Files that match a cleanup rule but that the last sweep could not delete. Folders that a user has exempted are not counted",
+            "Files that match a cleanup rule but that the last cleanup run could not delete. Folders that a user has exempted are not counted",
             Tag.REASON),
     DISK_FULL(
             "aion.sweeper.disk.full",
@@ -261,7 +261,7 @@ public enum AionMeter {
             "aion.device.waiting.age",
             Kind.GAUGE,
             "seconds",
-            "Time that the oldest kanban has waited for another device to accept it, counted from when AION first saw the kanban; 0"
+            "Age of the oldest kanban that another device has not accepted yet, counted from when AION first saw it waiting; 0"
                     + " if no kanban is waiting",
             Tag.DEVICE),
     TRANSFERS(
@@ -286,14 +286,14 @@ public enum AionMeter {
         QUANTILE("quantile", "0.5 or 0.99"),
         CAUSE(
                 "cause",
-                "what a late cycle waited for: `queue`, `handler`, `program`, `standstill`, `core` or `collector`"),
+                "why the processing cycle was late: `queue`, `handler`, `program`, `standstill` (no activity), `core` (waiting for a CPU) or `collector` (garbage collection)"),
         STATE("state", "the instance's state, as in `GET /api/services`"),
         HOST("virtual_host", "the RabbitMQ virtual host"),
         QUEUE("queue", "the queue's name"),
         CODE("code", "the kind of health alert"),
         SEVERITY("severity", "`bad`, `warn` or `note`"),
-        SUBJECT("subject", "the microservice, page or server; empty for the whole device"),
-        WORKER("worker", "the worker that has the alert; empty for this device"),
+        SUBJECT("subject", "the microservice, web page or server that the alert is about; empty for the whole device"),
+        WORKER("worker", "the worker device that has the alert; empty for this device"),
         PART("part", "the component of the AION service"),
         DEVICE("device", "the other device"),
         REASON(

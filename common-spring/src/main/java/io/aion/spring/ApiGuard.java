@@ -116,7 +116,7 @@ public final class ApiGuard extends OncePerRequestFilter {
         if (!isOpenPath(request.getRequestURI()) && !hasToken(request)) {
             return refusal(
                     HttpStatus.UNAUTHORIZED,
-                    "a call that changes something needs the token in AION_HOME/token "
+                    "a request that changes something needs the API token. Send the token in AION_HOME/token "
                             + "as 'Authorization: Bearer TOKEN'");
         }
         return checkBody(request);
@@ -126,7 +126,7 @@ public final class ApiGuard extends OncePerRequestFilter {
         if (!isAllowedHostName(request.getServerName())) {
             return refusal(
                     HttpStatus.MISDIRECTED_REQUEST,
-                    "the request's URL does not use a name of this host. If the name does belong to this host, add it to aion.api.allowed-hosts");
+                    "the host name in the request's URL is not a known name of this host. If the name does belong to this host, add it to aion.api.allowed-hosts");
         }
         @Nullable String origin = request.getHeader("Origin");
         if (origin != null && !isAllowedHostName(hostOf(origin))) {

@@ -61,7 +61,7 @@ public final class NamedQueueFile {
         public String describe() {
             return "the queue " + queue
                     + (ended == null ? " has been full since " + since : " was full from " + since + " to " + ended)
-                    + ". The extent of the loss is unknown: RabbitMQ silently drops messages from senders that do not use publisher confirms";
+                    + ". An unknown number of messages may be lost: RabbitMQ silently drops messages from senders that do not use publisher confirms";
         }
     }
 

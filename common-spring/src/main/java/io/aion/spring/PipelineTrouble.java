@@ -14,13 +14,13 @@ import java.util.Map;
 public enum PipelineTrouble {
     /** A microservice moves kanban to the dead-letter queue. */
     GIVES_UP("bad", "moves kanban to the dead-letter queue", ""),
-    LOST("bad", "kanban were lost", "Find the incomplete flows in the log, and resend their kanban."),
+    LOST("bad", "kanban were lost", "In the kanban log, find the flows (chains of related kanban) that stopped early, and resend their kanban."),
     READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
     BLOCKED("bad", "does not accept kanban", "Check RabbitMQ, and free up disk space or memory for it."),
     FULL(
             "bad",
             "has a full queue, so its senders wait",
-            "Get %s working again, or free up disk space. With 'whenFull: dropOldest' on a microservice, AION drops kanban instead."),
+            "Get %s working again, or free up disk space. To drop the oldest kanban instead of blocking senders, set 'whenFull: dropOldest' on the microservice."),
     DOWN("bad", "is down", "See: aionctl explain %s"),
     /** A rule lacks the valid readings that it needs. */
     CANT_JUDGE("bad", "can't evaluate its input", "See: aionctl explain %s"),
@@ -56,8 +56,8 @@ public enum PipelineTrouble {
             "note",
             "its disk will be full within a day",
             "'aionctl sweep plan' shows which files the cleanup will not delete."),
-    LOG_BEHIND("note", "the log is behind", "Check the log store and its disk."),
-    DEAD("note", "has dead or unrouted kanban", "Resend or drop them with 'aionctl dead'."),
+    LOG_BEHIND("note", "the log is behind", "Check MongoDB, which stores the kanban log, and its disk."),
+    DEAD("note", "has dead or unrouted kanban", "Resend or drop these undelivered kanban with 'aionctl dead'."),
     BACKUP_FAILED("note", "the backup has failed", "Fix the cause of the failure before the next backup."),
     /** A finding about a microservice that works. It never stops the heartbeat, so a new check may report it. */
     WARNING("note", "has a warning", ""),

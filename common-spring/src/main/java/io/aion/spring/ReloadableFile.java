@@ -72,7 +72,7 @@ public final class ReloadableFile<T> {
                 value = parser.apply(savedContent).value().orElse(fallback);
             }
         } catch (IOException e) {
-            log.warn("the last valid {} can't be read: {}", file.getFileName(), e.toString());
+            log.warn("the saved copy of the last valid {} can't be read: {}", file.getFileName(), e.toString());
         }
     }
 

@@ -91,7 +91,7 @@ public final class SecretFiles {
         if (!Files.notExists(file) && !Files.isReadable(file)) {
             String user = System.getProperty("user.name");
             throw new IOException("AION runs as the user " + user + ", who can't read the secret in " + file
-                    + "; to give it to that user: sudo chown " + user + " " + file);
+                    + ". To make that user the file's owner, run: sudo chown " + user + " " + file);
         }
         if (name.startsWith(".") || !Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             throw new IOException(

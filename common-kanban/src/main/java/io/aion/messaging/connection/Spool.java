@@ -217,7 +217,7 @@ public final class Spool {
                     file.content.seek(offset);
                     file.content.readFully(bytes);
                 } catch (IOException e) {
-                    throw new UncheckedIOException("a kanban can't be read back from " + folder, e);
+                    throw new UncheckedIOException("a buffered kanban can't be read back from " + folder, e);
                 }
             }
             return bytes;

@@ -117,7 +117,7 @@ final class ReceiptSender {
             batch.forEach(item -> item.kanban().requeue());
             requeueNextBatch();
             LOG.info(
-                    "could not report {} handled kanban to the log; RabbitMQ will redeliver them: {}",
+                    "could not record in the kanban log that {} kanban were handled; RabbitMQ will redeliver them: {}",
                     batch.size(),
                     e.toString());
             return;
@@ -132,7 +132,7 @@ final class ReceiptSender {
     private void onReceiptCompleted(List<HandledKanban> batch, @Nullable Throwable failure) {
         if (failure == null || failure instanceof KanbanRefused) {
             if (failure != null) {
-                LOG.warn("could not report {} handled kanban to the log: {}", batch.size(), failure.getMessage());
+                LOG.warn("could not record in the kanban log that {} kanban were handled: {}", batch.size(), failure.getMessage());
             }
             AckBatch.run(() -> batch.forEach(item -> item.kanban().acknowledge()));
             boolean hasMore;

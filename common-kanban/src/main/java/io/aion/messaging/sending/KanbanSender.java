@@ -286,8 +286,8 @@ public final class KanbanSender implements AutoCloseable {
                     epoch,
                     new PublishTarget(reply.getExchange(), reply.getRoutingKey()),
                     reply.getProperties().getMessageId(),
-                    "no queue is bound to exchange '" + reply.getExchange() + "', routing key '" + reply.getRoutingKey()
-                            + "' (" + reply.getReplyText() + "); check the service's name and number"));
+                    "the kanban was not delivered: no queue is bound to exchange '" + reply.getExchange() + "', routing key '" + reply.getRoutingKey()
+                            + "' (" + reply.getReplyText() + "). Check that the service name and instance number match services.yml"));
             channel.addConfirmListener(
                     (sequence, multiple) -> completeAll(window.onAck(epoch, sequence, multiple)),
                     (sequence, multiple) -> reportFullQueue(window.onNack(epoch, sequence, multiple)));
@@ -343,7 +343,7 @@ public final class KanbanSender implements AutoCloseable {
             if (nackedMessage != null) {
                 KanbanLogLine.withIds(LOG.atWarn(), nackedMessage.properties)
                         .log(
-                                "a queue behind exchange '{}' with key '{}' is full: kanban {} of flow {} waits, nothing is dropped",
+                                "a queue bound to exchange '{}' with routing key '{}' is full. Kanban {} of flow {} waits until the queue has space; nothing is dropped",
                                 nackedMessage.target.exchange(),
                                 nackedMessage.target.routingKey(),
                                 nackedMessage.properties.getMessageId(),

@@ -87,7 +87,7 @@ public final class StateChanges implements State {
             throw new KanbanRefused("the time of the timer '" + name + "' must be from 1970 to the year 9999");
         }
         if (!firedTimerName.isEmpty() && dueTime.toEpochMilli() <= eventTime.toEpochMilli()) {
-            throw new KanbanRefused("a timer handler can set only later timers, but '" + name + "' is not later");
+            throw new KanbanRefused("a timer handler can set only later timers, but '" + name + "' is not due after the timer that just fired");
         }
         // The timer's ID is a UUIDv7. A clock that is fixed at the due time puts that time into the ID.
         changedTimers.put(checkName(name), KanbanId.newFlowId(Clock.fixed(dueTime, ZoneOffset.UTC)));
@@ -118,7 +118,7 @@ public final class StateChanges implements State {
     private static String checkName(String name) {
         if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
             throw new KanbanRefused(
-                    "the name of an entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
+                    "the name of a state entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
         }
         return name;
     }

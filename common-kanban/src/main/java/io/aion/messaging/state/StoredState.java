@@ -143,7 +143,7 @@ public final class StoredState {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "could not write the state, so the microservice may repeat a step after a restart: {}",
+                    "could not write the state to disk, so the microservice may repeat some work after a restart: {}",
                     e.toString());
         }
     }

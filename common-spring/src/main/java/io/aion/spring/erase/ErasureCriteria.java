@@ -51,7 +51,7 @@ public record ErasureCriteria(
         kanban = Objects.requireNonNullElse(kanban, List.<String>of());
         if (until == null || kanban.size() > MAX_IDS || (person != null && span != null)) {
             throw ProblemException.badRequest(
-                    "an erasure needs 'until', and allows 'person' or 'span' (not both) and at most " + MAX_IDS
+                    "an erase request needs 'until'. It may have 'person' or 'span', but not both, and may list at most " + MAX_IDS
                             + " kanban");
         }
     }

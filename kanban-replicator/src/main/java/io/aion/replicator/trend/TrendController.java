@@ -72,7 +72,7 @@ public final class TrendController {
         long start = from > 0 ? from : end - DEFAULT_SPAN.toMillis();
         if (start >= end) {
             throw ProblemException.badRequest(
-                    "'from' must be before 'to' and in the past, in milliseconds since the epoch");
+                    "'from' must be in the past and before 'to'. Both are in milliseconds since the epoch");
         }
         // Widen a requested step that would yield too many points.
         long effectiveStep = step <= 0 ? 0 : Math.max(step, (end - start) / (2 * TrendScan.MAX_POINTS));
@@ -143,7 +143,7 @@ public final class TrendController {
     private <T extends LogScan> T runScan(LogSelection selection, long endMillis, Function<ScanBudget, T> scanFactory)
             throws InterruptedException {
         if (!queryPermit.tryAcquire(PERMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw ProblemException.unavailable("too many trends are being read. Try again in a moment.");
+            throw ProblemException.unavailable("too many trend queries are running. Try again in a moment.");
         }
         try {
             T scan = scanFactory.apply(new ScanBudget(System::nanoTime));

@@ -310,7 +310,7 @@ public final class AlarmController {
         String defaultField = hasRequestedValue(request) && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
         if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {
-                throw ProblemException.badRequest("'" + rule.name() + "' has no 'by' setting, so leave out the value");
+                throw ProblemException.badRequest("'" + rule.name() + "' does not group its state by a field (it has no 'by' setting), so do not specify a field value");
             }
             return Map.of();
         }
@@ -320,7 +320,7 @@ public final class AlarmController {
             case Number _, Boolean _ -> Map.of(field, value);
             case null, default ->
                 throw ProblemException.badRequest("'" + rule.name()
-                        + "' keeps a separate state for each value of the field '" + field + "'; specify the value");
+                        + "' keeps a separate state for each value of the field '" + field + "'; specify the value that you mean");
         };
     }
 

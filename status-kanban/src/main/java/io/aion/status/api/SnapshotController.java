@@ -39,6 +39,6 @@ public final class SnapshotController {
                 .filter(summary -> summary.at() == at)
                 .findFirst()
                 .flatMap(store::read)
-                .orElseThrow(() -> ProblemException.notFound("there is no snapshot of the rules at " + at));
+                .orElseThrow(() -> ProblemException.notFound("there is no snapshot of the rules' state with the timestamp " + at));
     }
 }

@@ -124,7 +124,7 @@ public final class StaticController {
     private static String checkId(String id) {
         if (!StaticStore.isId(id)) {
             throw ProblemException.badRequest(
-                    "'" + id + "' is not the id of a static kanban (<milliseconds>-<sequence>)");
+                    "'" + id + "' is not the id of a static (retained) kanban; expected <milliseconds>-<sequence>");
         }
         return id;
     }

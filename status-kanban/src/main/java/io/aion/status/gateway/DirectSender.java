@@ -123,7 +123,7 @@ public final class DirectSender implements AutoCloseable {
     private void requireBinding(PublishTarget target) {
         try {
             if (!boundTargets.contains(target) && !management.isBound(target)) {
-                throw new KanbanRefused("no queue is bound for this kanban: the service broker has not connected "
+                throw new KanbanRefused("the kanban was not sent: no queue is bound for it, because the service broker has not set up the exchange "
                         + target.exchange() + " yet; 'aionctl get services' shows the cause");
             }
         } catch (IOException e) {

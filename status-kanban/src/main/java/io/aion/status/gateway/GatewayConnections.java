@@ -136,7 +136,7 @@ public final class GatewayConnections implements AutoCloseable {
                 sender.trySend(target, outbound.kanban(), outbound.unknownFields(), trail, remaining);
         if (maybeConfirm.isEmpty()) {
             throw new KanbanRejectedException("RabbitMQ currently accepts no more kanban for " + target.exchange()
-                    + " (" + connectionErrorOr("a full queue or too many unconfirmed kanban before this one")
+                    + " (" + connectionErrorOr("a queue is full, or too many earlier kanban are unconfirmed")
                     + "); the kanban was not sent, so try again");
         }
         CompletableFuture<Void> confirm = maybeConfirm.get();

@@ -85,7 +85,7 @@ public final class GatewayInstances implements AutoCloseable {
         synchronized (receivers) {
             if (receivers.size() >= settings.maxReceivers()) {
                 throw GrpcStatuses.resourceExhausted("there are " + settings.maxReceivers()
-                        + " receivers, which is the limit of aion.status-kanban.grpc.max-receivers");
+                        + " gRPC receivers, which is the limit of aion.status-kanban.grpc.max-receivers");
             }
             receivers.add(receiver);
         }
@@ -153,7 +153,7 @@ public final class GatewayInstances implements AutoCloseable {
     private synchronized InstanceSession createSession(Instance instance) {
         if (sessions.size() >= settings.maxInstances()) {
             throw GrpcStatuses.resourceExhausted("there are " + settings.maxInstances()
-                    + " instances, which is the limit of aion.status-kanban.gateway.max-instances");
+                    + " microservice instances that use gRPC, which is the limit of aion.status-kanban.gateway.max-instances");
         }
         if (tickTask == null) { // Start the tick lazily, because most devices have no microservice that uses gRPC.
             tickTask = connections

@@ -29,8 +29,8 @@ final class RoundingWarning {
             hasWarned = true;
             KanbanLogLine.withIds(LOG.atWarn(), delivery.trail())
                     .log(
-                            "metadata '{}' has an integer too large for gRPC to carry exactly, so {} receives this and similar values rounded;"
-                                    + " send such numbers as text",
+                            "metadata '{}' has an integer too large for gRPC to carry exactly, so {} receives a rounded value."
+                                    + " Send such large numbers as strings",
                             roundedField,
                             Names.instanceName(instance.service(), instance.number()));
         }

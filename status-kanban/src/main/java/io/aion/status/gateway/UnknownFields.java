@@ -45,7 +45,7 @@ final class UnknownFields {
             StatusKanban.getDescriptor().getFields().forEach(field -> fields.clearField(field.getNumber()));
             return message.toBuilder().setUnknownFields(fields.build()).build();
         } catch (InvalidProtocolBufferException e) {
-            LOG.debug("ignored a header aion-unknown, because it is not valid protobuf", e);
+            LOG.debug("ignored the message header 'aion-unknown', because it is not valid protobuf", e);
             return message;
         }
     }

@@ -52,7 +52,7 @@ public final class UnlistedSenders implements AutoCloseable {
             } catch (KanbanRefused e) {
                 markExchangeMissing(sender.service());
                 LOG.warn(
-                        "services.yml has no sender '{}', so its kanban go to the queue {}",
+                        "'{}' sends kanban, but services.yml does not list it as a sender, so its kanban go to the queue {}",
                         sender.service(),
                         Names.UNROUTED);
             }

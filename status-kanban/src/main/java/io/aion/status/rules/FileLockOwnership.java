@@ -62,7 +62,7 @@ public final class FileLockOwnership implements RuleOwnership {
     public Optional<String> notReadyReason() {
         return isWaiting
                 ? Optional.of("another status-kanban runs the rules and holds the lock " + file
-                        + ". This one stands by, and takes over when the other one stops")
+                        + ". This process stands by, and takes over when the other process stops")
                 : Optional.empty();
     }
 

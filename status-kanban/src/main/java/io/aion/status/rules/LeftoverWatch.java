@@ -160,7 +160,7 @@ final class LeftoverWatch {
                         rule.instance(),
                         RuleTrouble.Cause.UPSTREAM,
                         "kanban for this rule are waiting in the queue " + queue
-                                + " until AION has moved them; see: aionctl get services"));
+                                + " after a change of services.yml, until AION has moved them to their new queue; see: aionctl get services"));
     }
 
     /**

@@ -258,7 +258,7 @@ public final class RuleHost implements AutoCloseable {
                 changedCounts.stream().mapToLong(count -> count.orElse(0)).sum(),
                 isComplete
                         ? ""
-                        : "could not change the state of at least one rule; 'aionctl get services' shows the cause");
+                        : "could not erase data from the state of at least one rule; 'aionctl get services' shows the cause");
     }
 
     @Override

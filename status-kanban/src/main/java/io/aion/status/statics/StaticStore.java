@@ -126,14 +126,14 @@ public final class StaticStore {
         return switch (reply) {
             case "topics" ->
                 throw new StaticsFullException(
-                        "there are " + limits.maxTopics() + " topics with static kanban, which is the limit of"
+                        "there are " + limits.maxTopics() + " topics with static (retained) kanban, which is the limit of"
                                 + " aion.status-kanban.static-kanban.max-topics; delete unused topics");
             case "entries" ->
                 throw new StaticsFullException("topic '" + topic + "' holds " + limits.maxEntries()
-                        + " static kanban, which is the limit of aion.status-kanban.static-kanban.max-entries; delete"
+                        + " static kanban (retained messages), which is the limit of aion.status-kanban.static-kanban.max-entries; delete"
                         + " unused entries");
             case "bytes" ->
-                throw new StaticsFullException("static kanban are limited to " + limits.maxBytes()
+                throw new StaticsFullException("static (retained) kanban are limited to " + limits.maxBytes()
                         + " bytes in total (aion.status-kanban.static-kanban.max-bytes); delete unused entries");
             default -> reply;
         };
@@ -240,7 +240,7 @@ public final class StaticStore {
             KanbanCodec.checkGrpcNesting(kanban);
             return kanban;
         } catch (BadKanban e) {
-            LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
+            LOG.warn("static (retained) kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
             return Kanban.empty();
         }
     }
@@ -252,8 +252,8 @@ public final class StaticStore {
         } catch (DataAccessException e) {
             if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith(OUT_OF_MEMORY_PREFIX)) {
                 throw new StaticsFullException(
-                        "Redis has reached its maxmemory with keys that never expire (the metric aion_cache_endless counts"
-                                + " such keys of microservices); delete unused keys, or give them an expiry");
+                        "Redis has reached its maxmemory with keys that never expire. Delete unused keys, or give them an expiry."
+                                + " The metric aion_cache_endless shows how many such keys microservices have stored");
             }
             throw new StaticsUnavailableException(e);
         }

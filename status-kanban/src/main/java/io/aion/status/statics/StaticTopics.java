@@ -60,7 +60,7 @@ public final class StaticTopics implements AutoCloseable {
         }
         if (subscriberCount >= maxSubscribers) {
             throw new StaticsFullException(
-                    "there are " + subscriberCount + " subscriptions to static kanban, which is the limit of"
+                    "there are " + subscriberCount + " subscriptions to static (retained) kanban, which is the limit of"
                             + " aion.status-kanban.static-kanban.max-subscribers; close a subscription");
         }
         subscriberCount++;

@@ -108,7 +108,7 @@ public final class CycleWatch implements AutoCloseable {
             long jumpMicros = now.wallMicros() - previous.wallMicros() - elapsedMicros;
             if (Math.abs(jumpMicros) > MAX_DRIFT_MICROS + now.uncertaintyMicros() + previous.uncertaintyMicros()) {
                 LOG.warn(
-                        "the clock jumped by {} ms; the cycles of the last seconds are not counted",
+                        "the clock jumped by {} ms, so the last few seconds are left out of the cycle time statistics",
                         jumpMicros / 1_000);
                 board.recordClockJump();
             }

@@ -42,15 +42,15 @@ final class MicroserviceLifecycle implements SmartLifecycle {
         running = true;
         // Take the environment from the context, because a test may have replaced the client with a mock.
         if (KanbanAutoConfiguration.isWithoutAion(context.getBean(InstanceEnvironment.class))) {
-            LOG.warn("AION_AMQP_URL is not set, so this application receives and sends no kanban;"
-                    + " 'aionctl env SERVICE' prints the variables of a running pipeline."
-                    + " A test ignores them unless it sets aion.microservice.connect-in-tests=true");
+            LOG.warn("AION_AMQP_URL is not set, so this application receives and sends no kanban."
+                    + " 'aionctl env SERVICE' prints the environment variables that connect it to a running pipeline."
+                    + " Tests ignore those variables unless they set aion.microservice.connect-in-tests=true");
             return;
         }
         for (String property : RedisPropertyConflicts.findAffectedProperties(context.getEnvironment())) {
             LOG.warn(
-                    "{} takes its value from REDIS_HOST or REDIS_PORT, which AION sets to its own cache. For a Redis of"
-                            + " your own, use other names, such as SPRING_DATA_REDIS_HOST under 'env' in services.yml",
+                    "{} takes its value from REDIS_HOST or REDIS_PORT, which AION points at its own Redis. To use another"
+                            + " Redis, use other variable names, such as SPRING_DATA_REDIS_HOST under 'env' in services.yml",
                     property);
         }
         listener.ifPresent(this::startReceiving);

@@ -214,7 +214,7 @@ public final class RuleGroup implements AutoCloseable {
                     }
                 }
             } catch (InterruptedException e) {
-                LOG.debug("{} stopped before it had started", thread.getName());
+                LOG.debug("{} was stopped during its startup", thread.getName());
             } finally {
                 inboxes.forEach(RuleInbox::close);
             }
@@ -304,7 +304,7 @@ public final class RuleGroup implements AutoCloseable {
                         ? Optional.of(RuleTrouble.of(
                                 instance,
                                 RuleTrouble.Cause.NO_QUEUE,
-                                "the rule is waiting for RabbitMQ, or for a connected rule; see: aionctl get services"))
+                                "the rule is waiting for RabbitMQ, or for another rule that it exchanges kanban with; see: aionctl get services"))
                         : Optional.empty());
     }
 
@@ -338,8 +338,8 @@ public final class RuleGroup implements AutoCloseable {
                 return new Failure(
                         RuleTrouble.Cause.NO_STATE,
                         "could not save the rule's state, because Redis holds a different version of that state. That is normal after a"
-                                + " failover or restart of Redis. If it recurs, stop the second AION that uses the same"
-                                + " Redis and virtual host");
+                                + " failover or restart of Redis. If it recurs, look for a second AION that uses the same"
+                                + " Redis and virtual host, and stop it");
             }
             return thrown instanceof DataAccessException redisFailure
                     ? new Failure(
