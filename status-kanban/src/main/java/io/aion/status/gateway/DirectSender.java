@@ -38,8 +38,8 @@ public final class DirectSender implements AutoCloseable {
     private static final Duration TOTAL_TIMEOUT = Duration.ofMillis(9_500);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
-    /** Fragments of the error messages that occur while the exchange or its binding is still being created. */
-    private static final List<String> RETRYABLE_ERRORS = List.of("no exchange", "no queue is bound");
+    /** Fragments of RabbitMQ's replies while the exchange or its binding is still being created. */
+    private static final List<String> RETRYABLE_ERRORS = List.of("no exchange", "NO_ROUTE");
 
     private final GatewayConnections connections;
     private final KanbanSender sender;
@@ -101,8 +101,15 @@ public final class DirectSender implements AutoCloseable {
     /** Tries to send the kanban. Returns {@code false} while the route to the instance is still being created. */
     private boolean trySend(PublishTarget target, OutboundKanban kanban, Trail trail, long startNanos)
             throws InterruptedException {
+        if (!isBound(target)) {
+            if (System.nanoTime() - startNanos < QUEUE_TIMEOUT.toNanos()) {
+                return false;
+            }
+            throw new KanbanRefused(
+                    "the kanban was not sent: no queue is bound for it, because the service broker has not set up the exchange "
+                            + target.exchange() + " yet; 'aionctl get services' shows the cause");
+        }
         try {
-            requireBinding(target);
             long deadline =
                     Math.min(System.nanoTime() + CONFIRM_TIMEOUT.toNanos(), startNanos + TOTAL_TIMEOUT.toNanos());
             connections.sendAndWait(sender, target, kanban, trail, deadline);
@@ -117,20 +124,20 @@ public final class DirectSender implements AutoCloseable {
     }
 
     /**
-     * Checks that the instance's queue is bound. A new instance's exchange exists before its binding, and in between
+     * Returns whether the instance's queue is bound. A new instance's exchange exists before its binding, and in between
      * RabbitMQ would confirm the kanban but put it into the queue for unrouted kanban.
      */
-    private void requireBinding(PublishTarget target) {
+    private boolean isBound(PublishTarget target) {
         try {
             if (!boundTargets.contains(target) && !management.isBound(target)) {
-                throw new KanbanRefused("the kanban was not sent: no queue is bound for it, because the service broker has not set up the exchange "
-                        + target.exchange() + " yet; 'aionctl get services' shows the cause");
+                return false;
             }
         } catch (IOException e) {
             // Sending must also work without the management API.
             LOG.debug("could not check the binding of {}: {}", target, e.toString());
         }
         boundTargets.add(target);
+        return true;
     }
 
     /**
