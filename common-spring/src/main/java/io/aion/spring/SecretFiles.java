@@ -93,9 +93,12 @@ public final class SecretFiles {
             throw new IOException("AION runs as the user " + user + ", who can't read the secret in " + file
                     + ". To make that user the file's owner, run: sudo chown " + user + " " + file);
         }
-        if (name.startsWith(".") || !Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
+        if (name.startsWith(".") || !Files.isRegularFile(file)) {
             throw new IOException(
                     "the secret " + name + " does not exist; write it to " + file + " (mode 0600, at most 64 KiB)");
+        }
+        if (Files.size(file) > MAX_BYTES) {
+            throw new IOException("the secret in " + file + " is larger than the limit of 64 KiB");
         }
         String content;
         try {
