@@ -29,7 +29,7 @@ export const cycleInEnglish = {
     queue: {
       name: "The queue",
       description: "Kanban take too long to reach the handler.",
-      remedy: "Set `fast: yes`, or `inMemory: yes` for a cycle below 5 ms. If that is already set, either RabbitMQ or the program lacks CPU time, or kanban arrive in bursts.",
+      remedy: "Set `fast: yes` (for a cycle below 5 ms, `inMemory: yes`). If cycles are still late, check whether RabbitMQ and the program get enough CPU time, and whether kanban arrive in bursts.",
     },
     handler: { name: "Slow handler", description: "The handler takes too long.", remedy: "Do less work in the handler, or configure a longer `cycle`." },
     program: {

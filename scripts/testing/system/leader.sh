@@ -180,7 +180,7 @@ services_come_from_a_config_map() {
   # shellcheck disable=SC2086 # words
   until_true 60 are_kept $all_host_watch || bad "$(k get pods)"
   leader=$(holder) token=$(on master cat /var/lib/aion/prj/token) before=$(instances)
-  has "$(ask "$leader" /api/file -X PUT -H 'Content-Type: application/yaml' -H "Authorization: Bearer $token" --data-binary "$outside")" "comes from ConfigMap aion-services, change it there: kubectl -n prj"
+  has "$(ask "$leader" /api/file -X PUT -H 'Content-Type: application/yaml' -H "Authorization: Bearer $token" --data-binary "$outside")" "comes from ConfigMap aion-services. To change it, run: kubectl -n prj"
   has "$(ask "$leader" /api/file/revisions)" '"id"'
   # What is wrong or away changes nothing.
   config_map_is "microservices: none"

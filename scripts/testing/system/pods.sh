@@ -137,7 +137,7 @@ what_is_not_ours_is_not_touched() {
   before=$(k get deployment recorder-001 -o 'jsonpath={.metadata.uid} {.metadata.generation}')
   services_are "$(host_watch "$recorder")"
   to_broker
-  until_true 60 says recorder "that AION did not create" || bad "$(api /recorder)"
+  until_true 60 says recorder "AION did not create it" || bad "$(api /recorder)"
   until_true 60 says recorder/explain '"name-taken"' || bad "$(api /recorder/explain)"
   same "$(k get deployment recorder-001 -o 'jsonpath={.metadata.uid} {.metadata.generation}')" "$before"
   k delete deployment recorder-001 >/dev/null

@@ -44,7 +44,8 @@ class DescribeAndExplainTest extends CommandTest {
                 .on("GET /api/board/glance", 200, board);
         for (String command : new String[] {"describe", "explain"}) {
             assertThat(run(command, "sink").out())
-                    .containsSubsequence("received 12 kanban, but reported none as finished", "aionctl dead list", "\"metadata\"")
+                    .containsSubsequence(
+                            "received 12 kanban, but reported none as finished", "aionctl dead list", "\"metadata\"")
                     .doesNotContain("took 3");
         }
     }

@@ -37,8 +37,8 @@ class LimitsCommandsTest extends CommandTest {
             assertThat(result.err().lines())
                     .containsExactly(
                             "limits.csv:5: error: the high 'hot' is not a plain number, as in 80 or -0.5",
-                            "limits.csv:4: warning: no microservice that sends to this alarm reads 'p2' (check its spelling)",
-                            "limits.csv:4: warning: no microservice that sends to this alarm reads 'Heat' (check its spelling)",
+                            "limits.csv:4: warning: the tag 'p2' is not read by any microservice that sends to this alarm (check its spelling)",
+                            "limits.csv:4: warning: the tag 'Heat' is not read by any microservice that sends to this alarm (check its spelling)",
                             "aionctl: limits.csv has errors");
         }
         assertThat(aion.calls()).allMatch(call -> call.startsWith("GET /api/file/invalid-rows"));

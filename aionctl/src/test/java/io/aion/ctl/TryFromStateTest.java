@@ -70,7 +70,8 @@ class TryFromStateTest extends CommandTest {
 
         assertThat(run("replay", "--to=history", "-y", "--since=" + SNAPSHOT.plusSeconds(10))
                         .err())
-                .contains("nothing was sent: the field values that the rule total remembered at the start of the time range are unknown");
+                .contains(
+                        "nothing was sent: the field values that the rule total remembered at the start of the time range are unknown");
     }
 
     @Test

@@ -235,7 +235,8 @@ class UserPageServingTest {
 
         String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
         assertProblem(send(post(office, "/aion/shelve", "{}").header("Authorization", bearer)), 404, "no such alarm");
-        assertProblem(send(post(kiosk, "/aion/shelve", "{}")), 403, "to shelve (temporarily suppress) an alarm, sign in");
+        assertProblem(
+                send(post(kiosk, "/aion/shelve", "{}")), 403, "to shelve (temporarily suppress) an alarm, sign in");
         assertProblem(
                 send(post(office, "/aion/forget/0", "{}").header("Authorization", bearer)),
                 403,

@@ -106,12 +106,13 @@ public final class Attachment {
         }
         if (payload.place() == Place.CACHE && size > CacheSettings.MAX_VALUE) {
             throw new BadKanban("the payload '" + name + "' has " + size + " bytes, but the cache accepts "
-                    + CacheSettings.MAX_VALUE + " at most. Store the payload in a file, or leave its location unset so that AION chooses");
+                    + CacheSettings.MAX_VALUE
+                    + " at most. Store the payload in a file, or leave its location unset so that AION chooses");
         }
         if (payload.readers() < 1 || payload.readers() > Payload.MAX_READERS) {
-            throw new BadKanban(
-                    "the payload '" + name + "' has " + payload.readers() + " readers, but must have 1 to "
-                            + Payload.MAX_READERS + ". Set 'readers' to the number of microservices that will handle the payload");
+            throw new BadKanban("the payload '" + name + "' has " + payload.readers() + " readers, but must have 1 to "
+                    + Payload.MAX_READERS
+                    + ". Set 'readers' to the number of microservices that will handle the payload");
         }
         return new PayloadReference(
                 choosePlace(payload.place(), size, cacheLimitBytes),

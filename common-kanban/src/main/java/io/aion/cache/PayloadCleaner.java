@@ -69,7 +69,9 @@ final class PayloadCleaner implements AutoCloseable {
         try {
             if (!executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 int droppedCount = executor.shutdownNow().size();
-                LOG.info("{} payloads were not deleted before the shutdown. They will expire automatically", droppedCount);
+                LOG.info(
+                        "{} payloads were not deleted before the shutdown. They will expire automatically",
+                        droppedCount);
             }
         } catch (InterruptedException e) {
             executor.shutdownNow();

@@ -204,7 +204,9 @@ public final class Payloads implements AutoCloseable {
                     throw e;
                 }
                 if (fallbackLogThrottle.shouldLog()) {
-                    LOG.warn("could not store a payload in the Redis cache, so it goes to a file (logged at most once a minute): {}", e.getMessage());
+                    LOG.warn(
+                            "could not store a payload in the Redis cache, so it goes to a file (logged at most once a minute): {}",
+                            e.getMessage());
                 }
             }
         }

@@ -49,7 +49,9 @@ final class ClusterAwareFactory extends ConnectionFactory {
             CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(() -> {
                 if (connection.isOpen() && isCluster.getAsBoolean()) {
                     connection.abort(
-                            AMQP.REPLY_SUCCESS, "RabbitMQ is a cluster; reconnecting with the heartbeat interval for clusters", CLOSE_TIMEOUT_MILLIS);
+                            AMQP.REPLY_SUCCESS,
+                            "RabbitMQ is a cluster; reconnecting with the heartbeat interval for clusters",
+                            CLOSE_TIMEOUT_MILLIS);
                 }
             });
         }

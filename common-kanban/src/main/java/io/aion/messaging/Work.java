@@ -60,7 +60,8 @@ public interface Work {
 
     /** Returns this instance's durable state, which is committed atomically with the outputs. */
     default State state() {
-        throw new UnsupportedOperationException("this implementation of Work does not support state. In a test, run the handler with the class Simulation");
+        throw new UnsupportedOperationException(
+                "this implementation of Work does not support state. In a test, run the handler with the class Simulation");
     }
 
     /**
@@ -71,12 +72,14 @@ public interface Work {
      *     that fired
      */
     default void setTimer(String name, Instant time) {
-        throw new UnsupportedOperationException("this implementation of Work does not support timers. In a test, run the handler with the class Simulation");
+        throw new UnsupportedOperationException(
+                "this implementation of Work does not support timers. In a test, run the handler with the class Simulation");
     }
 
     /** Removes the timer of this name, if there is one. */
     default void cancelTimer(String name) {
-        throw new UnsupportedOperationException("this implementation of Work does not support timers. In a test, run the handler with the class Simulation");
+        throw new UnsupportedOperationException(
+                "this implementation of Work does not support timers. In a test, run the handler with the class Simulation");
     }
 
     /**

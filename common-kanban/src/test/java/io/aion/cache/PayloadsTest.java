@@ -102,8 +102,8 @@ class PayloadsTest {
         await().atMost(SOON).until(() -> Files.notExists(file));
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
-                .withMessage(
-                        "its payload 'image' is gone: not in the file " + file + " (payloads are kept 24 h at most); send it again");
+                .withMessage("its payload 'image' is gone: not in the file " + file
+                        + " (payloads are kept 24 h at most); send it again");
         reader.close();
     }
 

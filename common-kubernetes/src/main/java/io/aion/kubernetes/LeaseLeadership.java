@@ -216,7 +216,10 @@ public final class LeaseLeadership implements Leadership {
             } catch (RuntimeException e) {
                 if (e instanceof KubernetesClientException apiError
                         && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    LOG.info("there is no pod named {} to label as the leader, so no Kubernetes Service routes to this {}", name(), settings.service());
+                    LOG.info(
+                            "there is no pod named {} to label as the leader, so no Kubernetes Service routes to this {}",
+                            name(),
+                            settings.service());
                     labelledTerm = term;
                     return;
                 }

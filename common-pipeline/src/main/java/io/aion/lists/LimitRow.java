@@ -145,7 +145,8 @@ final class LimitRow {
         TagPath path = parseTagPath(cell);
         if ((path.word() == null && cell.matches("(?s).*[\\s<>=].*"))
                 || ENABLED_BY_WORD.containsKey(cell.toLowerCase(Locale.ROOT))) {
-            warnings.add("the condition '" + cell + "' is read as a tag name, so the alarm ignores it unless such a tag exists");
+            warnings.add("the condition '" + cell
+                    + "' is read as a tag name, so the alarm ignores it unless such a tag exists");
         }
         return path;
     }

@@ -164,7 +164,10 @@ public final class LimitsFile extends ListFile {
                     && !knownFields.contains(Limit.fieldOf(TagValues.wordOf(tag)))
                     && Stream.of(tag.split("[.\\[]")).noneMatch(knownNames::contains)
                     && !knownNames.containsAll(List.of(tag.split("/", 2)))) {
-                warning(line, "the tag '" + tag + "' is not read by any microservice that sends to this alarm (check its spelling)");
+                warning(
+                        line,
+                        "the tag '" + tag
+                                + "' is not read by any microservice that sends to this alarm (check its spelling)");
             }
         });
     }
@@ -179,13 +182,16 @@ public final class LimitsFile extends ListFile {
             if (ranges.contradicts(limit)) {
                 String number =
                         BigDecimal.valueOf(limit.high()).stripTrailingZeros().toPlainString();
-                String bitHint = ranges.isFloatingPoint(limit.field()) ? "" : ". To test one bit, add its number to the tag, as in 'status bit 2'";
+                String bitHint = ranges.isFloatingPoint(limit.field())
+                        ? ""
+                        : ". To test one bit, add its number to the tag, as in 'status bit 2'";
                 reject(source, limit.tag(), List.of(AlarmTrigger.noDirection(number) + bitHint));
             } else if (!sides.isEmpty()) {
                 String reason = Coverage.unreachableReason(sides);
                 warning(
                         source.line(),
-                        "'" + limit.key() + "' is not monitored: " + reason + " (correct the limit or the tag's data type)");
+                        "'" + limit.key() + "' is not monitored: " + reason
+                                + " (correct the limit or the tag's data type)");
             } else if (limit.terms().comparison() == Comparison.UNEQUAL
                     && limit.high() == 0
                     && ranges.isNumber(limit.field())) {
@@ -254,9 +260,7 @@ public final class LimitsFile extends ListFile {
         format.readHeader(indexes, header, header.stream().map(this::headerKey).toList());
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
-            warning(
-                    1,
-                    "'" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
+            warning(1, "'" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
         }
     }
 

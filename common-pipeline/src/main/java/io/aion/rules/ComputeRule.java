@@ -152,8 +152,8 @@ final class ComputeRule implements Rule {
         }
         Object value = keyExpression.get().evaluateToJson(metadata, scope);
         if (value == null || value instanceof Map || value instanceof List) {
-            throw new RuleRefusalException(
-                    "the expression in 'key' returns " + Metadata.describeType(value) + ", but a connection key must be a string");
+            throw new RuleRefusalException("the expression in 'key' returns " + Metadata.describeType(value)
+                    + ", but a connection key must be a string");
         }
         return value.toString();
     }

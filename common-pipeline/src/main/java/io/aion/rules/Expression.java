@@ -204,7 +204,9 @@ final class Expression {
             int offset = Math.max(0, SyntaxTree.position(node) - name.length() - 2);
             if (RANDOM_FUNCTIONS.contains(name)) {
                 throw new InvalidTextException(
-                        offset, "calls $" + name + ", which is not allowed: a rule must give the same result each time", "");
+                        offset,
+                        "calls $" + name + ", which is not allowed: a rule must give the same result each time",
+                        "");
             }
             // A built-in function evaluates to a value on its own, while an unknown name gives null.
             if (!name.isEmpty()

@@ -76,7 +76,8 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
             return alarms.stream()
                     .filter(OriginSettings::hasLimits)
                     .findFirst()
-                    .map(alarm -> mixes("the alarms for different tags and limits from '" + alarm.name() + "'", "remove 'by'"));
+                    .map(alarm -> mixes(
+                            "the alarms for different tags and limits from '" + alarm.name() + "'", "remove 'by'"));
         }
         List<String> fields = inherited.fields();
         // A window behind an alarm counts its outputs, and hides none.

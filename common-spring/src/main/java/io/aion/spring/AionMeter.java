@@ -49,7 +49,11 @@ public enum AionMeter {
             "seconds",
             "Time from handing a kanban to RabbitMQ until the next handler is called, over the last 4,096 kanban delivered on this device",
             Tag.QUANTILE),
-    FINISHED("aion.kanban.finished", Kind.COUNTER, "", "Kanban that the microservices of this device sent, not counting duplicates"),
+    FINISHED(
+            "aion.kanban.finished",
+            Kind.COUNTER,
+            "",
+            "Kanban that the microservices of this device sent, not counting duplicates"),
     REPEATED("aion.kanban.repeated", Kind.COUNTER, "", "Kanban that appear in the log more than once"),
     REORDERED(
             "aion.kanban.reordered",
@@ -64,7 +68,12 @@ public enum AionMeter {
             Kind.GAUGE,
             "",
             "Kanban in the queue `unrouted`, because no next service is configured for their connection key (routing key)"),
-    LIMITS("aion.alarm.limits", Kind.GAUGE, "", "Number of configured alarm limits (thresholds). Each combination of machine, tag and alarm level counts as one", Tag.SERVICE),
+    LIMITS(
+            "aion.alarm.limits",
+            Kind.GAUGE,
+            "",
+            "Number of configured alarm limits (thresholds). Each combination of machine, tag and alarm level counts as one",
+            Tag.SERVICE),
     LIMITS_CHECKED(
             "aion.alarm.limits.checked",
             Kind.GAUGE,
@@ -92,7 +101,14 @@ public enum AionMeter {
             "Longest delay of a processing cycle in the last hour",
             Tag.SERVICE,
             Tag.NUMBER),
-    CYCLE_LATE("aion.cycle.late", Kind.GAUGE, "", "Processing cycles that missed their deadline in the last hour", Tag.SERVICE, Tag.NUMBER, Tag.CAUSE),
+    CYCLE_LATE(
+            "aion.cycle.late",
+            Kind.GAUGE,
+            "",
+            "Processing cycles that missed their deadline in the last hour",
+            Tag.SERVICE,
+            Tag.NUMBER,
+            Tag.CAUSE),
     HIDDEN(
             "aion.meters.hidden",
             Kind.GAUGE,
@@ -205,7 +221,11 @@ public enum AionMeter {
             Kind.COUNTER,
             "",
             "Times that the replicator had to restart reading the kanban log stream in RabbitMQ"),
-    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban per batch that the replicator reads from the kanban log stream in RabbitMQ"),
+    BATCH(
+            "aion.replicator.batch",
+            Kind.SUMMARY,
+            "",
+            "Kanban per batch that the replicator reads from the kanban log stream in RabbitMQ"),
     BEHIND(
             "aion.replicator.behind",
             Kind.GAUGE,

@@ -14,7 +14,10 @@ import java.util.Map;
 public enum PipelineTrouble {
     /** A microservice moves kanban to the dead-letter queue. */
     GIVES_UP("bad", "moves kanban to the dead-letter queue", ""),
-    LOST("bad", "kanban were lost", "In the kanban log, find the flows (chains of related kanban) that stopped early, and resend their kanban."),
+    LOST(
+            "bad",
+            "kanban were lost",
+            "In the kanban log, find the flows (chains of related kanban) that stopped early, and resend their kanban."),
     READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
     BLOCKED("bad", "does not accept kanban", "Check RabbitMQ, and free up disk space or memory for it."),
     FULL(

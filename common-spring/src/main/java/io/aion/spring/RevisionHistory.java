@@ -55,7 +55,8 @@ public final class RevisionHistory {
                     ServicesParser.parseAccepted(content, name).file().ifPresent(files::add);
                 }
             } catch (IOException e) {
-                LOG.debug("the services.yml revision {} has just been deleted, or can't be read: {}", name, e.toString());
+                LOG.debug(
+                        "the services.yml revision {} has just been deleted, or can't be read: {}", name, e.toString());
             }
         }
         return files;

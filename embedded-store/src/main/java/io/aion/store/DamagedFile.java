@@ -43,6 +43,9 @@ final class DamagedFile {
         }
         Throwable cause = failure instanceof StoreUnavailableException ? failure.getCause() : failure;
         log.error(
-                "{} is damaged ({}). It was moved to {}, and AION starts a new, empty kanban log", file, cause, damagedPath);
+                "{} is damaged ({}). It was moved to {}, and AION starts a new, empty kanban log",
+                file,
+                cause,
+                damagedPath);
     }
 }

@@ -51,7 +51,9 @@ final class MissingBrokerReporter implements AutoCloseable {
                     .toList();
             planner.update(brokerAlerts, current.uptimeMs(), events);
         } catch (RuntimeException e) {
-            LOG.warn("could not create the Kubernetes Event that reports an unresponsive service broker: {}", e.getMessage());
+            LOG.warn(
+                    "could not create the Kubernetes Event that reports an unresponsive service broker: {}",
+                    e.getMessage());
         }
     }
 

@@ -52,7 +52,8 @@ class JoinedDevicesTest {
                     Files.createDirectories(world.here.resolve("Data/sensor_1")).resolve("note");
             Files.writeString(file, "hello");
             world.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
-            soon().until(() -> one.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
+            soon().until(() ->
+                    one.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
 
             one.call(400, "POST", "/api/trust", "{\"code\":\"edge-2\"}");
             String code = two.call(200, "POST", "/api/trust/invitations", "{\"allow\":[]}")

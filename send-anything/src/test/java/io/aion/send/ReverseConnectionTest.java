@@ -286,8 +286,7 @@ class ReverseConnectionTest {
             assertThat(answer(open.getLast()))
                     .isInstanceOfSatisfying(
                             Frame.Bye.class,
-                            bye -> assertThat(bye.reason())
-                                    .contains("8 devices already keep a connection open"));
+                            bye -> assertThat(bye.reason()).contains("8 devices already keep a connection open"));
             assertThat(office.reverseConnections().connectionCount()).isEqualTo(8);
             // They take the place of no kanban.
             try (FrameSocket sending = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {

@@ -349,6 +349,7 @@ public final class AionApi {
         String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         return new CommandFailedException(
                 ExitCode.UNREACHABLE,
-                "no answer from " + address + ": " + reason + "; is AION running there? To use another address, set --url or AION_URL");
+                "no answer from " + address + ": " + reason
+                        + "; is AION running there? To use another address, set --url or AION_URL");
     }
 }

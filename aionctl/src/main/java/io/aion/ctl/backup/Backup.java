@@ -45,8 +45,9 @@ public final class Backup {
     /** The permissions and modification time, or the link target, of each entry, by entry name. */
     private final Map<String, Json> attributes = new LinkedHashMap<>();
 
-    private final List<String> omissions = new ArrayList<>(
-            List.of("kanban in queues, including the dead-letter queue", "the files attached to kanban (in the Data folder), and the cache"));
+    private final List<String> omissions = new ArrayList<>(List.of(
+            "kanban in queues, including the dead-letter queue",
+            "the files attached to kanban (in the Data folder), and the cache"));
 
     /** AION's release archives, which are omitted because of their size. */
     private final Set<Path> releaseArchives;
@@ -112,7 +113,8 @@ public final class Backup {
         List<String> partNames = new ArrayList<>(parts.keySet());
         redisUrl.ifPresentOrElse(
                 _ -> partNames.add(REDIS_PART),
-                () -> omissions.add("static (retained) kanban and rule state (back up your external Redis separately)"));
+                () -> omissions.add(
+                        "static (retained) kanban and rule state (back up your external Redis separately)"));
         logStoreUrl.ifPresentOrElse(
                 _ -> partNames.add(LOG_STORE_PART),
                 () -> omissions.add(

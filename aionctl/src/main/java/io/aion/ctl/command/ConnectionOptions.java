@@ -59,7 +59,8 @@ public final class ConnectionOptions {
             names = "--timeout",
             paramLabel = "TIME",
             order = 94,
-            description = "Request timeout. Default: 10s. A command that makes a change waits up to 30m while AION stays reachable.")
+            description =
+                    "Request timeout. Default: 10s. A command that makes a change waits up to 30m while AION stays reachable.")
     private @Nullable Duration timeout;
 
     private @Nullable String cachedClusterToken;

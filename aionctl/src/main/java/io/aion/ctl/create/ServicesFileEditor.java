@@ -78,7 +78,8 @@ final class ServicesFileEditor {
                 STARTUP_LINE,
                 "  always: yes"));
         if (language == Language.PYTHON) {
-            lines.add("  fromFolder: yes   # Kubernetes runs the code from this folder. Remove this line to use your own image");
+            lines.add(
+                    "  fromFolder: yes   # Kubernetes runs the code from this folder. Remove this line to use your own image");
         }
         lines.addAll(List.of(
                 "  nextService:",

@@ -234,8 +234,7 @@ public final class CommandTree {
             case "logs" -> new LogsCommand();
             case "send" -> new SendCommand();
             case "dead" ->
-                CommandGroup.of(
-                        "Manages dead letters: kanban that failed ('dead') or had no receiver ('unrouted').");
+                CommandGroup.of("Manages dead letters: kanban that failed ('dead') or had no receiver ('unrouted').");
             case "dead list" -> new DeadListCommand();
             case "dead show" -> new DeadShowCommand();
             case "dead resend" -> new DeadResendCommand();
@@ -247,7 +246,8 @@ public final class CommandTree {
             case "alarm unshelve" -> new RuleActionCommand.Unshelve();
             case "forget" -> new RuleActionCommand.Forget();
             case "drain" -> new DrainCommand();
-            case "sweep" -> CommandGroup.of("Shows which files the data-sweeper would delete, or runs the cleanup now.");
+            case "sweep" ->
+                CommandGroup.of("Shows which files the data-sweeper would delete, or runs the cleanup now.");
             case "sweep plan" -> new SweepPlanCommand();
             case "sweep now" -> new SweepNowCommand();
             case "keep" -> new KeepCommand();

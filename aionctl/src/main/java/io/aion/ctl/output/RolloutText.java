@@ -58,8 +58,8 @@ public final class RolloutText {
                     List.of("", Table.printable("Unreachable, and not compared: " + joinNames(rollout.at("away")))));
         }
         if (!rollout.items("held").isEmpty()) {
-            lines.addAll(
-                    List.of("", Table.printable("Workers pinned to their current revision: " + joinNames(rollout.at("held")))));
+            lines.addAll(List.of(
+                    "", Table.printable("Workers pinned to their current revision: " + joinNames(rollout.at("held")))));
         }
         return lines;
     }

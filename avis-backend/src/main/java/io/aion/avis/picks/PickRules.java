@@ -76,10 +76,11 @@ public final class PickRules {
         List<Line> faults = new ArrayList<>(Line.of(reloadableFile.faults()));
         // The picker skips log lines when the rules exceed their CPU budget. Report that at the file's first line.
         if (picker.skippedLineCount() > 0) {
-            faults.add(new Line(
-                    1,
-                    "the log rules are too slow: " + picker.skippedLineCount()
-                            + " lines were not checked (add 'from' to a rule, so that it checks only the microservices that you list)"));
+            faults.add(
+                    new Line(
+                            1,
+                            "the log rules are too slow: " + picker.skippedLineCount()
+                                    + " lines were not checked (add 'from' to a rule, so that it checks only the microservices that you list)"));
         }
         return new Content(new String(reloadableFile.readContent(), StandardCharsets.UTF_8), faults);
     }

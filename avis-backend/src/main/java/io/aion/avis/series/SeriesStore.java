@@ -86,8 +86,9 @@ public final class SeriesStore {
     public synchronized Curve curve(FieldPath field, String span) {
         TimeSeries timeSeries = seriesByField.get(field);
         if (timeSeries == null) {
-            throw ProblemException.notFound("AION keeps no history of " + field
-                    + ". To record this field, add a 'curve' (chart) entry for it to the 'show' list of a web page in services.yml.");
+            throw ProblemException.notFound(
+                    "AION keeps no history of " + field
+                            + ". To record this field, add a 'curve' (chart) entry for it to the 'show' list of a web page in services.yml.");
         }
         long spanMillis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
         if (spanMillis < 1_000 || spanMillis > TimeSeries.RETENTION.toMillis()) {
@@ -137,7 +138,10 @@ public final class SeriesStore {
             return text.isEmpty() ? new TimeSeries() : TimeSeries.parse(text);
         } catch (IOException | RuntimeException e) {
             LOG.warn(
-                    "the chart of {} starts without its earlier values, because {} can't be read: {}", field, fileOf(field), e.toString());
+                    "the chart of {} starts without its earlier values, because {} can't be read: {}",
+                    field,
+                    fileOf(field),
+                    e.toString());
             return new TimeSeries();
         }
     }

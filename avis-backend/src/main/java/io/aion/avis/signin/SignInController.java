@@ -105,7 +105,8 @@ public final class SignInController {
                             "this sign-in code is wrong, has expired, or was already used. Run 'aionctl web' to get"
                                     + " a new sign-in link."));
         } catch (SignInCodes.TooManyCodeAttemptsException e) {
-            throw ProblemResponses.of(HttpStatus.TOO_MANY_REQUESTS, "too many wrong sign-in codes; try again in a minute");
+            throw ProblemResponses.of(
+                    HttpStatus.TOO_MANY_REQUESTS, "too many wrong sign-in codes; try again in a minute");
         }
     }
 

@@ -58,7 +58,8 @@ class LogQueueTest {
                             SENT.toEpochMilli() + 1_000,
                             "{\"level\": \"ERROR\", \"message\": \"no face\"}"));
             assertThat(logs.stored().subList(1, 3))
-                    .allSatisfy(line -> assertThat(line.text()).startsWith("A message in the log queue is not valid JSON"));
+                    .allSatisfy(
+                            line -> assertThat(line.text()).startsWith("A message in the log queue is not valid JSON"));
             assertThat(logs.stored().getLast())
                     .isEqualTo(new LogLine(
                             QUEUE,

@@ -218,7 +218,8 @@ public record Handling(
             PayloadReference reference = Payloads.of(kanban, name);
             byte[] bytes = given.payloads().get(name);
             if (bytes == null) {
-                throw new PayloadGone("its payload '" + name + "' is gone: the test did not provide the bytes for " + reference);
+                throw new PayloadGone(
+                        "its payload '" + name + "' is gone: the test did not provide the bytes for " + reference);
             }
             return bytes;
         }

@@ -132,7 +132,10 @@ final class ReceiptSender {
     private void onReceiptCompleted(List<HandledKanban> batch, @Nullable Throwable failure) {
         if (failure == null || failure instanceof KanbanRefused) {
             if (failure != null) {
-                LOG.warn("could not record in the kanban log that {} kanban were handled: {}", batch.size(), failure.getMessage());
+                LOG.warn(
+                        "could not record in the kanban log that {} kanban were handled: {}",
+                        batch.size(),
+                        failure.getMessage());
             }
             AckBatch.run(() -> batch.forEach(item -> item.kanban().acknowledge()));
             boolean hasMore;

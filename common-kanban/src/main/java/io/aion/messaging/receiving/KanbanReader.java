@@ -322,7 +322,9 @@ public final class KanbanReader implements AutoCloseable {
             // A duplicate of an unsettled kanban is acknowledged together with that kanban.
             case COPY -> KanbanLogLine.withIds(LOG.atDebug(), trail).log("skipped a duplicate");
             // The reader is closing or its channel was replaced, so RabbitMQ will redeliver the kanban.
-            case IGNORED -> KanbanLogLine.withIds(LOG.atDebug(), trail).log("ignored a kanban, because the consumer is closing; RabbitMQ will redeliver it");
+            case IGNORED ->
+                KanbanLogLine.withIds(LOG.atDebug(), trail)
+                        .log("ignored a kanban, because the consumer is closing; RabbitMQ will redeliver it");
         }
     }
 

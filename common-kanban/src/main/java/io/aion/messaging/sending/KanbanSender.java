@@ -286,8 +286,9 @@ public final class KanbanSender implements AutoCloseable {
                     epoch,
                     new PublishTarget(reply.getExchange(), reply.getRoutingKey()),
                     reply.getProperties().getMessageId(),
-                    "the kanban was not delivered: no queue is bound to exchange '" + reply.getExchange() + "', routing key '" + reply.getRoutingKey()
-                            + "' (" + reply.getReplyText() + "). Check that the service name and instance number match services.yml"));
+                    "the kanban was not delivered: no queue is bound to exchange '" + reply.getExchange()
+                            + "', routing key '" + reply.getRoutingKey() + "' (" + reply.getReplyText()
+                            + "). Check that the service name and instance number match services.yml"));
             channel.addConfirmListener(
                     (sequence, multiple) -> completeAll(window.onAck(epoch, sequence, multiple)),
                     (sequence, multiple) -> reportFullQueue(window.onNack(epoch, sequence, multiple)));

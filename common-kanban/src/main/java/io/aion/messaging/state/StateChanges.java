@@ -87,7 +87,8 @@ public final class StateChanges implements State {
             throw new KanbanRefused("the time of the timer '" + name + "' must be from 1970 to the year 9999");
         }
         if (!firedTimerName.isEmpty() && dueTime.toEpochMilli() <= eventTime.toEpochMilli()) {
-            throw new KanbanRefused("a timer handler can set only later timers, but '" + name + "' is not due after the timer that just fired");
+            throw new KanbanRefused("a timer handler can set only later timers, but '" + name
+                    + "' is not due after the timer that just fired");
         }
         // The timer's ID is a UUIDv7. A clock that is fixed at the due time puts that time into the ID.
         changedTimers.put(checkName(name), KanbanId.newFlowId(Clock.fixed(dueTime, ZoneOffset.UTC)));

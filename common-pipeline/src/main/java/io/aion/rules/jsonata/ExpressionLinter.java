@@ -148,7 +148,10 @@ public final class ExpressionLinter {
             addFinding(node, "uses '" + operator + "' on a text in quotes, not on a field", BACKTICKS_HINT);
         } else if (operator.matches("[<>]=?")
                 && StrictComparison.OPERATORS.contains(SyntaxTree.operator(operands.getFirst()))) {
-            addFinding(node, "chains two comparisons, which JSONata does not support", "use 'and', as in: 2 < x and x < 8");
+            addFinding(
+                    node,
+                    "chains two comparisons, which JSONata does not support",
+                    "use 'and', as in: 2 < x and x < 8");
         }
     }
 

@@ -55,7 +55,8 @@ public final class ListFunctions {
     /** Normalizes a value, and counts the nested values in the one-element array {@code count}. */
     private static Object normalize(@Nullable Object value, int[] count) {
         if (++count[0] > MAX_COMPARED_VALUES) {
-            throw new UncomputableException("the expression compares more than " + MAX_COMPARED_VALUES + " values at once");
+            throw new UncomputableException(
+                    "the expression compares more than " + MAX_COMPARED_VALUES + " values at once");
         }
         return switch (value) {
             case null -> Jsonata.NULL_VALUE;

@@ -117,7 +117,8 @@ public final class PatternFunctions {
         // Stop once a match has reached the end of the text, where only an empty match could follow.
         while (matches.size() < max && (matches.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
             if (!matches.isEmpty() && matcher.start() == matcher.end()) {
-                throw new UncomputableException("a regular expression repeatedly matches the empty text; write + instead of *");
+                throw new UncomputableException(
+                        "a regular expression repeatedly matches the empty text; write + instead of *");
             }
             if (matches.size() == MAX_MATCHES) {
                 throw new UncomputableException("a search pattern matches more than " + MAX_MATCHES + " times");

@@ -48,7 +48,8 @@ public final class TextFunctions {
                     && RADIX_BY_PREFIX.get(text.substring(0, 2).toLowerCase(Locale.ROOT)) instanceof Integer radix) {
                 return Long.parseLong(text.substring(2), radix);
             }
-            throw new UncomputableException("$number could not convert its argument; it needs a numeric text such as -12.5");
+            throw new UncomputableException(
+                    "$number could not convert its argument; it needs a numeric text such as -12.5");
         }
         return Functions.number(value);
     }

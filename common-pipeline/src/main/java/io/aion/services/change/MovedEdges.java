@@ -163,7 +163,8 @@ public record MovedEdges(
         if (sources.isEmpty()) {
             return Fault.warning(
                     1,
-                    "a microservice that receives from " + String.join(", ", senders) + " has a backlog, so this change waits",
+                    "a microservice that receives from " + String.join(", ", senders)
+                            + " has a backlog, so this change waits",
                     "the change takes effect automatically, usually within 3 minutes");
         }
         return Fault.warning(

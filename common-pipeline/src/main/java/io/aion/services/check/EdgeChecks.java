@@ -141,12 +141,14 @@ public final class EdgeChecks implements ServicesCheck {
                 + "' on " + describeNode(target) + ": AION can't pass kanban between nodes";
         String hint = "give both the same targetNode";
         if (senderNode.isEmpty() || targetNode.isEmpty()) {
-            faults.warning(edge.positionOf("name"), message, hint + ". Ignore this warning if both are in fact the same node");
+            faults.warning(
+                    edge.positionOf("name"), message, hint + ". Ignore this warning if both are in fact the same node");
         } else {
             faults.error(
                     edge.positionOf("name"),
                     message,
-                    hint + ", or make each node a worker (a managed device) by running on it: aionctl device join CODE --manage");
+                    hint
+                            + ", or make each node a worker (a managed device) by running on it: aionctl device join CODE --manage");
         }
     }
 

@@ -75,8 +75,8 @@ public final class NameChecks implements ServicesCheck {
             if (length > AMQP_MAX_BYTES) {
                 faults.error(
                         draft.positionOf(service, "nextService", key, index, "device"),
-                        "the device name and the microservice name are too long together: the name of their queue has " + length
-                                + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
+                        "the device name and the microservice name are too long together: the name of their queue has "
+                                + length + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
                         "each '.' counts as three bytes");
             }
         }
@@ -91,8 +91,8 @@ public final class NameChecks implements ServicesCheck {
         if (length > AMQP_MAX_BYTES) {
             faults.error(
                     draft.keyPositionAt("devices", device),
-                    "the device's name is too long: the binding key of its queue has " + length + " bytes, RabbitMQ allows "
-                            + AMQP_MAX_BYTES,
+                    "the device's name is too long: the binding key of its queue has " + length
+                            + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
                     "each '.' counts as three bytes");
         }
     }

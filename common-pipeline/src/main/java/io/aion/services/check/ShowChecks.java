@@ -100,7 +100,9 @@ final class ShowChecks {
             faults.error(
                     entry.position(),
                     "an entry of 'show' needs exactly one of " + String.join(", ", KINDS),
-                    kinds.isEmpty() ? "as in: - {value: press.strokes}" : "put each of these keys in its own entry, starting with '-'");
+                    kinds.isEmpty()
+                            ? "as in: - {value: press.strokes}"
+                            : "put each of these keys in its own entry, starting with '-'");
             return;
         }
         String kind = kinds.getFirst();

@@ -80,7 +80,10 @@ public final class UserPageChecks implements ServicesCheck {
                             .microservice(name)
                             .filter(service -> !service.hasQueue())
                             .isPresent()) {
-                faults.error(position, prefix + " but has 'withoutKanban: yes'", "remove it from 'sends', or remove 'withoutKanban'");
+                faults.error(
+                        position,
+                        prefix + " but has 'withoutKanban: yes'",
+                        "remove it from 'sends', or remove 'withoutKanban'");
             }
         }
     }

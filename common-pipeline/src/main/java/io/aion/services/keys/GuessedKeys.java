@@ -33,7 +33,8 @@ final class GuessedKeys implements KeyHints {
             "route the kanban through a rule first: 'window' combines many kanban into one, and 'alarm' with 'for' waits until a condition has lasted",
             "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
     private static final Guess ENABLING = new Guess(
-            "to disable an entry, remove it or comment it out with '#'", "enabled enable disabled disable active paused suspend");
+            "to disable an entry, remove it or comment it out with '#'",
+            "enabled enable disabled disable active paused suspend");
     private static final Guess EDGE = new Guess(
             "list the receiver in the sender's 'nextService', as in: nextService: {default: [{name: report}]}",
             "next to then target targets sendto output outputs wires from input inputs source sources subscribe trigger triggers"
@@ -44,7 +45,8 @@ final class GuessedKeys implements KeyHints {
     private static final Guess PLACEMENT = new Guess(
             "use 'targetNode' to choose where the microservice runs", "node nodename nodeselector device worker runon");
     private static final Guess RULES = new Guess(
-            "define each rule as an entry of 'microservices', as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
+            "define each rule as an entry of 'microservices', as in: too-high: {readyMade: {alarm: {when: bar > 180}}}",
+            "rules alarms");
 
     /** Keys that only document an entry, and so are safe to ignore. */
     private static final List<String> DOCUMENTATION_KEYS = List.of("description", "comment", "note", "label");

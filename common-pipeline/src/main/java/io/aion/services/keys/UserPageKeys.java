@@ -96,7 +96,11 @@ public final class UserPageKeys {
                     Key.of("sends", SERVICES, "none", "microservices that the page may send kanban to", "sendsTo"),
                     Key.of("follows", SERVICES, "none", "microservices whose output kanban the page can see", "sees"),
                     Key.of("reads", TOPICS, "none", "topics of static (retained) kanban that the page may read"),
-                    Key.of("writes", TOPICS, "none", "topics of static (retained) kanban that the page may read and write"),
+                    Key.of(
+                            "writes",
+                            TOPICS,
+                            "none",
+                            "topics of static (retained) kanban that the page may read and write"),
                     Key.of(
                             "maxRate",
                             new WholeNumber(1, 1_000, "the unit is calls per second"),

@@ -132,7 +132,10 @@ final class DeviceLinks {
                 ? "give the master an 'addr' in 'devices', under its deviceName"
                 : "give '" + to + "' an 'addr' in 'devices'";
         if (runsOriginal(from)) {
-            faults.error(position, "'" + from + "' runs the original AION (aion-core), which needs the receiver's address", hint);
+            faults.error(
+                    position,
+                    "'" + from + "' runs the original AION (aion-core), which needs the receiver's address",
+                    hint);
         } else {
             faults.warning(
                     position,

@@ -127,7 +127,9 @@ public final class DeviceValues {
         remainingChars -= value.getValue().length();
         if (remainingChars < 0) {
             reportUnresolved(
-                    reference, "the 'values' of device '" + device + "' make its configuration too large", "use shorter values");
+                    reference,
+                    "the 'values' of device '" + device + "' make its configuration too large",
+                    "use shorter values");
             return Optional.empty();
         }
         return Optional.of(value);

@@ -40,7 +40,10 @@ final class OriginalWorkerCheck {
         String hint = "update that worker, or change targetNode";
         YamlNodes.entries(service).forEach((key, value) -> {
             if (key.equals("readyMade")) {
-                faults.error(NodeInfo.positionOf(value), prefix + "does not support built-in microservices ('readyMade')", hint);
+                faults.error(
+                        NodeInfo.positionOf(value),
+                        prefix + "does not support built-in microservices ('readyMade')",
+                        hint);
             } else if (!SUPPORTED_KEYS.contains(key)) {
                 faults.warning(NodeInfo.positionOf(value), prefix + "ignores '" + key + "'", hint);
             }

@@ -121,7 +121,10 @@ public final class Placement {
                         "the worker '" + device + "' was removed, so kanban for it stay queued",
                         "add it again with 'aionctl device join', or change targetNode"));
         if (devices.isEmpty()) {
-            faults.warning(position, "no worker matches '" + target + "' yet", "to add a worker, run on that device: " + JOIN_COMMAND);
+            faults.warning(
+                    position,
+                    "no worker matches '" + target + "' yet",
+                    "to add a worker, run on that device: " + JOIN_COMMAND);
         }
         if (!devices.contains(MASTER)) {
             return;

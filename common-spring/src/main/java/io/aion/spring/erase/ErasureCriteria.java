@@ -51,8 +51,8 @@ public record ErasureCriteria(
         kanban = Objects.requireNonNullElse(kanban, List.<String>of());
         if (until == null || kanban.size() > MAX_IDS || (person != null && span != null)) {
             throw ProblemException.badRequest(
-                    "an erase request needs 'until'. It may have 'person' or 'span', but not both, and may list at most " + MAX_IDS
-                            + " kanban");
+                    "an erase request needs 'until'. It may have 'person' or 'span', but not both, and may list at most "
+                            + MAX_IDS + " kanban");
         }
     }
 

@@ -110,7 +110,8 @@ public final class ErasureController {
     void erase(@RequestBody Request request, HttpServletRequest call, HttpServletResponse response) throws IOException {
         Eraser.Request validated = validate(request);
         if (!request.dryRun() && eraser.isFull()) {
-            throw ProblemException.conflict("too many requests to erase data are unfinished; run 'aionctl get erasures' to see why");
+            throw ProblemException.conflict(
+                    "too many requests to erase data are unfinished; run 'aionctl get erasures' to see why");
         }
         Future<Erasure> result = request.dryRun() ? eraser.dryRun(validated) : eraser.erase(validated);
         KeepAliveResponse.write(result, View::of, response);

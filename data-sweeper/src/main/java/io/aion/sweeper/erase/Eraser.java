@@ -183,7 +183,9 @@ public final class Eraser implements AutoCloseable {
     private void reopenIfRestored() throws IOException {
         Path marker = stateDir.resolve("restored");
         if (Files.exists(marker)) {
-            log.info("a backup was restored, so AION repeats {} erasures of personal data that the backup may contain", reopenAll());
+            log.info(
+                    "a backup was restored, so AION repeats {} erasures of personal data that the backup may contain",
+                    reopenAll());
             Files.delete(marker);
         }
     }
@@ -215,7 +217,8 @@ public final class Eraser implements AutoCloseable {
         attempt.run(services);
         if (erasure.isKeyLost(personKey.readOrCreate())) {
             attempt.retryReasons()
-                    .add("AION can't find this person's data, because the key used to hash the person's ID is no longer on this device; request the erasure again");
+                    .add(
+                            "AION can't find this person's data, because the key used to hash the person's ID is no longer on this device; request the erasure again");
         }
         if (requestTimes.isInFuture(erasure)) {
             attempt.retryReasons()

@@ -120,8 +120,10 @@ final class ErasureAttempt {
                         + " may still have some of the data, but is no longer in services.yml; run the erasure there"));
         notices.devicesWithPendingNotices(
                         notifiedDevices.stream().filter(listedDevices::contains).toList())
-                .forEach(device -> retryReasons.add("device " + device
-                        + " may not have received the erasure request yet: the request is still queued, or there is no route to that device"));
+                .forEach(
+                        device -> retryReasons.add(
+                                "device " + device
+                                        + " may not have received the erasure request yet: the request is still queued, or there is no route to that device"));
     }
 
     private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
@@ -167,7 +169,8 @@ final class ErasureAttempt {
                 eraseBatch(batch);
             }
             if (page.more()) {
-                retryReasons.add("the kanban log has more matching kanban than AION erases at once; the rest follow automatically");
+                retryReasons.add(
+                        "the kanban log has more matching kanban than AION erases at once; the rest follow automatically");
             }
             cursor = page.next();
         } while (!cursor.isEmpty());

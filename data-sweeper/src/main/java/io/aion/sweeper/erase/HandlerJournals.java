@@ -60,11 +60,13 @@ record HandlerJournals(Path dataFolder) {
             if (isAffected && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
                 try {
                     if (erase(folder, criteria)) {
-                        onUnerasable.accept("AION can't erase personal data from the state that a microservice saved in " + instancePath
-                                + "/.state: delete that folder, and restart the microservice");
+                        onUnerasable.accept(
+                                "AION can't erase personal data from the state that a microservice saved in "
+                                        + instancePath + "/.state: delete that folder, and restart the microservice");
                     }
                 } catch (IOException e) {
-                    onUnerasable.accept("could not erase personal data from the journal file in " + instancePath + "/.state: " + e);
+                    onUnerasable.accept(
+                            "could not erase personal data from the journal file in " + instancePath + "/.state: " + e);
                 }
             }
         }

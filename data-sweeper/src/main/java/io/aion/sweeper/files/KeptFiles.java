@@ -188,8 +188,9 @@ public final class KeptFiles {
                     relative.startsWith(RuleScope.DATA + "/") || relative.startsWith(RuleSet.RUN_DIR + "/");
             // The list file can't store a line break. U+FFFD marks a name that could not be decoded.
             if (!isInSweptFolder || relative.indexOf('\n') >= 0 || relative.indexOf('\uFFFD') >= 0) {
-                throw new KeptPathException("'" + path + "' is not a path that AION cleans up. AION deletes files only in "
-                        + home.resolve(RuleScope.DATA) + ". Use a path such as Data/camera_1/a.jpg");
+                throw new KeptPathException(
+                        "'" + path + "' is not a path that AION cleans up. AION deletes files only in "
+                                + home.resolve(RuleScope.DATA) + ". Use a path such as Data/camera_1/a.jpg");
             }
             return relative;
         } catch (InvalidPathException e) {

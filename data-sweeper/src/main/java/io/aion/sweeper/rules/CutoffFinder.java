@@ -61,7 +61,8 @@ final class CutoffFinder {
     /** Returns the cutoff. Requires {@link #isDone()}. */
     AgeCutoff cutoff() {
         if (cutoff == null) {
-            throw new IllegalStateException("the age cutoff is not known yet, because more scans of the files are needed");
+            throw new IllegalStateException(
+                    "the age cutoff is not known yet, because more scans of the files are needed");
         }
         return cutoff;
     }

@@ -117,7 +117,12 @@ public final class RulesFile {
                     Key.of("keepLast", FILE_COUNT, "0", "number of newest files that are always kept", "keep"),
                     Key.of("whenFull", new Bool(), "no", "deletes the oldest files when the disk is full", "onFull"),
                     Key.of("every", DURATION, "10m", "pause between two runs of the rule", "schedule", "interval"),
-                    Key.of("dryRun", new Bool(), "no", "deletes nothing, and only lists the files in 'aionctl sweep plan'", "dry")),
+                    Key.of(
+                            "dryRun",
+                            new Bool(),
+                            "no",
+                            "deletes nothing, and only lists the files in 'aionctl sweep plan'",
+                            "dry")),
             true);
 
     private static final Text HOST =

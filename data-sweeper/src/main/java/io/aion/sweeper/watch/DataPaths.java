@@ -109,7 +109,8 @@ public final class DataPaths {
                         .resolve(file)
                         .normalize();
                 if (!file.isEmpty() && dataFolders.stream().noneMatch(path::startsWith) && Files.exists(path)) {
-                    return "a file listed in an erased kanban was not erased, because it is outside " + home.resolve(RuleScope.DATA)
+                    return "a file listed in an erased kanban was not erased, because it is outside "
+                            + home.resolve(RuleScope.DATA)
                             + ". AION does not record the file's name. Check where your microservices write outside that folder, and delete the file manually";
                 }
             } catch (InvalidPathException e) {

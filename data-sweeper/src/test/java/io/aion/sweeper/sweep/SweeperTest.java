@@ -152,8 +152,7 @@ class SweeperTest {
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
                 .containsExactly(
-                        "true unused for longer than the rule allows 1",
-                        "false a kanban may have used it recently 2");
+                        "true unused for longer than the rule allows 1", "false a kanban may have used it recently 2");
         assertThat(sweep().files()).isEqualTo(1);
         assertThat(left()).containsExactly("day/1", "used");
         later(Duration.ofDays(13));

@@ -24,7 +24,9 @@ class ParkedKanbanTest extends WatchScene {
         send("failing", "Data/camera_1/failing");
         try (BrokerConnection receiving = BrokerConnection.open(address, "test");
                 KanbanReceiver failing = receive(receiving, "failing")) {
-            awaitWhy("Data/camera_1/failing", "a kanban in the dead-letter queue may need the file (see 'aionctl dead')");
+            awaitWhy(
+                    "Data/camera_1/failing",
+                    "a kanban in the dead-letter queue may need the file (see 'aionctl dead')");
         }
 
         watch.close();

@@ -30,7 +30,10 @@ final class FileFaults {
     static List<Fault> unreadable(String fileName, IOException e) {
         return e instanceof AccessDeniedException
                 ? error(fileName, "the file can't be read", "give AION's user read permission")
-                : error(fileName, "the file can't be read: " + e.getMessage(), "replace it with a file that AION can read");
+                : error(
+                        fileName,
+                        "the file can't be read: " + e.getMessage(),
+                        "replace it with a file that AION can read");
     }
 
     /**
@@ -100,7 +103,8 @@ final class FileFaults {
                         1,
                         1,
                         "this device gets its services.yml from '" + master + "', which will overwrite this change",
-                        "change the file on that master, or stop it from managing this device by running here: aionctl device allow " + master + " --no-manage"));
+                        "change the file on that master, or stop it from managing this device by running here: aionctl device allow "
+                                + master + " --no-manage"));
     }
 
     /** Formats faults for the log. */

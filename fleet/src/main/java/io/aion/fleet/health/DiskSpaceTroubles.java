@@ -60,7 +60,9 @@ final class DiskSpaceTroubles {
         String code = (isOngoing ? PipelineTrouble.FULL : PipelineTrouble.DROPPED).code();
         String text = overflow.receiver()
                 + (isOngoing ? " has a full queue, so messages may be lost" : " may have lost messages");
-        String fix = isOngoing ? "Check why the queue's consumer has stopped or is slow. 'aionctl get queues' shows the backlog." : "";
+        String fix = isOngoing
+                ? "Check why the queue's consumer has stopped or is slow. 'aionctl get queues' shows the backlog."
+                : "";
         return new DeviceTrouble(code, "", overflow.receiver(), text, overflow.describe(), "", "", fix, "", Map.of())
                 .withStart(Objects.requireNonNullElse(overflow.ended(), overflow.since())
                         .toString());
@@ -102,6 +104,7 @@ final class DiskSpaceTroubles {
         long minutes = Math.round(hours * 60);
         return hours == 0
                 ? "the disk buffer is full"
-                : "the disk buffer will be full in about " + (hours >= 2 ? minutes / 60 + " hours" : minutes + " minutes");
+                : "the disk buffer will be full in about "
+                        + (hours >= 2 ? minutes / 60 + " hours" : minutes + " minutes");
     }
 }

@@ -84,8 +84,9 @@ public final class FolderApplier {
             try {
                 deliveredFiles.execute(steps);
             } catch (IOException e) {
-                throw new ApplyException("the files that accompany services.yml can't be written to " + servicesDir.folder()
-                        + ": " + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
+                throw new ApplyException(
+                        "the files that accompany services.yml can't be written to " + servicesDir.folder() + ": "
+                                + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
             }
             // Also log the warnings, because on a worker device no user sees the result.
             steps.stream().filter(FileStep::needsWarning).forEach(step -> LOG.warn("{}", keptFileWarning(step)));
@@ -106,7 +107,8 @@ public final class FolderApplier {
         Map<String, String> pins = ProgramPins.read(text);
         if (!uploadId.isEmpty()) {
             offeredFiles.addAll(store.readManifest(uploadId)
-                    .orElseThrow(() -> new IOException("the upload " + uploadId + " was not found on the device; run 'aionctl apply' again"))
+                    .orElseThrow(() -> new IOException(
+                            "the upload " + uploadId + " was not found on the device; run 'aionctl apply' again"))
                     .files());
         } else if (DevicePart.masterOf(text).isPresent()) {
             for (Map.Entry<String, String> pin : pins.entrySet()) {

@@ -90,7 +90,8 @@ public final class OriginalWorkers {
             return Optional.of("NODE_NAME is not a valid node name");
         }
         if (name.equals(masterName())) {
-            return Optional.of("'" + name + "' is the master, which runs its microservices itself and needs no worker; delete this worker");
+            return Optional.of("'" + name
+                    + "' is the master, which runs its microservices itself and needs no worker; delete this worker");
         }
         if (workers.whereRunsOriginal(false).stream()
                 .anyMatch(other -> other.name().equals(name) && !other.removed())) {

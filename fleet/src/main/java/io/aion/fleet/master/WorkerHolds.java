@@ -94,7 +94,8 @@ final class WorkerHolds {
         String releaseCommand = "aionctl device release " + worker;
         if (ledger().held().contains(worker)) {
             return Optional.of(
-                    "an operator has pinned this worker to its current configuration; to let it receive updates again, run: " + releaseCommand);
+                    "an operator has pinned this worker to its current configuration; to let it receive updates again, run: "
+                            + releaseCommand);
         }
         return Optional.ofNullable(unknownParts.get(worker))
                 .map(UnknownPart::targetWhenFound)

@@ -112,7 +112,8 @@ public record WorkerStatus(
             boolean isConnected) {
         if (worker.removed()) {
             return withoutSending(
-                    State.REMOVED, "this worker was removed, but services.yml still needs it. Add it again with 'aionctl device invite', or change targetNode");
+                    State.REMOVED,
+                    "this worker was removed, but services.yml still needs it. Add it again with 'aionctl device invite', or change targetNode");
         }
         if (part == null) {
             return withoutSending(State.HELD, "the master's services.yml is missing or has errors");
@@ -140,7 +141,9 @@ public record WorkerStatus(
             return withoutSending(isWaiting ? State.WAITING : State.CURRENT, "");
         }
         if (hasNoMicroservices && !report.file().fromMaster()) {
-            return withoutSending(State.UNUSED, "no targetNode in the master's services.yml matches this worker, so it keeps its own services.yml");
+            return withoutSending(
+                    State.UNUSED,
+                    "no targetNode in the master's services.yml matches this worker, so it keeps its own services.yml");
         }
         // obeys() is whether the worker lets this master manage it.
         if (!report.obeys()) {

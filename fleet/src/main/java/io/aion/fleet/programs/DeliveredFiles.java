@@ -212,7 +212,8 @@ public final class DeliveredFiles {
 
     private void stage(ProgramFile file) throws IOException {
         if (!store.hasContent(file)) {
-            throw new IOException("AION does not have the content of " + file.path() + "; run 'aionctl apply' again to upload the file");
+            throw new IOException("AION does not have the content of " + file.path()
+                    + "; run 'aionctl apply' again to upload the file");
         }
         store.requireSpace(file.size());
         Path stagingFile = stagingPath(file);
@@ -265,7 +266,10 @@ public final class DeliveredFiles {
                 installedFiles = readList(listFile);
             } catch (IOException e) {
                 installedFiles = Map.of();
-                LOG.warn("{} can't be read, so AION cannot tell which files it delivered, and will not overwrite any existing file: {}", listFile, e.toString());
+                LOG.warn(
+                        "{} can't be read, so AION cannot tell which files it delivered, and will not overwrite any existing file: {}",
+                        listFile,
+                        e.toString());
             }
             listModifiedAt = modifiedAt;
         }

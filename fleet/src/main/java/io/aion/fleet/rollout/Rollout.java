@@ -71,7 +71,9 @@ public record Rollout(
             // Subtract the first step's single worker and the tenth, which is 0 for fewer than ten workers.
             remaining -= 1 + workerCount / 10;
         }
-        String note = workerCount > 1 && mustChangeTogether ? "all workers at once, because the change affects kanban routes between devices" : "";
+        String note = workerCount > 1 && mustChangeTogether
+                ? "all workers at once, because the change affects kanban routes between devices"
+                : "";
         steps.add(new Step("all", remaining, List.of(), note));
         return new Rollout(State.RUNNING, steps, 0, StepVerdict.NONE, "", now, null);
     }

@@ -15,8 +15,9 @@ public final class RolloutMessages {
     public static String summary(Rollout rollout, List<AffectedWorker> workers) {
         String step =
                 "step " + (rollout.current() + 1) + " of " + rollout.steps().size();
-        String suffix =
-                rollout.underEvaluation() ? " AION keeps evaluating the change until the workers have processed enough kanban to judge it." : "";
+        String suffix = rollout.underEvaluation()
+                ? " AION keeps evaluating the change until the workers have processed enough kanban to judge it."
+                : "";
         return switch (rollout.state()) {
             case RUNNING -> "The roll-out is at " + step + ": " + describePhase(rollout, workers) + ".";
             case PAUSED -> "The roll-out is paused at " + step + ".";

@@ -38,12 +38,14 @@ public record TrialVerdict(Outcome outcome, String text) {
 
     /** Returns the verdict for a dry run in progress. */
     public static TrialVerdict running(String worker) {
-        return new TrialVerdict(Outcome.RUNNING, "AION is testing the change in a dry run on the logged kanban of " + worker);
+        return new TrialVerdict(
+                Outcome.RUNNING, "AION is testing the change in a dry run on the logged kanban of " + worker);
     }
 
     /** Returns the verdict for a dry run that failed. */
     public static TrialVerdict failed(String worker, String reason) {
-        return new TrialVerdict(Outcome.OPEN, "AION could not do a dry run on the logged kanban of " + worker + ": " + reason);
+        return new TrialVerdict(
+                Outcome.OPEN, "AION could not do a dry run on the logged kanban of " + worker + ": " + reason);
     }
 
     /**

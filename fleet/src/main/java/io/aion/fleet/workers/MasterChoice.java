@@ -90,7 +90,8 @@ public final class MasterChoice {
         Optional<String> otherManager = managingMaster().filter(name -> !name.equals(device));
         if (otherManager.isPresent()) {
             throw new IOException("'" + otherManager.get()
-                    + "' manages this device already. To switch to another master, run 'aionctl device allow " + otherManager.get()
+                    + "' manages this device already. To switch to another master, run 'aionctl device allow "
+                    + otherManager.get()
                     + " --no-manage', then 'aionctl device allow " + device + " --manage'");
         }
         update(next -> {

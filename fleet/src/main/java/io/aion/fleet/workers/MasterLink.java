@@ -215,7 +215,8 @@ public final class MasterLink implements AutoCloseable {
     }
 
     private void connectAndRunSession(String master) throws InterruptedException {
-        String reason = "this device has no address for the master; run 'aionctl device invite' on the master, and 'aionctl device join CODE --manage' here";
+        String reason =
+                "this device has no address for the master; run 'aionctl device invite' on the master, and 'aionctl device join CODE --manage' here";
         for (MasterAddress address : candidateAddresses(master)) {
             try (JsonSocket socket =
                     new JsonSocket(dialer.connect(address, settings.connectTimeout()), settings.idleTimeout())) {

@@ -55,7 +55,7 @@ class DiskSpaceTroublesTest {
                 .satisfiesExactly(
                         full -> assertThat(full)
                                 .startsWith("full " + EIGHT)
-                                .contains("now has been full since " + EIGHT, "loss is unknown"),
+                                .contains("now has been full since " + EIGHT, "messages may be lost"),
                         over -> assertThat(over)
                                 .startsWith("dropped " + NINE)
                                 .contains("past was full from " + EIGHT + " to " + NINE));

@@ -36,7 +36,8 @@ class IdleRolloutTest {
         assertThat(fleet.rollout().untried()).isFalse();
         fleet.run(3_600);
 
-        assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for enough kanban to evaluate press on press-01");
+        assertThat(fleet.rollout().summary())
+                .contains("step 1 of 2: waiting for enough kanban to evaluate press on press-01");
         assertThat(fleet.rollout().untried()).isTrue();
         kanbanEachSecond(10);
         fleet.runToEnd();

@@ -105,7 +105,8 @@ class RolloutStepsTest {
 
         fleet.apply(text("good"));
         assertAllRun("good");
-        assertThatThrownBy(() -> fleet.workers().changeRollout(State.RUNNING)).hasMessageContaining("apply the change again");
+        assertThatThrownBy(() -> fleet.workers().changeRollout(State.RUNNING))
+                .hasMessageContaining("apply the change again");
     }
 
     @Test

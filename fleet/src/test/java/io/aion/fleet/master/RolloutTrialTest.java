@@ -48,7 +48,8 @@ class RolloutTrialTest {
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary())
-                .isEqualTo("The roll-out is done. AION keeps evaluating the change until the workers have processed enough kanban to judge it.");
+                .isEqualTo(
+                        "The roll-out is done. AION keeps evaluating the change until the workers have processed enough kanban to judge it.");
         assertThat(fleet.rollout().steps())
                 .extracting(StepView::note)
                 .allMatch(note -> note.contains("no output differs"));

@@ -119,7 +119,10 @@ final class BucketContents {
                 if (!(e.getCause() instanceof MongoWriteException)) {
                     throw e;
                 }
-                log.warn("MongoDB rejected bucket {} (a batch of logged kanban) uncompressed, so AION stores it compressed: {}", id, e.getMessage());
+                log.warn(
+                        "MongoDB rejected bucket {} (a batch of logged kanban) uncompressed, so AION stores it compressed: {}",
+                        id,
+                        e.getMessage());
             }
         }
         put(id, new BsonDocument(ZLIB_FIELD, new BsonBinary(compressed)));
@@ -196,7 +199,10 @@ final class BucketContents {
                 split(inflate(bucket.getBinary(ZLIB_FIELD).getData()), prefilter, content);
             }
         } catch (IOException | DataFormatException e) {
-            log.warn("bucket {} (a batch of logged kanban) is damaged, so its kanban are left out: {}", id(bucket), e.getMessage());
+            log.warn(
+                    "bucket {} (a batch of logged kanban) is damaged, so its kanban are left out: {}",
+                    id(bucket),
+                    e.getMessage());
         }
         return content;
     }

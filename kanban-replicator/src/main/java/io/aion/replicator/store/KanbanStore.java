@@ -360,7 +360,8 @@ public final class KanbanStore implements AutoCloseable {
     private <T> T withLock(Supplier<T> task) {
         try {
             if (!lock.tryLock(queryTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new DataAccessResourceFailureException("an earlier request is still waiting for MongoDB, which stores the kanban log");
+                throw new DataAccessResourceFailureException(
+                        "an earlier request is still waiting for MongoDB, which stores the kanban log");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

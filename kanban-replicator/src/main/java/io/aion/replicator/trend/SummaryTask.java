@@ -62,7 +62,9 @@ public final class SummaryTask implements AutoCloseable {
                             .takeWhile(_ -> closed.getCount() > 0 && System.nanoTime() - deadline < 0)
                             .forEach(period -> summarize(period, REST_FACTOR));
                 } catch (DataAccessException e) {
-                    log.debug("could not summarize the kanban log for trend charts; AION will try again: {}", e.getMessage());
+                    log.debug(
+                            "could not summarize the kanban log for trend charts; AION will try again: {}",
+                            e.getMessage());
                 }
             }
         });
@@ -84,7 +86,9 @@ public final class SummaryTask implements AutoCloseable {
         } catch (DataAccessException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            log.warn("could not summarize a period of the kanban log, so trend charts must read every kanban of that period", e);
+            log.warn(
+                    "could not summarize a period of the kanban log, so trend charts must read every kanban of that period",
+                    e);
         }
         if (closed.getCount() > 0) {
             store.putSummaries(period, summaries);

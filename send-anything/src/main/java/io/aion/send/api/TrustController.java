@@ -242,8 +242,8 @@ public final class TrustController {
     }
 
     private static ProblemException unknownDevice(String name) {
-        return ProblemException.notFound(
-                "no device '" + name + "' is joined (paired) with this device; 'aionctl get devices' lists the joined devices");
+        return ProblemException.notFound("no device '" + name
+                + "' is joined (paired) with this device; 'aionctl get devices' lists the joined devices");
     }
 
     private static Set<String> validateNames(@Nullable Set<String> requested) {

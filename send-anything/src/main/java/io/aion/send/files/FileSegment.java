@@ -71,7 +71,8 @@ record FileSegment(String name, boolean isFolder, long fileSize, long offset, By
             return new FileSegment(
                     new String(name, StandardCharsets.UTF_8), kind == KIND_FOLDER, fileSize, offset, data);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new ProtocolViolationException("a received chunk of file data is truncated in the middle of a segment");
+            throw new ProtocolViolationException(
+                    "a received chunk of file data is truncated in the middle of a segment");
         }
     }
 

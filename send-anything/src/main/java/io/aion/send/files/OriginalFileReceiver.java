@@ -162,7 +162,8 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void begin(DirInfo info) throws IOException {
         checkNoFileOpen();
         if (!currentFolder.isEmpty()) {
-            throw new ProtocolViolationException("the sender started a new folder before it had finished sending folder " + currentFolder);
+            throw new ProtocolViolationException(
+                    "the sender started a new folder before it had finished sending folder " + currentFolder);
         }
         currentFolder = uniqueName(joinPath(info.getRelParentPath(), info.getDirName()));
         getOrBeginTransfer().write(new FileSegment(toTransferPath(currentFolder), true, 0, 0, ByteBuffer.allocate(0)));
@@ -172,7 +173,8 @@ public final class OriginalFileReceiver implements AutoCloseable {
     public void endFolder() throws IOException {
         checkNoFileOpen();
         if (currentFolder.isEmpty()) {
-            throw new ProtocolViolationException("received an end-of-folder message without a preceding start-of-folder message");
+            throw new ProtocolViolationException(
+                    "received an end-of-folder message without a preceding start-of-folder message");
         }
         addEntry(currentFolder);
         currentFolder = "";
@@ -180,8 +182,8 @@ public final class OriginalFileReceiver implements AutoCloseable {
 
     private void addEntry(String entry) throws ProtocolViolationException {
         if (fileListEntries.size() == KanbanLimits.GRPC.maxFiles()) {
-            throw new ProtocolViolationException(
-                    "more than " + KanbanLimits.GRPC.maxFiles() + " files were sent with one kanban; list their folder in fileList instead");
+            throw new ProtocolViolationException("more than " + KanbanLimits.GRPC.maxFiles()
+                    + " files were sent with one kanban; list their folder in fileList instead");
         }
         fileListEntries.add(entry);
         usedNames.add(entry);

@@ -150,8 +150,9 @@ public final class OutgoingFiles implements AutoCloseable {
         BasicFileAttributes attributes =
                 Files.readAttributes(source, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (name.indexOf('\uFFFD') >= 0) {
-            throw new UnsendableException("the name of the file " + source
-                    + " is not UTF-8, or AION runs with another character set; rename the file, or start AION with LC_ALL=C.UTF-8");
+            throw new UnsendableException(
+                    "the name of the file " + source
+                            + " is not UTF-8, or AION runs with another character set; rename the file, or start AION with LC_ALL=C.UTF-8");
         }
         if (attributes.isDirectory()) {
             if (depth >= TransferPaths.MAX_DEPTH) {

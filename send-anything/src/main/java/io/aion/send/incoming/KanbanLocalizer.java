@@ -119,7 +119,9 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         try {
             fileStore.forget(owner, String.valueOf(folder.getFileName()));
         } catch (IOException e) {
-            throw new IllegalStateException("the kanban's files were deleted on the receiving device, which is not ready to receive them again yet", e);
+            throw new IllegalStateException(
+                    "the kanban's files were deleted on the receiving device, which is not ready to receive them again yet",
+                    e);
         }
         throw new IllegalStateException("the kanban's files no longer exist");
     }

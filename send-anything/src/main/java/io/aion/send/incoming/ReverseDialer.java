@@ -105,7 +105,8 @@ final class ReverseDialer implements AutoCloseable {
             if (connection.version() < Frame.REVERSE_SINCE_VERSION) {
                 connection
                         .socket()
-                        .close("the receiver opened a connection to the sender (a reverse connection), which needs a newer AION on the sender");
+                        .close(
+                                "the receiver opened a connection to the sender (a reverse connection), which needs a newer AION on the sender");
                 return OLD_PEER_RETRY_INTERVAL;
             }
             lastLoggedReason = "";
@@ -145,7 +146,8 @@ final class ReverseDialer implements AutoCloseable {
                 // A heartbeat shows that the connection is stable.
                 case Frame.Heartbeat() -> backoff.reset();
                 case Frame.Bye bye -> throw new IOException(bye.reason());
-                default -> throw new IOException("the device sent an unexpected frame instead of a greeting (handshake)");
+                default ->
+                    throw new IOException("the device sent an unexpected frame instead of a greeting (handshake)");
             }
         }
     }
@@ -166,7 +168,10 @@ final class ReverseDialer implements AutoCloseable {
      */
     private void logFailure(String reason) {
         if (closed.getCount() > 0 && !reason.equals(lastLoggedReason)) {
-            LOG.info("device {} can't send kanban to this device over a connection that this device opens: {}", device.name(), reason);
+            LOG.info(
+                    "device {} can't send kanban to this device over a connection that this device opens: {}",
+                    device.name(),
+                    reason);
         }
         lastLoggedReason = reason;
     }

@@ -22,8 +22,8 @@ public final class PlainTextPolicy {
     public static String refusalToListen(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION refuses to listen, because it would accept unencrypted kanban from anybody who reaches " + address.getHostAddress() + "; "
-                        + hint();
+                : "AION refuses to listen, because it would accept unencrypted kanban from anybody who reaches "
+                        + address.getHostAddress() + "; " + hint();
     }
 
     private static String hint() {

@@ -146,14 +146,17 @@ public final class ReverseConnections {
                     .mapToInt(other -> other.idleConnections.size())
                     .sum();
             if (idleCount >= maxIdleConnections) {
-                throw new ProtocolViolationException(
-                        maxIdleConnections + " devices already keep a connection open to receive kanban, which is the limit;"
-                                + " raise aion.send-anything.device.max-connections on the device that they connect to");
+                throw new ProtocolViolationException(maxIdleConnections
+                        + " devices already keep a connection open to receive kanban, which is the limit;"
+                        + " raise aion.send-anything.device.max-connections on the device that they connect to");
             }
             if (peer == null) {
                 peer = new ConnectedDevice(processId, connection.socket().remoteAddress());
                 devices.put(device, peer);
-                LOG.info("device {} has connected from {}; this device can now send kanban to it", device, peer.remoteAddress);
+                LOG.info(
+                        "device {} has connected from {}; this device can now send kanban to it",
+                        device,
+                        peer.remoteAddress);
             }
             peer.sockets.add(connection.socket());
             peer.idleConnections.addFirst(connection);
@@ -281,7 +284,8 @@ public final class ReverseConnections {
             } catch (IOException e) {
                 failure = e;
             } catch (ExecutionException | TimeoutException e) {
-                failure = new IOException("the device did not respond on the connection that it had opened to this device", e);
+                failure = new IOException(
+                        "the device did not respond on the connection that it had opened to this device", e);
             }
             connection.socket().close();
         }

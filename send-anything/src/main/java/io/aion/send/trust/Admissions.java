@@ -130,7 +130,9 @@ public final class Admissions {
         Invitation invitation = readInvitation()
                 .filter(stored ->
                         hasValidInvitation() && knowsSecret.test(stored.letters()) && TrustedDevice.isValidName(host))
-                .orElseThrow(() -> new DeviceRefusedException("the invitation is wrong, replaced, used up or expired; create a new invitation on the master"));
+                .orElseThrow(
+                        () -> new DeviceRefusedException(
+                                "the invitation is wrong, replaced, used up or expired; create a new invitation on the master"));
         // An applicant has a name once an operator has admitted it. The applicant joins if that name is still free.
         if (applicantsByKey.remove(publicKey) instanceof Applicant applicant
                 && !applicant.name().isEmpty()

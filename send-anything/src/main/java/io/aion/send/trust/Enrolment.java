@@ -57,7 +57,9 @@ public final class Enrolment implements AutoCloseable {
                     join();
                 } catch (IOException | IllegalArgumentException e) {
                     if (!e.toString().equals(lastError)) {
-                        LOG.warn("this device could not join its master using the invitation in aion.send-anything.invitation: {}", e.getMessage());
+                        LOG.warn(
+                                "this device could not join its master using the invitation in aion.send-anything.invitation: {}",
+                                e.getMessage());
                     }
                     lastError = e.toString();
                     Thread.sleep(RETRY_INTERVAL);

@@ -73,12 +73,13 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
                     invitations.find(secret -> transcript.isValidProof(proof, secret, "joins"));
             if (invitation.isEmpty()) {
                 throw new DeviceRefusedException(
-                        "the join code is wrong, was already used, or is older than an hour; 'aionctl device invite' on '" + ownName
-                                + "' prints a new one");
+                        "the join code is wrong, was already used, or is older than an hour; 'aionctl device invite' on '"
+                                + ownName + "' prints a new one");
             }
             checkPeer(transcript.joiningName(), transcript.joiningKey());
             if (!invitations.consume(invitation.get())) {
-                throw new DeviceRefusedException("the join code was just used by another device; 'aionctl device invite' prints a new code");
+                throw new DeviceRefusedException(
+                        "the join code was just used by another device; 'aionctl device invite' prints a new code");
             }
             TrustedDevice joined = devices.trust(
                     transcript.joiningName(),

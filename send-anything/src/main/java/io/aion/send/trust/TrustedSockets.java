@@ -168,7 +168,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             }
             // An IOException that is not a refusal lets the caller fall back to the protocol of aion-core, the original
             // AION.
-            throw new IOException("the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
+            throw new IOException(
+                    "the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
         }
         return connectWithTls(device, host, port, timeout, DeviceTls.ALPN_DEVICE);
     }
@@ -240,7 +241,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         deviceBySocket.put(socket, identity);
         if (!isTrusted(identity)) {
             socket.close();
-            throw new DeviceRefusedException("the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
+            throw new DeviceRefusedException(
+                    "the devices have not joined (paired with) each other; " + ConnectionFaults.JOIN_ADVICE);
         }
         devices.markSeen(device);
         return socket;
@@ -322,7 +324,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             return new AcceptedSocket(
                     tlsSocket,
                     "",
-                    "the devices have not joined (paired with) each other, or one has removed the other; " + ConnectionFaults.JOIN_ADVICE);
+                    "the devices have not joined (paired with) each other, or one has removed the other; "
+                            + ConnectionFaults.JOIN_ADVICE);
         }
         return new AcceptedSocket(
                 register(tlsSocket, device.get().name()), device.get().name(), "");

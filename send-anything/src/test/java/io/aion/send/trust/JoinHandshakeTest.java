@@ -32,7 +32,8 @@ class JoinHandshakeTest {
             String wrong = code.substring(0, code.length() - 1) + (code.endsWith("0") ? "1" : "0");
             assertThatThrownBy(() -> two.sockets.joiner().join(wrong, Set.of()))
                     .isInstanceOf(DeviceRefusedException.class)
-                    .hasMessageContaining("'edge-1' refuses: the join code is wrong, was already used, or is older than an hour");
+                    .hasMessageContaining(
+                            "'edge-1' refuses: the join code is wrong, was already used, or is older than an hour");
             two.sockets.joiner().join(code, Set.of());
             assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
                     .hasMessageContaining("was already used");

@@ -127,8 +127,8 @@ public final class PodLaunchResolver implements LaunchResolver {
                             service,
                             "keeps using its existing SQLite database " + podSettings.nodeHome() + "/" + path
                                     + ", which no other microservice can access",
-                            "to share the database, stop AION and move the files in the database's folder to " + podSettings.nodeHome()
-                                    + "/config")));
+                            "to share the database, stop AION and move the files in the database's folder to "
+                                    + podSettings.nodeHome() + "/config")));
         }
         splitFile
                 .workerParts()

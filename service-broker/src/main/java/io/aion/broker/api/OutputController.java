@@ -83,7 +83,8 @@ public final class OutputController {
             throws IOException, InterruptedException {
         if (!readerPermits.tryAcquire()) {
             throw ProblemException.unavailable(
-                    MAX_READERS + " clients are already following program output, which is the maximum. Close one of them and try again");
+                    MAX_READERS
+                            + " clients are already following program output, which is the maximum. Close one of them and try again");
         }
         try (OutputReaders outputReaders =
                 new OutputReaders(instances, Objects.requireNonNullElse(positions.reached(), Map.of()))) {

@@ -198,7 +198,8 @@ public final class ServiceController {
         validateLogRequest(number, lines);
         if (isRule(name)) {
             throw ProblemException.notFound(
-                    name + " is a rule that runs inside AION, and has no log output; 'aionctl dead list' shows the kanban that it rejected");
+                    name
+                            + " is a rule that runs inside AION, and has no log output; 'aionctl dead list' shows the kanban that it rejected");
         }
         Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
         if (log.isEmpty() && !(follow && instanceExists(name, number))) {

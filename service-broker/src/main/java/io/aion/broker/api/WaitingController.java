@@ -41,8 +41,8 @@ public final class WaitingController {
     @GetMapping("/api/services/{name}/waiting/emptying")
     public EmptyingProgress emptying(@PathVariable String name) {
         return emptier.progress(name)
-                .orElseThrow(() -> ProblemException.notFound(
-                        "there has been no request to empty the queues of " + name + " since the service broker started"));
+                .orElseThrow(() -> ProblemException.notFound("there has been no request to empty the queues of " + name
+                        + " since the service broker started"));
     }
 
     private void startEmptying(String name, boolean setAside) {

@@ -78,7 +78,8 @@ final class ParkedReader {
                     + " must be <connectionKey>.<MS_NUMBER>, such as default.1";
         }
         if (envelope.getRoutingKey().isEmpty() && envelope.getExchange().startsWith(Names.BEFORE_PREFIX)) {
-            return "the routing key for " + envelope.getExchange() + " is empty, but must be the number of an instance, such as 1";
+            return "the routing key for " + envelope.getExchange()
+                    + " is empty, but must be the number of an instance, such as 1";
         }
         String device = key.device();
         return device.isEmpty()

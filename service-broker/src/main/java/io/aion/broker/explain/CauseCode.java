@@ -40,8 +40,11 @@ public enum CauseCode {
             "The instance is running, but its remote system, such as a PLC, is unreachable or refuses its requests.",
             Platform.BOTH),
     RULE_CANT_JUDGE(
-            "The rule is not producing results: it rejects every kanban, is too slow, or is blocked by Redis or a full queue.", Platform.BOTH),
-    RULE_NOT_RUN("The microservice is a rule, which runs inside AION's service status-kanban, but that service is not running the rule.", Platform.BOTH),
+            "The rule is not producing results: it rejects every kanban, is too slow, or is blocked by Redis or a full queue.",
+            Platform.BOTH),
+    RULE_NOT_RUN(
+            "The microservice is a rule, which runs inside AION's service status-kanban, but that service is not running the rule.",
+            Platform.BOTH),
     OUT_OF_MEMORY("The instance exceeded its memory limit.", Platform.POD),
     IMAGE_MISSING(
             "The image is not in the registry, or is missing on a node that is not allowed to pull it.", Platform.POD),

@@ -258,7 +258,8 @@ public final class InstanceCauses {
         }
         String service = facts.id().service();
         String sendAdvice = "To send this microservice a kanban, run: aionctl send " + service + " -n "
-                + facts.id().number() + ". If you expected a kanban already, check the microservices that should send it.";
+                + facts.id().number()
+                + ". If you expected a kanban already, check the microservices that should send it.";
         return new Cause(
                 CauseCode.WAITING_FOR_KANBAN,
                 problem,

@@ -162,7 +162,8 @@ final class InstanceStatusBuilder {
                     case Launchable.NotYet notYet ->
                         notYet.equals(Launchable.NotYet.NO_ROUTES) ? notYet.reason() : skippedNote();
                     case Launchable.Elsewhere(String reason) -> reason;
-                    case Launchable.Hosted _ -> "still runs with its previous definition, although services.yml now defines it as a rule";
+                    case Launchable.Hosted _ ->
+                        "still runs with its previous definition, although services.yml now defines it as a rule";
                 });
     }
 
@@ -265,7 +266,8 @@ final class InstanceStatusBuilder {
     private String skippedNote() {
         return plannerState.skippedStarts == 0
                 ? ""
-                : "missed " + plannerState.skippedStarts + " scheduled starts, because its previous run had not finished";
+                : "missed " + plannerState.skippedStarts
+                        + " scheduled starts, because its previous run had not finished";
     }
 
     private String skippedClause() {

@@ -23,14 +23,16 @@ public sealed interface Launchable {
          * program starts. Unlike other missing prerequisites, this one makes AION stop the previous program, because
          * that program still consumes the queue.
          */
-        public static final NotYet UNPACKING = new NotYet("AION is splitting the batches of readings in the instance's queue into single kanban");
+        public static final NotYet UNPACKING =
+                new NotYet("AION is splitting the batches of readings in the instance's queue into single kanban");
 
         /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
         public static final NotYet MOVING_FILES =
                 new NotYet("the microservice was renamed; AION moves its files once the old instance has stopped");
 
         /** The outputs would not reach the receivers that services.yml names. */
-        public static final NotYet NO_ROUTES = new NotYet("RabbitMQ does not have the bindings for the microservice's outputs yet");
+        public static final NotYet NO_ROUTES =
+                new NotYet("RabbitMQ does not have the bindings for the microservice's outputs yet");
     }
 
     /** The microservice is a rule, which runs inside the status-kanban service and needs no process of its own. */

@@ -127,7 +127,8 @@ public record NamedQueuePlan(
                 boolean isWriteOk = !queueUsers.writtenAs().contains(user) || permissions.mayWriteToQueues();
                 if (!isReadOk || !isWriteOk) {
                     return Optional.of("the user '" + user + "' lacks the permission in the virtual host '"
-                            + id.virtualHost() + "' to " + (isReadOk ? "publish to queues through the default exchange" : "read this queue")
+                            + id.virtualHost() + "' to "
+                            + (isReadOk ? "publish to queues through the default exchange" : "read this queue")
                             + "; nothing was changed. Grant this permission in RabbitMQ");
                 }
             }

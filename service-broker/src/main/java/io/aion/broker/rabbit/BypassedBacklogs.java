@@ -90,7 +90,8 @@ public final class BypassedBacklogs {
     /** Raises the health alert {@code rerouted} for each service. */
     void raiseAlert(Set<String> services, String cause) {
         for (String service : services) {
-            String text = cause + ". AION applies the new routes of services.yml anyway, so kanban that were already in transit may skip a microservice or pass through one twice.";
+            String text = cause
+                    + ". AION applies the new routes of services.yml anyway, so kanban that were already in transit may skip a microservice or pass through one twice.";
             log.warn("AION applies services.yml without waiting for {}. {}", service, text);
             notices.write("rerouted." + service, text);
         }

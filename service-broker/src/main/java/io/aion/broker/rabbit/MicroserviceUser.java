@@ -78,7 +78,8 @@ final class MicroserviceUser {
         }
         throw new ManagementRefusedException(
                 "AION cannot create the RabbitMQ user for microservices, because the users "
-                        + String.join(" and ", names) + " exist and AION did not create them. Delete one of these users in RabbitMQ");
+                        + String.join(" and ", names)
+                        + " exist and AION did not create them. Delete one of these users in RabbitMQ");
     }
 
     /**

@@ -90,7 +90,9 @@ public final class RoutesInPlace {
             store.write(inPlace, overdue);
             warnings.warn(List.of());
         } catch (IOException e) {
-            warnings.warn(List.of("could not record that the new routes exist in RabbitMQ, so changes to rules do not take effect yet: " + e));
+            warnings.warn(List.of(
+                    "could not record that the new routes exist in RabbitMQ, so changes to rules do not take effect yet: "
+                            + e));
         }
     }
 

@@ -151,7 +151,9 @@ final class SourceHold {
             if (!enterAndCheckElapsed(HoldPhase.REFUSED, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassedBacklogs.raiseAlert(movedEdges.senders(), "A queue downstream of this microservice stayed at least half full during a route change");
+            bypassedBacklogs.raiseAlert(
+                    movedEdges.senders(),
+                    "A queue downstream of this microservice stayed at least half full during a route change");
         }
         if (movedEdges.sources().isEmpty()) {
             return true;
@@ -161,7 +163,8 @@ final class SourceHold {
             if (!enterAndCheckElapsed(HoldPhase.CLOSING, INTERNAL_TIMEOUT)) {
                 return false;
             }
-            bypassedBacklogs.raiseAlert(movedEdges.sources(), "AION could not pause new kanban from this microservice for a route change");
+            bypassedBacklogs.raiseAlert(
+                    movedEdges.sources(), "AION could not pause new kanban from this microservice for a route change");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.
@@ -173,7 +176,9 @@ final class SourceHold {
         }
         if (currentBacklogs.keySet().stream().allMatch(bypassedBacklogs::hasOutage)) {
             // No microservice is busy, except those that report an outage.
-            bypassedBacklogs.raiseAlert(currentBacklogs.keySet(), "The microservice reports an outage, and could not empty its queue before a route change");
+            bypassedBacklogs.raiseAlert(
+                    currentBacklogs.keySet(),
+                    "The microservice reports an outage, and could not empty its queue before a route change");
             return true;
         }
         boolean isAnyProgramBusy = currentBacklogs.keySet().stream()
@@ -191,7 +196,9 @@ final class SourceHold {
             return false;
         }
         currentBacklogs.forEach((name, remaining) -> bypassedBacklogs.raiseAlert(
-                Set.of(name), "The microservice still had " + remaining + " kanban queued when the time limit for a route change expired"));
+                Set.of(name),
+                "The microservice still had " + remaining
+                        + " kanban queued when the time limit for a route change expired"));
         return true;
     }
 

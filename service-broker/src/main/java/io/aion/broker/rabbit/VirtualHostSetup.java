@@ -133,7 +133,8 @@ final class VirtualHostSetup {
 
     private void setCluster(boolean hasSeveralNodes) {
         if (hasSeveralNodes && !isCluster) {
-            log.info("RabbitMQ has several nodes, so AION uses quorum queues instead of classic queues, even for microservices with 'fast' or 'inMemory'");
+            log.info(
+                    "RabbitMQ has several nodes, so AION uses quorum queues instead of classic queues, even for microservices with 'fast' or 'inMemory'");
         }
         isCluster = hasSeveralNodes;
         try {

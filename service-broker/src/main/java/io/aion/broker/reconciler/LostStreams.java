@@ -53,7 +53,8 @@ public final class LostStreams {
                 .distinct()
                 .toList();
         for (InstanceNumber instance : lost) {
-            String text = instance + " has not reconnected to AION, although kanban are waiting for it. AION is restarting the instance.";
+            String text = instance
+                    + " has not reconnected to AION, although kanban are waiting for it. AION is restarting the instance.";
             LOG.warn("{}", text);
             notices.write("restarted." + instance, text);
         }

@@ -153,7 +153,8 @@ final class QueueHeadInspector {
         channel.basicPublish(Names.DEAD, request.queue(), true, properties, delivery.getBody());
         channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT_MILLIS);
         if (wasReturned.get()) {
-            throw new IOException("no queue is bound to the dead-letter exchange '" + Names.DEAD + "', so the kanban stays in its current queue");
+            throw new IOException("no queue is bound to the dead-letter exchange '" + Names.DEAD
+                    + "', so the kanban stays in its current queue");
         }
         channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
         KanbanLogLine.withIds(LOG.atWarn(), properties)

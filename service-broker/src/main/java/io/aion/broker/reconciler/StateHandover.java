@@ -54,7 +54,8 @@ public final class StateHandover {
                 if (!names.isEmpty()) {
                     warnings.add(Fault.warning(
                             service.line(),
-                            "'" + formerName + "' is renamed to '" + service.name() + "', but these files and folders stay in Data/"
+                            "'" + formerName + "' is renamed to '" + service.name()
+                                    + "', but these files and folders stay in Data/"
                                     + formerName + "_" + number + ": "
                                     + String.join(", ", names.subList(0, Math.min(names.size(), 8)))
                                     + (names.size() > 8 ? " and " + (names.size() - 8) + " more" : ""),

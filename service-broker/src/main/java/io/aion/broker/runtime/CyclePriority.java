@@ -56,7 +56,8 @@ public final class CyclePriority {
                     ? Optional.empty()
                     : warningFor(
                             service,
-                            "can't start, because AION lacks the permission to run chrt with real-time priority " + priority,
+                            "can't start, because AION lacks the permission to run chrt with real-time priority "
+                                    + priority,
                             howToAllow);
         }
         return !isNeeded(service)

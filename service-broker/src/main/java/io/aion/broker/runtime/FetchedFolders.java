@@ -42,8 +42,9 @@ record FetchedFolders(Map<Path, Path> versionDirs) {
             }
             Path versionDir = store.versionPath(versionByPath.getValue());
             if (!Files.isDirectory(versionDir)) {
-                throw new IOException("its folder " + versionByPath.getKey() + " has not been copied from the master to "
-                        + versionDir + " yet; AION fetches it when the master is connected");
+                throw new IOException(
+                        "its folder " + versionByPath.getKey() + " has not been copied from the master to " + versionDir
+                                + " yet; AION fetches it when the master is connected");
             }
             versionDirs.put(
                     ProgramFolders.resolve(versionByPath.getKey(), settings.home(), settings.servicesDir()),

@@ -206,7 +206,10 @@ final class LocalRun {
         try {
             output().endLine();
         } catch (IOException e) {
-            LOG.debug("could not append a newline to the output log of {}; AION retries when the instance next starts", record.id(), e);
+            LOG.debug(
+                    "could not append a newline to the output log of {}; AION retries when the instance next starts",
+                    record.id(),
+                    e);
         }
         try {
             // A full disk deletes the record of the run's start, together with all earlier output.

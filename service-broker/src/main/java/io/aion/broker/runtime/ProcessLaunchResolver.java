@@ -97,8 +97,8 @@ public final class ProcessLaunchResolver implements LaunchResolver {
                     .map(command -> ResolvedLaunch.ready(
                             buildLaunch(command, localDirectory, fetchedFolders, variables, queue)))
                     .orElseGet(() -> ResolvedLaunch.notReady(
-                            new Launchable.NoCommand(
-                                    "it has no command in services.yml, and the default start script " + directory.resolve("run") + " does not exist"),
+                            new Launchable.NoCommand("it has no command in services.yml, and the default start script "
+                                    + directory.resolve("run") + " does not exist"),
                             queue));
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), queue);

@@ -73,7 +73,7 @@ class MovedEdgeTest extends OwnedTopology {
             // The release can be refused too.
             byte[] longer = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
-            assertThat(file.preview(longer).faults().toString()).contains("a queue after a");
+            assertThat(file.preview(longer).faults().toString()).contains("that receives from a");
             adopted = true;
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
             assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
@@ -141,7 +141,7 @@ class MovedEdgeTest extends OwnedTopology {
                 publish(Names.afterExchange("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
             }
             await().atMost(SOON)
-                    .until(() -> file.preview(longer).faults().toString().contains("a queue after a"));
+                    .until(() -> file.preview(longer).faults().toString().contains("that receives from a"));
 
             file.apply(DIRECT);
             await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for free space"));
@@ -176,7 +176,8 @@ class MovedEdgeTest extends OwnedTopology {
 
             sendUntil(() -> emptier.progress("b").filter(its -> !its.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
-            assertThat(file.preview(CHAIN).faults().toString()).contains("around b", "moves to the dead-letter queue");
+            assertThat(file.preview(CHAIN).faults().toString())
+                    .contains("around b", "moves them to the dead-letter queue");
         }
         startReceivers();
         channel.basicConsume(

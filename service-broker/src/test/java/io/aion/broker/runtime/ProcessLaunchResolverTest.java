@@ -322,7 +322,8 @@ class ProcessLaunchResolverTest {
         String beside = part.formatted("""
                 {command: [./tool/.venv/bin/python, $(AION_SERVICES_DIR)/tool/a.py, $(AION_SERVICES_DIR)/tool2/b],
                     env: {LIBS: "$(AION_SERVICES_DIR)/tool:$(AION_SERVICES_DIR)/tool/.venv"}}""", "./tool");
-        assertThat(resolve(beside, 1).launchable().toString()).contains("its folder ./tool has not been copied from the master to");
+        assertThat(resolve(beside, 1).launchable().toString())
+                .contains("its folder ./tool has not been copied from the master to");
         Path version = Files.createDirectories(home.resolve("programs/versions/" + id));
         Files.createFile(version.resolve("run"));
         Path python = Files.createFile(

@@ -310,7 +310,9 @@ public final class AlarmController {
         String defaultField = hasRequestedValue(request) && groupsByMachine ? LimitTable.MACHINE_FIELD : null;
         if (!(rule.readyMade().orElseThrow().settings().getOrDefault("by", defaultField) instanceof String field)) {
             if (request.value() != null) {
-                throw ProblemException.badRequest("'" + rule.name() + "' does not group its state by a field (it has no 'by' setting), so do not specify a field value");
+                throw ProblemException.badRequest(
+                        "'" + rule.name()
+                                + "' does not group its state by a field (it has no 'by' setting), so do not specify a field value");
             }
             return Map.of();
         }
@@ -319,8 +321,9 @@ public final class AlarmController {
             case String text -> Map.of(field, checkedText(field, text));
             case Number _, Boolean _ -> Map.of(field, value);
             case null, default ->
-                throw ProblemException.badRequest("'" + rule.name()
-                        + "' keeps a separate state for each value of the field '" + field + "'; specify the value that you mean");
+                throw ProblemException.badRequest(
+                        "'" + rule.name() + "' keeps a separate state for each value of the field '" + field
+                                + "'; specify the value that you mean");
         };
     }
 

@@ -39,6 +39,7 @@ public final class SnapshotController {
                 .filter(summary -> summary.at() == at)
                 .findFirst()
                 .flatMap(store::read)
-                .orElseThrow(() -> ProblemException.notFound("there is no snapshot of the rules' state with the timestamp " + at));
+                .orElseThrow(() ->
+                        ProblemException.notFound("there is no snapshot of the rules' state with the timestamp " + at));
     }
 }

@@ -152,8 +152,9 @@ public final class GatewayInstances implements AutoCloseable {
 
     private synchronized InstanceSession createSession(Instance instance) {
         if (sessions.size() >= settings.maxInstances()) {
-            throw GrpcStatuses.resourceExhausted("there are " + settings.maxInstances()
-                    + " microservice instances that use gRPC, which is the limit of aion.status-kanban.gateway.max-instances");
+            throw GrpcStatuses.resourceExhausted(
+                    "there are " + settings.maxInstances()
+                            + " microservice instances that use gRPC, which is the limit of aion.status-kanban.gateway.max-instances");
         }
         if (tickTask == null) { // Start the tick lazily, because most devices have no microservice that uses gRPC.
             tickTask = connections

@@ -156,11 +156,12 @@ final class LeftoverWatch {
                 .map(Map.Entry::getKey)
                 .filter(queue -> now - nonEmptySinceNanos.getOrDefault(queue, now) > MOVE_TIMEOUT.toNanos())
                 .findAny()
-                .map(queue -> RuleTrouble.of(
-                        rule.instance(),
-                        RuleTrouble.Cause.UPSTREAM,
-                        "kanban for this rule are waiting in the queue " + queue
-                                + " after a change of services.yml, until AION has moved them to their new queue; see: aionctl get services"));
+                .map(
+                        queue -> RuleTrouble.of(
+                                rule.instance(),
+                                RuleTrouble.Cause.UPSTREAM,
+                                "kanban for this rule are waiting in the queue " + queue
+                                        + " after a change of services.yml, until AION has moved them to their new queue; see: aionctl get services"));
     }
 
     /**

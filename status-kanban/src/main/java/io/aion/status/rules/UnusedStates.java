@@ -21,7 +21,8 @@ record UnusedStates(RuleStore store) {
         try {
             store.ageUnused(usedInstances, hours);
         } catch (DataAccessException e) {
-            LOG.debug("could not clean up the stored state of removed rules; AION retries in an hour: {}", e.toString());
+            LOG.debug(
+                    "could not clean up the stored state of removed rules; AION retries in an hour: {}", e.toString());
         }
     }
 

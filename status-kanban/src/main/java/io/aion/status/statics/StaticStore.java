@@ -125,9 +125,9 @@ public final class StaticStore {
                 Long.toString(limits.maxBytes())));
         return switch (reply) {
             case "topics" ->
-                throw new StaticsFullException(
-                        "there are " + limits.maxTopics() + " topics with static (retained) kanban, which is the limit of"
-                                + " aion.status-kanban.static-kanban.max-topics; delete unused topics");
+                throw new StaticsFullException("there are " + limits.maxTopics()
+                        + " topics with static (retained) kanban, which is the limit of"
+                        + " aion.status-kanban.static-kanban.max-topics; delete unused topics");
             case "entries" ->
                 throw new StaticsFullException("topic '" + topic + "' holds " + limits.maxEntries()
                         + " static kanban (retained messages), which is the limit of aion.status-kanban.static-kanban.max-entries; delete"

@@ -6,7 +6,10 @@ import org.springframework.core.NestedExceptionUtils;
 public final class StaticsUnavailableException extends RuntimeException {
 
     StaticsUnavailableException(Throwable cause) {
-        super("static (retained) kanban are kept in Redis, which did not respond (" + rootMessage(cause) + "); try again", cause);
+        super(
+                "static (retained) kanban are kept in Redis, which did not respond (" + rootMessage(cause)
+                        + "); try again",
+                cause);
     }
 
     StaticsUnavailableException(String reason) {

@@ -61,12 +61,13 @@ class WorkerTrialTest {
                     .contains("{\"result\":{\"differs\":true", "1 more cleared, 1 more raised");
 
             master.apply(FILE.replace("where: raw != null, ", ""));
-            assertThat(awaitRollout(master, "rolled back")).contains("to-bar fails on 5 instead of 0");
+            assertThat(awaitRollout(master, "rolled back")).contains("to-bar fails on 5 kanban instead of 0");
             awaitState(master, "current");
             assertThat(press.text("/api/file")).contains("raw != null");
 
             master.apply(lower);
-            assertThat(awaitRollout(master, "the outputs differ")).contains("waiting for kanban", "1 more raised");
+            assertThat(awaitRollout(master, "the outputs differ"))
+                    .contains("waiting for enough kanban", "1 more raised");
 
             master.apply(FILE.replace("180", "190"));
             assertThat(awaitRollout(master, "is done")).contains("keeps evaluating");

@@ -160,8 +160,10 @@ class WorkersTest {
 
     /** No kanban ever reaches gauge, so its change waits for a person. */
     private void aHeldWorkerKeepsItsPart(Device master, Device two, String file) throws IOException {
-        soon().until(() ->
-                master.get("/api/rollout").path("summary").asString().contains("waiting for kanban to test gauge"));
+        soon().until(() -> master.get("/api/rollout")
+                .path("summary")
+                .asString()
+                .contains("waiting for enough kanban to evaluate gauge"));
         master.aionctl().run("rollout", "promote", PATIENCE).exits(0);
         master.aionctl().run("device", "hold", "press-2", PATIENCE).exits(0);
         assertThat(apply(master, file.replace("10.0.4.9", "10.0.4.7")).exits(0).err())

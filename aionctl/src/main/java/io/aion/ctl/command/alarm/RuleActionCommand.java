@@ -26,7 +26,8 @@ public abstract class RuleActionCommand extends AionCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "Selects one item of a rule that groups kanban with 'by': the value of that field, such as a machine's name.")
+            description =
+                    "Selects one item of a rule that groups kanban with 'by': the value of that field, such as a machine's name.")
     private @Nullable String value;
 
     @Mixin

@@ -60,9 +60,9 @@ record LocalHome(Path root) {
         boolean isSeparate =
                 !List.of(fileSystemId(root), fileSystemId(Path.of("/"))).contains(fileSystemId(folder));
         if (wasSeparate && !isSeparate) {
-            throw new IOException(
-                    folder + " was on a separate disk at an earlier backup, but is now on the device's own disk. Mount the separate"
-                            + " disk, or delete " + listFile + " to back up to the device's own disk");
+            throw new IOException(folder
+                    + " was on a separate disk at an earlier backup, but is now on the device's own disk. Mount the separate"
+                    + " disk, or delete " + listFile + " to back up to the device's own disk");
         }
         // Do not fail if the home has become read-only: that is when a backup matters most.
         if (isSeparate && !wasSeparate && Files.isWritable(root)) {

@@ -35,7 +35,8 @@ public final class RestoreCommand extends Subcommand {
     @Option(
             names = "--state",
             paramLabel = "FOLDER",
-            description = "Restores into this folder instead of AION_HOME. Use it if you start AION with `aion run` or `make run`.")
+            description =
+                    "Restores into this folder instead of AION_HOME. Use it if you start AION with `aion run` or `make run`.")
     private @Nullable Path stateDir;
 
     @Option(names = "--check", description = "Only checks the file and the passphrase.")

@@ -17,8 +17,9 @@ import picocli.CommandLine.Parameters;
 /** Protects files from the data-sweeper, or removes that protection. */
 @Command(
         name = "keep",
-        description = "Protects files or whole folders from deletion by the data-sweeper until you remove the protection with --release."
-                + " Without FILE, lists the protected paths.")
+        description =
+                "Protects files or whole folders from deletion by the data-sweeper until you remove the protection with --release."
+                        + " Without FILE, lists the protected paths.")
 public final class KeepCommand extends AionCommand {
 
     @Parameters(

@@ -14,7 +14,8 @@ import picocli.CommandLine.Command;
 /** Shows which files the data-sweeper would delete now. */
 @Command(
         name = "plan",
-        description = "Shows which files a cleanup run would delete now, how much disk space that frees, and which files stay and why.")
+        description =
+                "Shows which files a cleanup run would delete now, how much disk space that frees, and which files stay and why.")
 public final class SweepPlanCommand extends ShowCommand {
 
     @Override

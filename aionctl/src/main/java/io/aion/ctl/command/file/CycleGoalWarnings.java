@@ -76,7 +76,8 @@ final class CycleGoalWarnings {
             return Optional.empty();
         }
         String role = isSource ? "source" : "receiver";
-        return Optional.of("requires " + cycle.goalText() + " of its cycles to be on time with a cycle of " + cycle.lengthText()
+        return Optional.of("requires " + cycle.goalText() + " of its cycles to be on time with a cycle of "
+                + cycle.lengthText()
                 + ", which this device has not achieved before ("
                 + best.map(result -> "the best result of a " + role + " was " + CycleText.onTimePercent(result)
                                 + " for "

@@ -46,8 +46,10 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                                     .map(ShowItem.Tags::service))
                     .distinct()
                     .filter(name -> machinesReadBy(name) > 1)
-                    .forEach(name -> warnings.add(prefix + "'" + name
-                            + "' reads several machines, but the page has entries for it that show only one machine (move those entries under 'rows: machine.name')"));
+                    .forEach(
+                            name -> warnings.add(
+                                    prefix + "'" + name
+                                            + "' reads several machines, but the page has entries for it that show only one machine (move those entries under 'rows: machine.name')"));
         }
         return warnings;
     }

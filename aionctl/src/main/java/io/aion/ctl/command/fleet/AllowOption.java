@@ -20,7 +20,8 @@ final class AllowOption {
             names = "--allow",
             paramLabel = "SERVICE",
             split = ",",
-            description = "Microservices on this device that the other device may send kanban to, or 'all'. Default: none.")
+            description =
+                    "Microservices on this device that the other device may send kanban to, or 'all'. Default: none.")
     private List<String> services = List.of();
 
     /** Returns a mutable request body with the field {@code allow}. */

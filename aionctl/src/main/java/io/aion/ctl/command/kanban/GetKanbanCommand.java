@@ -30,7 +30,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists or exports kanban from the log. */
-@Command(name = "kanban", description = "Lists the kanban that microservices have output, from the kanban log, newest first.")
+@Command(
+        name = "kanban",
+        description = "Lists the kanban that microservices have output, from the kanban log, newest first.")
 public final class GetKanbanCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
@@ -38,7 +40,10 @@ public final class GetKanbanCommand extends ShowCommand {
     /** The maximum number of kanban in one response. */
     private static final int MAX_LIMIT = 1_000;
 
-    @Option(names = "--flow", paramLabel = "FLOW", description = "Lists only the kanban with this flow id (an initial kanban and all kanban derived from it).")
+    @Option(
+            names = "--flow",
+            paramLabel = "FLOW",
+            description = "Lists only the kanban with this flow id (an initial kanban and all kanban derived from it).")
     private @Nullable String flow;
 
     @Option(

@@ -25,8 +25,9 @@ public final class PersonalDataNote {
                 .map(PersonalDataNote::describe)
                 .toList();
         if (!personalDataSources.isEmpty()) {
-            env.printErr("warning: the recording may hold personal data from " + String.join(", ", personalDataSources)
-                    + ". 'aionctl erase' and the retention time ('keep') do not apply to recordings, so delete the file yourself");
+            env.printErr(
+                    "warning: the recording may hold personal data from " + String.join(", ", personalDataSources)
+                            + ". 'aionctl erase' and the retention time ('keep') do not apply to recordings, so delete the file yourself");
         }
     }
 

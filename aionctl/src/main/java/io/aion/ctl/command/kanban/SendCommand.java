@@ -21,7 +21,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sends a kanban to a microservice. */
-@Command(name = "send", description = "Sends a new kanban to a microservice. The kanban gets a new flow id for 'aionctl trace'.")
+@Command(
+        name = "send",
+        description = "Sends a new kanban to a microservice. The kanban gets a new flow id for 'aionctl trace'.")
 public final class SendCommand extends AionCommand {
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")

@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "trace",
-        description = "Traces a flow (a kanban and all kanban derived from it): shows each hop with its times, and any dead letters."
-                + " On a master, includes the workers.")
+        description =
+                "Traces a flow (a kanban and all kanban derived from it): shows each hop with its times, and any dead letters."
+                        + " On a master, includes the workers.")
 public final class TraceCommand extends ShowCommand {
 
     /** The terminal width from which the full time and the id are shown. */
@@ -35,7 +36,9 @@ public final class TraceCommand extends ShowCommand {
 
     private static final int OK = 200;
 
-    @Parameters(paramLabel = "FLOW", description = "Flow id (trace id), as shown by 'aionctl get kanban' or 'aionctl describe'.")
+    @Parameters(
+            paramLabel = "FLOW",
+            description = "Flow id (trace id), as shown by 'aionctl get kanban' or 'aionctl describe'.")
     private String flow = "";
 
     @Mixin

@@ -9,7 +9,9 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** Lists picks: the log lines that AION has selected as important. */
-@Command(name = "picks", description = "Lists the important log lines of the last day, and why AION considers each important.")
+@Command(
+        name = "picks",
+        description = "Lists the important log lines of the last day, and why AION considers each important.")
 public final class GetPicksCommand extends ShowCommand {
 
     @Override

@@ -60,7 +60,8 @@ public final class LogsCommand extends AionCommand {
     @Option(
             names = {"--lines", "--tail"},
             paramLabel = "N",
-            description = "Number of recent lines to show; -1 for the maximum. Default: 100, or the maximum with --since.")
+            description =
+                    "Number of recent lines to show; -1 for the maximum. Default: 100, or the maximum with --since.")
     private @Nullable Integer lineCount;
 
     @Option(

@@ -24,11 +24,14 @@ public abstract class RolloutControlCommand extends AionCommand {
     /** Pauses a roll-out. */
     @Command(
             name = "pause",
-            description = "Pauses the roll-out before the next group of workers. AION still checks the current group for failures.")
+            description =
+                    "Pauses the roll-out before the next group of workers. AION still checks the current group for failures.")
     public static final class Pause extends RolloutControlCommand {}
 
     /** Resumes a roll-out. */
-    @Command(name = "resume", description = "Resumes a paused roll-out. If AION stopped the roll-out, it starts over with one worker.")
+    @Command(
+            name = "resume",
+            description = "Resumes a paused roll-out. If AION stopped the roll-out, it starts over with one worker.")
     public static final class Resume extends RolloutControlCommand {}
 
     /** Sends the change to all remaining workers at once. */

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** Shows the details of one microservice. */
 @Command(
         name = "describe",
-        description = "Shows everything about one microservice: instances, downstream microservices, queues and kanban.")
+        description =
+                "Shows everything about one microservice: instances, downstream microservices, queues and kanban.")
 public final class DescribeCommand extends ShowCommand {
 
     /** The minimum terminal width at which the traffic table has room for the last flow id. */

@@ -24,9 +24,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "drain",
-        description = "Empties the queues left after you remove a microservice from services.yml or reduce its scale. Stops"
-                + " the removed instances, then moves the kanban to the dead-letter queue (see 'aionctl dead') or to"
-                + " another microservice.")
+        description =
+                "Empties the queues left after you remove a microservice from services.yml or reduce its scale. Stops"
+                        + " the removed instances, then moves the kanban to the dead-letter queue (see 'aionctl dead') or to"
+                        + " another microservice.")
 public final class DrainCommand extends AionCommand {
 
     /** The maximum wait for instances to stop. AION kills them after 10 s, but Kubernetes may take longer. */

@@ -50,7 +50,8 @@ public final class ReplayCommand extends AionCommand {
             paramLabel = "SERVICE",
             required = true,
             split = ",",
-            description = "Microservice that receives the replayed kanban. If it sends to other microservices, list those too.")
+            description =
+                    "Microservice that receives the replayed kanban. If it sends to other microservices, list those too.")
     private Set<String> targets = new LinkedHashSet<>();
 
     @Mixin

@@ -112,7 +112,8 @@ public final class TryCommand extends AionCommand {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description = "Generates a test from the first output that differs, and appends it to this file, such as services.test.yml.")
+            description =
+                    "Generates a test from the first output that differs, and appends it to this file, such as services.test.yml.")
     private @Nullable Path testFile;
 
     @Option(names = "--events", description = "Prints the progress and the final result as JSON Lines.")

@@ -87,9 +87,12 @@ final class CoverageGaps {
         // test checks only that each kanban has the fields that its settings use as placeholders.
         for (String name : test.dead().keySet()) {
             if (!Placeholders.of(wiring, name).requiredFields().isEmpty()) {
-                warnings.add(name + " does not run in a test; the test only checked that each kanban has the fields used as placeholders in its settings");
+                warnings.add(
+                        name
+                                + " does not run in a test; the test only checked that each kanban has the fields used as placeholders in its settings");
             } else if (!servicesToRun.contains(name) || test.answers().containsKey(name)) {
-                failures.add(name + " does not run in this test, so its expected dead letters ('dead') can't be checked");
+                failures.add(
+                        name + " does not run in this test, so its expected dead letters ('dead') can't be checked");
             }
         }
     }

@@ -210,7 +210,8 @@ public final class TestFile {
         if (text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= scale) {
             return Integer.parseInt(text);
         }
-        reader.reportError(node, "'number: " + text + "' is not a valid instance number of the sender", "its scale is " + scale);
+        reader.reportError(
+                node, "'number: " + text + "' is not a valid instance number of the sender", "its scale is " + scale);
         return 1;
     }
 

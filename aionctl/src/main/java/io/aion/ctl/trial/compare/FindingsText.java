@@ -81,7 +81,8 @@ public final class FindingsText {
                     + " outputs at the start and end of the time range were not compared"
                     + (service.lookback().isZero()
                             ? ""
-                            : ": each output depends on the input of the preceding " + TimeText.duration(service.lookback())));
+                            : ": each output depends on the input of the preceding "
+                                    + TimeText.duration(service.lookback())));
         }
         return lines;
     }

@@ -117,7 +117,9 @@ final class CsvColumns {
         }
         if (!byName.isEmpty() || byIndex.lastKey() != byIndex.size() - 1) {
             throw conflict(
-                    values.getFirst().getKey(), depth, "is a list, so its columns must be numbered from 0 without a gap");
+                    values.getFirst().getKey(),
+                    depth,
+                    "is a list, so its columns must be numbered from 0 without a gap");
         }
         return new Json.Arr(byIndex.values().stream()
                 .map(group -> buildSubtree(group, depth + 1))

@@ -110,7 +110,8 @@ final class ForwardHandshake {
         }
         int length = type == ValueType.STRING ? in.unpackRawStringHeader() : in.unpackBinaryHeader();
         if (length > MAX_PART_BYTES) {
-            throw new IOException("a field of the log sender's handshake (PING) message is too long (" + length + " bytes)");
+            throw new IOException(
+                    "a field of the log sender's handshake (PING) message is too long (" + length + " bytes)");
         }
         return in.readPayload(length);
     }

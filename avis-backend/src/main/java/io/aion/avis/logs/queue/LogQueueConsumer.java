@@ -186,8 +186,7 @@ public final class LogQueueConsumer implements AutoCloseable {
             return new JsonRecord(body).toReceivedRecord(settings.name(), timestamp);
         } catch (JacksonException e) {
             String text = new String(body, 0, Math.min(body.length, LogLine.MAX_CHARS), StandardCharsets.UTF_8);
-            String note = "A message in the log queue is not valid JSON (" + JsonErrors.describe(e)
-                    + "): " + text;
+            String note = "A message in the log queue is not valid JSON (" + JsonErrors.describe(e) + "): " + text;
             // The last arguments mean: no extra fields, and a whole line rather than a piece.
             return new ReceivedRecord(
                     settings.name(),

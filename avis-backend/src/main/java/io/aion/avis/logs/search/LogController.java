@@ -102,7 +102,8 @@ public final class LogController {
     }
 
     private static ProblemException notFound(String id) {
-        return ProblemException.notFound("log line " + id + " is not stored; it may be older than the retention period");
+        return ProblemException.notFound(
+                "log line " + id + " is not stored; it may be older than the retention period");
     }
 
     /** Lists the services that have stored lines, including those that no longer run. */

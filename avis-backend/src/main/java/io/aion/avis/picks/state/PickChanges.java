@@ -120,7 +120,8 @@ public final class PickChanges {
      * @throws InvalidPickChangeException if the group or position is invalid, or too many groups were changed
      */
     public void split(String id, int position) throws InvalidPickChangeException {
-        GroupRef ref = find(id).orElseThrow(() -> new InvalidPickChangeException("there is no group " + id + " among the groups of similar log lines"));
+        GroupRef ref = find(id).orElseThrow(() ->
+                new InvalidPickChangeException("there is no group " + id + " among the groups of similar log lines"));
         ServicePicks service = ref.service();
         int displayId = ref.group().displayId();
         if (service.groups().displayedUnder(displayId).size() > 1) {
@@ -129,8 +130,8 @@ public final class PickChanges {
             String[] words = ref.group().pattern().split(" ", -1);
             if (position < 0 || position >= words.length || !words[position].contains(LineTokenizer.WILDCARD)) {
                 throw new InvalidPickChangeException(
-                        "to split a group of log lines, 'position' must be the zero-based index of a word that contains the wildcard " + LineTokenizer.WILDCARD
-                                + " in the group's pattern");
+                        "to split a group of log lines, 'position' must be the zero-based index of a word that contains the wildcard "
+                                + LineTokenizer.WILDCARD + " in the group's pattern");
             }
             checkPinnedLimit(service);
             service.groups().split(ref.group(), position);
@@ -145,8 +146,10 @@ public final class PickChanges {
      */
     public void unsplit(String id) throws InvalidPickChangeException {
         GroupRef ref = find(id).filter(candidate -> candidate.group().splitPosition() >= 0)
-                .orElseThrow(() -> new InvalidPickChangeException("there is no split group " + id
-                        + ". To undo the split of a group of log lines, use the ID in the field 'split.group' of GET /api/picks."));
+                .orElseThrow(
+                        () -> new InvalidPickChangeException(
+                                "there is no split group " + id
+                                        + ". To undo the split of a group of log lines, use the ID in the field 'split.group' of GET /api/picks."));
         ref.service().groups().unsplit(ref.group());
         ref.service().setChanged(true);
     }

@@ -37,7 +37,8 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
                         + formatForLog(new TreeSet<>(claims.keySet()))
                         + ". Configure the provider to add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
                 : "the user matches no role: the claim " + claim + " contains " + formatForLog(values)
-                        + ", but aion.avis-backend.sign-in.operators lists " + operators + " and aion.avis-backend.sign-in.viewers lists " + viewers;
+                        + ", but aion.avis-backend.sign-in.operators lists " + operators
+                        + " and aion.avis-backend.sign-in.viewers lists " + viewers;
     }
 
     /**

@@ -44,7 +44,8 @@ public record User(String name, Role role, String hash) {
         Matcher parts = LINE_FORMAT.matcher(line);
         Optional<Role> role = parts.matches() ? Role.fromName(parts.group("role")) : Optional.empty();
         return role.map(validRole -> new User(parts.group("name"), validRole, parts.group("hash")))
-                .orElseThrow(() -> new IllegalArgumentException("line " + lineNumber + " does not have the form NAME:ROLE:HASH"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("line " + lineNumber + " does not have the form NAME:ROLE:HASH"));
     }
 
     /** Formats the user as a line of the file. */

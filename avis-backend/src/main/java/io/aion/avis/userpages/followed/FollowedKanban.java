@@ -323,7 +323,10 @@ public final class FollowedKanban {
                     .filter(text -> !text.isEmpty())
                     .map(text -> JsonMapper.shared().readValue(text, LatestPageData.Stored.class));
         } catch (IOException | JacksonException e) {
-            LOG.warn("web pages start without their last saved values, because {} can't be read: {}", file, e.getClass());
+            LOG.warn(
+                    "web pages start without their last saved values, because {} can't be read: {}",
+                    file,
+                    e.getClass());
             return Optional.empty();
         }
     }

@@ -191,7 +191,8 @@ public final class ServiceCalls {
             byte[] bytes = response.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
-                        HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB of static (retained) kanban, which is the maximum that a web page can read");
+                        HttpStatus.CONTENT_TOO_LARGE,
+                        "the topic holds more than 1 MiB of static (retained) kanban, which is the maximum that a web page can read");
             }
             return JsonMapper.shared().readTree(bytes);
         } catch (IOException | JacksonException e) {

@@ -88,6 +88,7 @@ public final class PageMetadata {
     public static ErrorResponseException notListedError(UserPage page, String settingName, String name) {
         return ProblemResponses.of(
                 HttpStatus.FORBIDDEN,
-                "'" + name + "' is not in '" + settingName + "' of the page " + page.name() + " in services.yml, so the page may not use it");
+                "'" + name + "' is not in '" + settingName + "' of the page " + page.name()
+                        + " in services.yml, so the page may not use it");
     }
 }

@@ -89,7 +89,8 @@ public final class PageSending {
         if (replyService != null) {
             if (!replyService.isEmpty()
                     && pipeline.feed().servicesFile().microservice(replyService).isEmpty()) {
-                throw ProblemException.badRequest("the option 'from' of page.ask() must be the name of a microservice in services.yml");
+                throw ProblemException.badRequest(
+                        "the option 'from' of page.ask() must be the name of a microservice in services.yml");
             }
             if (!pipeline.feed().awaitUpToDate()) {
                 throw ProblemException.unavailable("RabbitMQ did not respond; nothing was sent");
@@ -187,7 +188,8 @@ public final class PageSending {
         try {
             Files.createDirectories(folder);
             if (Files.getFileStore(folder).getUsableSpace() - contentLength < MIN_FREE_BYTES) {
-                throw ProblemException.unavailable("the disk has less than 1.5 GB free, so web pages may not upload files");
+                throw ProblemException.unavailable(
+                        "the disk has less than 1.5 GB free, so web pages may not upload files");
             }
             for (JsonNode file : files) {
                 Path path = safePath(folder, file.path("name").asString(""));

@@ -80,7 +80,8 @@ public final class PageStatics {
             if (!replace && topicBytes + ENTRY_OVERHEAD_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
                 throw ProblemResponses.of(
                         HttpStatus.CONTENT_TOO_LARGE,
-                        "a web page may store at most 1 MiB of static (retained) kanban in a topic; delete unused entries from '" + topic + "'");
+                        "a web page may store at most 1 MiB of static (retained) kanban in a topic; delete unused entries from '"
+                                + topic + "'");
             }
             String id = pipeline.calls().storeStatic(topic, kanban);
             if (replace) {
@@ -98,7 +99,8 @@ public final class PageStatics {
     public void delete(String topic, String id) throws InterruptedException {
         requireWritable(topic);
         if (!STATIC_KANBAN_ID.matcher(id).matches()) {
-            throw ProblemException.badRequest("the ID of a static (retained) kanban must have the form <milliseconds>-<sequence>");
+            throw ProblemException.badRequest(
+                    "the ID of a static (retained) kanban must have the form <milliseconds>-<sequence>");
         }
         pipeline.calls().deleteStatic(topic, id);
         pipeline.topics().markChanged(topic);
@@ -113,7 +115,8 @@ public final class PageStatics {
     private void acquirePermit() throws InterruptedException {
         if (!permit.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
-                    HttpStatus.TOO_MANY_REQUESTS, "this page has too many pending requests for static (retained) kanban. Try again later.");
+                    HttpStatus.TOO_MANY_REQUESTS,
+                    "this page has too many pending requests for static (retained) kanban. Try again later.");
         }
     }
 }

@@ -77,7 +77,8 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
         return runAudited("shelve", () -> {
             if (role.filter(Role::mayShelve).isEmpty()) {
                 throw ProblemResponses.of(
-                        HttpStatus.FORBIDDEN, "to shelve (temporarily suppress) an alarm, sign in with the role 'screen' or 'operator'");
+                        HttpStatus.FORBIDDEN,
+                        "to shelve (temporarily suppress) an alarm, sign in with the role 'screen' or 'operator'");
             }
             JsonNode body = readBody();
             show.alarms().shelve(body, user);

@@ -249,8 +249,8 @@ public final class PageServlet extends HttpServlet {
         return dependencies
                 .signIn()
                 .user(page, sessionId(request))
-                .orElseThrow(() ->
-                        ProblemResponses.of(HttpStatus.UNAUTHORIZED, "you are not signed in to this page. Sign in at /aion/sign-in"));
+                .orElseThrow(() -> ProblemResponses.of(
+                        HttpStatus.UNAUTHORIZED, "you are not signed in to this page. Sign in at /aion/sign-in"));
     }
 
     /** Authenticates a modifying request, applies the page's rate limit, and returns the user. */

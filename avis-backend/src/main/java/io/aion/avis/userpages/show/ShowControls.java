@@ -122,8 +122,8 @@ final class ShowControls {
                 .map(PictureKanban::new)
                 .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
-                .orElseThrow(() ->
-                        ProblemException.notFound("the button sent nothing, because AION no longer has the kanban that contained this picture"));
+                .orElseThrow(() -> ProblemException.notFound(
+                        "the button sent nothing, because AION no longer has the kanban that contained this picture"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
         String subject =

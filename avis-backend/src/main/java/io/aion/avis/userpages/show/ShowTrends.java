@@ -147,8 +147,9 @@ public final class ShowTrends {
         if (!mayReadTag(service, requestParam.apply("field")) || !isByAllowed) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "the page " + page.name() + " is not allowed to read this tag (recorded field). In services.yml, add {tags: " + service
-                            + "} to the page's 'show' list, or to its 'tiles' or 'rows' entry.");
+                    "the page " + page.name()
+                            + " is not allowed to read this tag (recorded field). In services.yml, add {tags: "
+                            + service + "} to the page's 'show' list, or to its 'tiles' or 'rows' entry.");
         }
         return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
     }

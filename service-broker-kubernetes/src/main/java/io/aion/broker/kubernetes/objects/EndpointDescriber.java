@@ -22,7 +22,8 @@ public record EndpointDescriber(String namespace, String nodeAddress) {
                 ? PageResources.serviceName(page) + "." + namespace + ":" + page.port() + " in its namespace"
                 : "localhost:" + page.port() + " after `kubectl -n " + namespace + " port-forward deployment/aion-avis "
                         + page.port() + "`";
-        return prefix + address + ". To reach the page from other machines, give it a node port in services.yml, such as `nodePort: 30810`";
+        return prefix + address
+                + ". To reach the page from other machines, give it a node port in services.yml, such as `nodePort: 30810`";
     }
 
     /**

@@ -116,7 +116,9 @@ public final class PodWarnings {
         }
         if (!service.fromFolder()
                 && service.command().stream().anyMatch(word -> word.matches("\\$\\(AION_SERVICES_DIR\\).*\\.py"))) {
-            add("runs a Python script, and needs an image of its own on Kubernetes", "set 'fromFolder: yes' to run it in AION's Python image instead");
+            add(
+                    "runs a Python script, and needs an image of its own on Kubernetes",
+                    "set 'fromFolder: yes' to run it in AION's Python image instead");
         }
     }
 

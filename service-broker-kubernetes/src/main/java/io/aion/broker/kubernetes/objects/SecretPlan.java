@@ -53,7 +53,8 @@ public record SecretPlan(Map<String, String> data, Map<InstanceNumber, String> r
             } else {
                 rejected.put(
                         new InstanceNumber(launch.service(), launch.number()),
-                        "the microservice's secret values are too large: the Secret " + ObjectNames.SECRET + " would have "
+                        "the microservice's secret values are too large: the Secret " + ObjectNames.SECRET
+                                + " would have "
                                 + (totalBytes + addedBytes) + " bytes, but Kubernetes allows " + MAX_BYTES
                                 + "; pass large values as files (volumeMountPathList)");
             }

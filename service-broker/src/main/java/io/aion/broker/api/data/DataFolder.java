@@ -58,7 +58,8 @@ final class DataFolder {
             DirectoryStream<Path> rootStream = Files.newDirectoryStream(root);
             streams.add(rootStream);
             if (!(rootStream instanceof SecureDirectoryStream<Path> folder)) {
-                throw new DataFileNotFoundException("the file is not shown, because this operating system can't open files without following symbolic links");
+                throw new DataFileNotFoundException(
+                        "the file is not shown, because this operating system can't open files without following symbolic links");
             }
             for (Path name : relative.getParent() == null ? List.<Path>of() : relative.getParent()) {
                 folder = folder.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS);

@@ -49,8 +49,10 @@ final class ProjectCalls {
     Map<String, Object> apply(Map<String, Object> setting) {
         // Reject an empty setting: aion-core's aionctl sends one for any YAML or JSON file that is not a services.yml.
         if (microserviceNames(setting).isEmpty()) {
-            return failureResponse(List.of("error: the file has no microservices; is it a services.yml?"
-                    + " To stop all microservices, apply 'microservices: {}' with AION's own aionctl, not aion-core's"));
+            return failureResponse(
+                    List.of(
+                            "error: the file has no microservices; is it a services.yml?"
+                                    + " To stop all microservices, apply 'microservices: {}' with AION's own aionctl, not aion-core's"));
         }
         return replaceFile(OriginalSetting.toYaml(setting), _ -> true);
     }

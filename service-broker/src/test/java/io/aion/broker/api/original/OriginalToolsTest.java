@@ -253,10 +253,10 @@ class OriginalToolsTest {
                         """).faults())
                 .extracting(fault -> fault.line() + " " + fault.severity() + " " + fault.message())
                 .contains(
-                        "2 WARNING 'edge' runs the original AION, which ignores 'gpu'",
-                        "3 ERROR 'edge' runs the original AION, which does not support secrets",
-                        "4 ERROR 'edge' runs the original AION, which needs the receiver's address",
-                        "5 WARNING 'edge' runs the original AION and has no address, so kanban for it stay queued",
+                        "2 WARNING 'edge' runs the original AION (aion-core), which ignores 'gpu'",
+                        "3 ERROR 'edge' runs the original AION (aion-core), which does not support secrets",
+                        "4 ERROR 'edge' runs the original AION (aion-core), which needs the receiver's address",
+                        "5 WARNING 'edge' runs the original AION (aion-core) and has no address, so kanban for it stay queued",
                         "6 WARNING no worker matches '*' yet");
     }
 

@@ -301,10 +301,11 @@ public final class RuleGroup implements AutoCloseable {
         return findMember(instance)
                 .flatMap(member -> member.health.findTrouble(member.inbox, member.outbox, member.isUnrouted(), now))
                 .or(() -> now - lastTurnAt > 2 * RuleHealth.REPORT_AFTER_MILLIS
-                        ? Optional.of(RuleTrouble.of(
-                                instance,
-                                RuleTrouble.Cause.NO_QUEUE,
-                                "the rule is waiting for RabbitMQ, or for another rule that it exchanges kanban with; see: aionctl get services"))
+                        ? Optional.of(
+                                RuleTrouble.of(
+                                        instance,
+                                        RuleTrouble.Cause.NO_QUEUE,
+                                        "the rule is waiting for RabbitMQ, or for another rule that it exchanges kanban with; see: aionctl get services"))
                         : Optional.empty());
     }
 

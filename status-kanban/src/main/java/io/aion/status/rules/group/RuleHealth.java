@@ -123,7 +123,8 @@ final class RuleHealth {
         if (rejectedStreak >= (hasSucceeded || !definition.has(Trait.RAISES_ALARMS) ? STREAK_THRESHOLD : 1)) {
             return troubleOf(
                     RuleTrouble.Cause.GIVES_UP,
-                    "the rule moves every kanban to the dead-letter queue (see 'aionctl dead list'). Last reason: " + lastRejection);
+                    "the rule moves every kanban to the dead-letter queue (see 'aionctl dead list'). Last reason: "
+                            + lastRejection);
         }
         if (now - startedAt > REPORT_AFTER_MILLIS
                 || (slowStreak >= STREAK_THRESHOLD && inbox.unhandledCount() >= STREAK_THRESHOLD)) {

@@ -317,7 +317,8 @@ public final class LinkedRule {
                     SmallFields.of(output.metadata()),
                     trail,
                     UnsentOutput.OutputDestination.DEAD,
-                    "this output of the rule can't be sent (the copy in the dead-letter queue omits large fields): " + e.getMessage(),
+                    "this output of the rule can't be sent (the copy in the dead-letter queue omits large fields): "
+                            + e.getMessage(),
                     SmallFields.LIMITS.maxBytes());
             return Optional.empty();
         }
