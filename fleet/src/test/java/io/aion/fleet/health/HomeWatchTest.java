@@ -72,7 +72,7 @@ class HomeWatchTest {
         assertThat(after(watch, 11, 64))
                 .singleElement()
                 .asString()
-                .contains("92 GB a day", "mmcblk0", "press -> table", "Give table 'inMemory: yes'");
+                .contains("92 GB a day", "mmcblk0", "press -> table", "Set 'inMemory: yes' on table");
         assertThat(after(watch, 2, 1)).isEmpty();
     }
 

@@ -204,6 +204,15 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
+    void anOversizedSecretIsNotCalledMissing() throws IOException {
+        Files.writeString(Files.createDirectories(home.resolve("secrets")).resolve("db"), "x".repeat(70_000));
+        assertThat(resolve(WITH_SECRET, 1).launchable())
+                .isInstanceOfSatisfying(
+                        Launchable.Invalid.class,
+                        invalid -> assertThat(invalid.reason()).endsWith("is larger than the limit of 64 KiB"));
+    }
+
+    @Test
     void aMissingSecretIsNamedAndNothingIsStarted() {
         ResolvedLaunch resolved = resolve(WITH_SECRET, 1);
         assertThat(resolved.launch()).isEmpty();

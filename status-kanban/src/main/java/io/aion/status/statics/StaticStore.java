@@ -240,7 +240,7 @@ public final class StaticStore {
             KanbanCodec.checkGrpcNesting(kanban);
             return kanban;
         } catch (BadKanban e) {
-            LOG.warn("static (retained) kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
+            LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
             return Kanban.empty();
         }
     }
