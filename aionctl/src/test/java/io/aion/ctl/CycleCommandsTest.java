@@ -85,10 +85,10 @@ class CycleCommandsTest extends CommandTest {
                 .containsExactly(
                         file()
                                 + ":3: warning: 'control' requires 99.9% of its cycles to be on time with a cycle of 1ms, which this device has not achieved"
-                                + " before (the best result of a receiver was 18% for 1ms); set 'inMemory: yes' if"
-                                + " losing its queued kanban at a restart of RabbitMQ is acceptable",
+                                + " before (the best result of a receiving microservice was 18% with a cycle of 1ms). To reduce delays, set 'inMemory: yes', but"
+                                + " queued kanban are then lost when RabbitMQ restarts",
                         file()
                                 + ":5: warning: 'quick' requires 99% of its cycles to be on time with a cycle of 0.5ms, which this device has not achieved"
-                                + " before (it has not yet measured a receiver with a cycle this short)");
+                                + " before (AION has not yet measured a receiving microservice with a cycle this short)");
     }
 }

@@ -71,7 +71,7 @@ class TryFromStateTest extends CommandTest {
         assertThat(run("replay", "--to=history", "-y", "--since=" + SNAPSHOT.plusSeconds(10))
                         .err())
                 .contains(
-                        "nothing was sent: the field values that the rule total remembered at the start of the time range are unknown");
+                        "nothing was sent: AION does not know which field values the rule total had stored at the start of the time range");
     }
 
     @Test

@@ -122,7 +122,7 @@ public final class Backup {
                                 ? "the kanban log (`make backup` includes it)"
                                 : withLog
                                         ? "the kanban log (back up your external MongoDB separately)"
-                                        : "the log (add --with-log to include it)"));
+                                        : "the kanban log and program logs (add --with-log to include them)"));
         addJson(
                 BackupFormat.HEADER_ENTRY,
                 Map.of(

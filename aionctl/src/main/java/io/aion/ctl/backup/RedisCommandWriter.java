@@ -47,7 +47,7 @@ final class RedisCommandWriter {
                 in.skipNBytes(2);
             }
             if (count < 2) {
-                throw new IOException("a Redis command in the backup has no key");
+                throw new IOException("the Redis data in the backup is damaged: a command has no key");
             }
             writeCommand(words.get(0), words.get(1), words.subList(2, count));
         }

@@ -84,7 +84,7 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             throw owners.isEmpty()
                     ? fleet.notFoundFailure()
                     : CommandFailedException.refused(
-                            String.join(", ", owners) + " each have a kanban with this id; choose one with --device");
+                            "the devices " + String.join(", ", owners) + " each have a kanban with this id; choose one with --device");
         }
     }
 

@@ -195,7 +195,7 @@ public final class ServiceGenerator {
         String buildHint =
                 "To build the library, run 'scripts/clients pack " + language.label() + "' in a clone of AION";
         return clientsDir.isEmpty()
-                ? "the variable AION_CLIENTS (the folder of the client libraries) is not set. scripts/aionctl sets it. "
+                ? "the variable AION_CLIENTS (the folder of the client libraries) is not set. Start aionctl through scripts/aionctl, which sets the variable. "
                         + buildHint
                 : "there is no client library in " + Path.of(clientsDir).resolve(language.label()) + ". " + buildHint;
     }

@@ -18,12 +18,12 @@ enum StarterTemplate {
             "examples/camera-watch",
             "\n  # If the download of the example model fails, you can still use your own model.\n  ./fetch || true",
             "env:",
-            "  # To use your own model: YOLO, PeopleNet or TrafficCamNet as .onnx.",
+            "  # For your own model, set MODEL to a YOLO, PeopleNet or TrafficCamNet .onnx file.",
             "  MODEL: files/ssd-mobilenet-v2.tflite",
             "# Frames may show people, so AION deletes this microservice's files and logs after this time.",
             "personalData: {keep: 24h}",
             "nextService:",
-            "  # The receivers of each frame with its boxes, such as [{name: counter}]. With [],"
+            "  # The receivers of each frame and its bounding boxes, such as [{name: counter}]. With [],"
                     + " frames are not forwarded.",
             "  default: []"),
     /**

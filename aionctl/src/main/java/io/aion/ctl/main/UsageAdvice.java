@@ -98,7 +98,7 @@ final class UsageAdvice {
             "logs --timestamps", TIMESTAMPS_HINT,
             "logs -t", TIMESTAMPS_HINT,
             "logs -u", "give the name without this option: aionctl logs NAME",
-            "rollback --to-revision", "give the revision without this option, as 'aionctl get revisions' lists it",
+            "rollback --to-revision", "omit this option: aionctl rollback REVISION. 'aionctl get revisions' lists the revisions",
             "-n", NAMESPACE_HINT,
             "--namespace", NAMESPACE_HINT,
             "--context", "-n NAMESPACE uses kubectl's current context");

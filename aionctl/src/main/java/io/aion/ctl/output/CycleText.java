@@ -121,13 +121,13 @@ public final class CycleText {
         String busiestProgram = cycle.text("rival");
         return switch (code) {
             case "queue" -> "waited in the queue";
-            case "handler" -> "waited for its handler";
+            case "handler" -> "waited for the microservice's handler";
             case "program" -> "were sent late by the program itself";
             case "standstill" -> "passed while the program was stalled";
             case "core" ->
                 "waited for a free CPU core"
                         + (busiestProgram.isEmpty() ? "" : "; the busiest other program was " + busiestProgram);
-            case "collector" -> "waited for its garbage collector";
+            case "collector" -> "waited for a garbage collection pause to end";
             default -> code;
         };
     }

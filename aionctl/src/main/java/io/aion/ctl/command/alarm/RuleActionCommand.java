@@ -27,7 +27,7 @@ public abstract class RuleActionCommand extends AionCommand {
             arity = "0..1",
             paramLabel = "VALUE",
             description =
-                    "Selects one item of a rule that groups kanban with 'by': the value of that field, such as a machine's name.")
+                    "If the rule groups kanban by a field ('by'): the field value to act on, such as a machine's name.")
     private @Nullable String value;
 
     @Mixin
@@ -88,6 +88,6 @@ public abstract class RuleActionCommand extends AionCommand {
     @Command(
             name = "forget",
             description =
-                    "Deletes a rule's state for one item, such as a removed machine: its alarm, stored field values or open time windows.")
+                    "Deletes a rule's state (alarm, stored field values, open time windows) for one 'by' value, such as a removed machine.")
     public static final class Forget extends RuleActionCommand {}
 }

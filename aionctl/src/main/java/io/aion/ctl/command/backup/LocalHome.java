@@ -62,7 +62,7 @@ record LocalHome(Path root) {
         if (wasSeparate && !isSeparate) {
             throw new IOException(folder
                     + " was on a separate disk at an earlier backup, but is now on the device's own disk. Mount the separate"
-                    + " disk, or delete " + listFile + " to back up to the device's own disk");
+                    + " disk. To back up to the device's own disk instead, delete " + listFile);
         }
         // Do not fail if the home has become read-only: that is when a backup matters most.
         if (isSeparate && !wasSeparate && Files.isWritable(root)) {

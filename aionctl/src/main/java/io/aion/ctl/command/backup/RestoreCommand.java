@@ -98,7 +98,7 @@ public final class RestoreCommand extends Subcommand {
         env().println(message);
         if (Files.exists(folders.home().resolve(DeviceFolders.UNUSED_FILES_FOLDER))) {
             env().printErr(
-                            "The backup's package settings, kanban log and files from outside AION_HOME are not used on Kubernetes. They were restored to AION_HOME/"
+                            "On Kubernetes, AION does not use these parts of the backup: the settings of the installed AION package, the kanban log, and files from outside AION_HOME. They were saved in AION_HOME/"
                                     + DeviceFolders.UNUSED_FILES_FOLDER);
         }
         // serversDir() is the state folder of AION's servers, such as RabbitMQ. It contains the home only under `aion

@@ -59,7 +59,7 @@ public final class CheckCommand extends Subcommand {
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();
         if (!alarmBlockers.isEmpty()) {
             env().println(
-                            "if one of these microservices is down for so long that its disk buffer fills up, alarms stop: "
+                            "if one of these microservices is down until its disk buffer is full, its sender is blocked and alarms stop: "
                                     + Table.printable(String.join(", ", alarmBlockers))
                                     + ". If alarms matter more than the buffered kanban, give that microservice 'whenFull: dropOldest'");
         }

@@ -30,7 +30,7 @@ final class CycleGoalWarnings {
     private static final long IN_MEMORY_THRESHOLD_MICROS = 5_000;
 
     private static final String IN_MEMORY_HINT =
-            "; set 'inMemory: yes' if losing its queued kanban at a restart of RabbitMQ is acceptable";
+            ". To reduce delays, set 'inMemory: yes', but queued kanban are then lost when RabbitMQ restarts";
 
     private CycleGoalWarnings() {}
 
@@ -75,14 +75,14 @@ final class CycleGoalWarnings {
         if (best.isPresent() && best.get().at("onTime").number(0) >= cycle.goal()) {
             return Optional.empty();
         }
-        String role = isSource ? "source" : "receiver";
+        String role = isSource ? "source microservice" : "receiving microservice";
         return Optional.of("requires " + cycle.goalText() + " of its cycles to be on time with a cycle of "
                 + cycle.lengthText()
                 + ", which this device has not achieved before ("
                 + best.map(result -> "the best result of a " + role + " was " + CycleText.onTimePercent(result)
-                                + " for "
+                                + " with a cycle of "
                                 + CycleText.formatLength(result.at("cycleMs").number(0)))
-                        .orElse("it has not yet measured a " + role + " with a cycle this short")
+                        .orElse("AION has not yet measured a " + role + " with a cycle this short")
                 + ")");
     }
 }

@@ -37,9 +37,9 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                     .distinct()
                     .filter(name -> machineCount(name) > maxMachines)
                     .forEach(name -> warnings.add(prefix + "only " + maxMachines + " of the " + machineCount(name)
-                            + " machines of '" + name + "' get curves, because the maximum number of curves is "
-                            + ShowItem.Repeat.MAX_CURVES + " (write 'value' instead of 'curve', and add {tags: " + name
-                            + "} for the trends)"));
+                            + " machines of '" + name + "' get a curve (a live chart), because the maximum number of curves is "
+                            + ShowItem.Repeat.MAX_CURVES + ". To show all machines, write 'value' instead of 'curve'. Then add {tags: " + name
+                            + "} to the page to see the history of each value"));
             Stream.concat(
                             page.curveFields().stream().map(ShowItem.FieldPath::service),
                             ShowItem.ofType(ShowItem.Tags.class, page.show()).stream()
@@ -49,7 +49,7 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                     .forEach(
                             name -> warnings.add(
                                     prefix + "'" + name
-                                            + "' reads several machines, but the page has entries for it that show only one machine (move those entries under 'rows: machine.name')"));
+                                            + "' reads several machines, but its 'curve' or 'tags' item on this page can show only one machine. To repeat the item for each machine, move it under 'rows: machine.name'"));
         }
         return warnings;
     }

@@ -24,7 +24,7 @@ public final class DeviceAllowCommand extends AionCommand {
     @Parameters(index = "1..*", paramLabel = "SERVICE", arity = "0..*", description = "Microservices, or all.")
     private List<String> services = new ArrayList<>();
 
-    @Option(names = "--only", description = "Revokes the permissions that this command does not list.")
+    @Option(names = "--only", description = "Revokes the permission for every microservice not listed.")
     private boolean revokeOthers;
 
     @Option(

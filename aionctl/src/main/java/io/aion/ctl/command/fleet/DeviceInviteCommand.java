@@ -32,8 +32,8 @@ public final class DeviceInviteCommand extends AionCommand {
             names = "--devices",
             paramLabel = "N",
             description =
-                    "Creates a pairing code to put in a disk image: up to N devices cloned from the image may become workers once you admit them. Replaces"
-                            + " any earlier image code. N=0 revokes the earlier code without creating a new one.")
+                    "Creates a pairing code for a disk image. Up to N devices cloned from the image may become workers once you admit them. Replaces"
+                            + " any earlier code for an image. N=0 only revokes the earlier code.")
     private @Nullable Integer maxDevices;
 
     @Option(names = "--days", paramLabel = "N", description = "With --devices: the code is valid for N days.")

@@ -26,8 +26,8 @@ public final class PersonalDataNote {
                 .toList();
         if (!personalDataSources.isEmpty()) {
             env.printErr(
-                    "warning: the recording may hold personal data from " + String.join(", ", personalDataSources)
-                            + ". 'aionctl erase' and the retention time ('keep') do not apply to recordings, so delete the file yourself");
+                    "warning: the saved file may hold personal data from " + String.join(", ", personalDataSources)
+                            + ". 'aionctl erase' and the retention time ('keep') do not apply to this file, so you must delete it yourself");
         }
     }
 

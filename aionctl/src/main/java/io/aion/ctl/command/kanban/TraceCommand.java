@@ -98,7 +98,7 @@ public final class TraceCommand extends ShowCommand {
     @Override
     public String note(Json response) {
         return response.at("complete") instanceof Json.Bool(boolean complete) && !complete
-                ? "the flow has more kanban than a trace can show"
+                ? "this trace is incomplete, because it has too many kanban to show"
                 : "";
     }
 

@@ -52,7 +52,7 @@ public final class TopCommand extends AionCommand {
     @Option(
             names = "--require-started",
             description =
-                    "With --for: exits with code 6 and the cause if an instance is failing and has handled no kanban.")
+                    "With --for: if a failing instance has handled no kanban, prints the cause and exits with code 6.")
     private boolean requireStarted;
 
     @Option(names = "--no-colour", description = "No colours; NO_COLOR has the same effect.")

@@ -185,7 +185,7 @@ public final class ReplayCommand extends AionCommand {
                     lookbacks.computeIfAbsent(kanban.sender().service(), name -> wiring.lookback(name, servicesToRun));
             if (!hasState && firstKanbanTime != null && kanban.eventTime().isBefore(firstKanbanTime.plus(lookback))) {
                 // The result of an incomplete window must not overwrite a correct result, such as a database row.
-                count("not sent, because the log lacks the earlier kanban that they depend on");
+                count("not sent, because they are computed from earlier kanban that are missing from the log");
             } else if (programs.forLivePipeline(kanban.kanban()).orElse(null) instanceof Kanban content) {
                 String path = "/api/services/" + AionApi.urlEncode(receiver.service()) + "/" + receiver.number()
                         + "/kanban?replayOf=" + AionApi.urlEncode(kanban.flow());
@@ -193,7 +193,7 @@ public final class ReplayCommand extends AionCommand {
                 api.send("POST", path, "application/json", body);
                 count("sent to " + receiver.service());
             } else {
-                count("not sent, because their payloads no longer exist, or their files exist only during the replay");
+                count("not sent, because their payloads no longer exist, or their attached files are temporary files that are deleted when the replay ends");
             }
         }
 

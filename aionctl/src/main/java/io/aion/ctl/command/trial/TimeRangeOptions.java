@@ -58,7 +58,7 @@ final class TimeRangeOptions {
     void warnOfLateStart(Env env, Instant firstKanbanTime) {
         if (since != null && firstKanbanTime.isAfter(from(env).plusSeconds(60))) {
             env.printErr(
-                    "this time range has no kanban before " + firstKanbanTime + "; the log does not keep older ones");
+                    "the first logged kanban in this time range is from " + firstKanbanTime + ". Any older kanban are no longer in the log");
         }
     }
 

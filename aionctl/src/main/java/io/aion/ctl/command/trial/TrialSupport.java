@@ -82,7 +82,7 @@ final class TrialSupport {
         SpanStart start = SpanStart.find(api, from.minus(leadTime));
         if (!start.isStateKnown()) {
             env.printErr("warning: AION does not know the state of " + String.join(", ", statefulRules)
-                    + " before this time range, so earlier alarms and remembered field values are missing"
+                    + " at the start of this time range. These rules start without their earlier alarms and stored field values, so results may differ"
                     + start.nextKnownStart()
                             .map(time -> ". To start from a known state, use --since " + time.plus(leadTime))
                             .orElse(""));
@@ -99,7 +99,7 @@ final class TrialSupport {
         if (!programs.isEmpty()) {
             env.printErr(
                     "Your programs " + String.join(", ", programs)
-                            + " will run with AION_TRIAL=true and a separate RabbitMQ. Their effects on other systems are real.");
+                            + " will run with AION_TRIAL=true and a separate RabbitMQ. AION does not isolate them from other systems, so their side effects, such as database writes, are real.");
             env.err().flush();
         }
         return !programs.isEmpty();

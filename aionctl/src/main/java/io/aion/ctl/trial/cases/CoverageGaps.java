@@ -82,14 +82,14 @@ final class CoverageGaps {
                         .filter(sender -> idleReceivers.contains(sender) && !senders.contains(sender))
                         .forEach(sender -> (expectedKanban.isEmpty() && !isSource(sender) ? failures : warnings)
                                 .add(sender + " received kanban but does not run in a test, so " + name
-                                        + " gets nothing from it; use 'answers' to define its outputs")));
+                                        + " gets nothing from it. Define the outputs of " + sender + " under 'answers' in the test")));
         // Expected dead letters can be checked fully only for a microservice that really runs. For a connector, the
         // test checks only that each kanban has the fields that its settings use as placeholders.
         for (String name : test.dead().keySet()) {
             if (!Placeholders.of(wiring, name).requiredFields().isEmpty()) {
                 warnings.add(
                         name
-                                + " does not run in a test; the test only checked that each kanban has the fields used as placeholders in its settings");
+                                + " does not run in a test, so its expected dead letters ('dead') were only partly checked. The test detects only kanban that lack a field used as a {placeholder} in the connector's settings");
             } else if (!servicesToRun.contains(name) || test.answers().containsKey(name)) {
                 failures.add(
                         name + " does not run in this test, so its expected dead letters ('dead') can't be checked");

@@ -63,7 +63,7 @@ final class LateRowDetector {
                         .filter(_ -> readsTable(queryService, tableService))
                         .ifPresent(run -> failures.add(
                                 queryService + " runs its query for " + run.getKey() + " before " + tableService
-                                        + " has stored the last time window, so that window is missing from every report. Set the"
+                                        + " has stored the last time window, so the data of that window is missing from the query's result. In services.yml, set the"
                                         + " schedule's 'wait' a few seconds longer than the window rule's 'wait'"))));
         return failures;
     }

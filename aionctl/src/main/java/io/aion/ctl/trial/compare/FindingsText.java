@@ -81,7 +81,7 @@ public final class FindingsText {
                     + " outputs at the start and end of the time range were not compared"
                     + (service.lookback().isZero()
                             ? ""
-                            : ": each output depends on the input of the preceding "
+                            : ", because they may be incomplete: each output is computed from the input of the preceding "
                                     + TimeText.duration(service.lookback())));
         }
         return lines;

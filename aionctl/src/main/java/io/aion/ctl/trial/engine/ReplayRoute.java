@@ -47,8 +47,8 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         for (String name : intermediates) {
             if (wiring.keepsState(name)
                     && wiring.file().microservice(name).orElseThrow().has(Trait.HANDS_ON_EACH)) {
-                throw CommandFailedException.refused("nothing was sent: the field values that the rule " + name
-                        + " remembered at the start of the time range are unknown, so wrong values would replace correct ones. Use a later"
+                throw CommandFailedException.refused("nothing was sent: AION does not know which field values the rule " + name
+                        + " had stored at the start of the time range. The replay could therefore overwrite correct data with wrong results. Use a later"
                         + " --since");
             }
         }
@@ -63,14 +63,14 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         Map<String, Object> settings =
                 target.readyMade().map(ReadyMade::settings).orElse(Map.of());
         if (!target.has(Trait.WRITES_ROWS) || !settings.containsKey("table")) {
-            return target.name() + " processes these kanban a second time, with the same effects.";
+            return target.name() + " will process these kanban a second time, and repeat any side effects.";
         }
         if (!settings.containsKey("key")) {
-            return target.name() + " has no 'key', so rows that are already in " + settings.get("table")
+            return target.name() + " has no 'key' setting, so rows that are already in the table " + settings.get("table")
                     + " will be duplicated. Delete the rows of this time range first.";
         }
-        return target.name() + " replaces the rows with the same " + settings.get("key") + ". If a newer kanban "
-                + (endsNow ? "writes such a row during the replay" : "after --until has written such a row")
+        return target.name() + " replaces existing table rows that have the same key (" + settings.get("key") + "). If a newer kanban "
+                + (endsNow ? "updates one of these rows during the replay" : "(after --until) has updated one of these rows")
                 + ", the replay overwrites the row with the older value.";
     }
 
@@ -89,15 +89,15 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         }
         if (!receivers.isEmpty()) {
             throw CommandFailedException.refused(name + " would forward the kanban to " + String.join(", ", receivers)
-                    + ". List only the last microservices of the pipeline, because the replay runs its own copy of"
+                    + ", which --to does not list. In --to, list only the final microservices of the pipeline. The replay runs temporary copies of"
                     + " the rules and programs before them. If the live " + name
-                    + " must process the kanban too, list it and all microservices after it");
+                    + " must process the kanban too, also list every microservice downstream of it");
         }
         if (target.isRule() || wiring.senders(name).isEmpty()) {
             throw CommandFailedException.refused(name
                     + (target.isRule()
-                            ? " is a rule, so it can't be the target of a replay"
-                            : " receives no kanban from any microservice on this device"));
+                            ? " is a rule, so it can't be the target of a replay. In --to, list the microservice that stores or uses the results"
+                            : " receives no kanban from any microservice on this device, so there is nothing to replay to it"));
         }
     }
 }

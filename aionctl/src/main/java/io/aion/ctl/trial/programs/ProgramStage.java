@@ -194,7 +194,7 @@ final class ProgramStage implements Stage {
                 throw failure(
                         channel().consumerCount(launch.queue()) == 0
                                 ? "did not read its queue within " + timeoutText
-                                        + "; only programs that connect to RabbitMQ can run here"
+                                        + ". Only programs that connect to RabbitMQ can run in a test, dry run or replay"
                                 : "did not respond to any kanban for " + timeoutText
                                         + "; if it needs longer, increase --wait");
             }

@@ -70,7 +70,7 @@ final class SpreadsheetCells {
                 : fileSeparator
                         .get()
                         .orElseThrow(() -> new IllegalArgumentException(cell
-                                + " is ambiguous: its separator could mark decimals or thousands. For decimals, append a 0. For thousands,"
+                                + " is ambiguous: its separator could mark decimals or thousands. If it marks decimals, add a trailing 0 to the number. If it marks thousands,"
                                 + " remove the separator"));
         // Remove the thousands separators, and use an ASCII minus and a decimal point.
         return cell.replace('−', '-')
