@@ -1,5 +1,5 @@
 # warning 8:17 no microservice of the file reads the queue 'b-queu' (did you mean b-queue?)
-# warning 9:23 no microservice of the file reads the queue 'c-queue' (the queue is read in the virtual host 'two', but written in 'one')
+# warning 9:23 no microservice of the file reads the queue 'c-queue' (a queue of that name is read in the virtual host 'two', but this microservice writes to the virtual host 'one')
 # warning 10:22 no microservice of the file reads the queue 'somewhere-else' (its messages wait until a microservice sets QUEUE_ORIGIN to this queue)
 microservices:
   a:

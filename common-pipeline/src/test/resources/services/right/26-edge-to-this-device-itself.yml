@@ -1,4 +1,4 @@
-# warning 4:3 'here' is the name of this device (deviceName), so the entry has no effect
+# warning 4:3 'here' is the name of this device (deviceName), so its entry in 'devices' has no effect
 deviceName: here
 devices:
   here: {addr: localhost}

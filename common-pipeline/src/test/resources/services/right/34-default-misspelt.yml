@@ -1,5 +1,5 @@
-# warning 7:7 only kanban with the connection key 'defalt' use this entry; 'a' has no entry for other keys (did you mean default?)
-# warning 10:7 only kanban with the connection key 'Default' use this entry
+# warning 7:7 'nextService' of 'a' has the connection key 'defalt' but no 'default', so kanban with an unlisted key are not delivered (did you mean default?)
+# warning 10:7 has the connection key 'Default' but no 'default'
 microservices:
   a:
     nextService:

@@ -1,4 +1,4 @@
-# error 7:17 'load-wach' is the next service of 'sensor' but not in the file (did you mean load-watch?)
+# error 7:17 'load-wach' is the next service of 'sensor' but is not defined in 'microservices' (did you mean load-watch?)
 microservices:
   sensor:
     startup: yes

@@ -1,4 +1,4 @@
-# error 6:17 'printer' is the next service of 'sensor' but not in the file (there are: sensor, load-watch)
+# error 6:17 'printer' is the next service of 'sensor' but is not defined in 'microservices' (the file defines: sensor, load-watch)
 microservices:
   sensor:
     nextService:

@@ -2,7 +2,7 @@
 # error 13:5 unknown key 'adr' in a device (did you mean addr?)
 # error 17:12 'scale: 0' is not
 # error 18:5 unknown key 'comand' in a microservice (did you mean command?)
-# error 21:17 'wach' is the next service of 'sensor' but not in the file (did you mean watch?)
+# error 21:17 'wach' is the next service of 'sensor' but is not defined in 'microservices' (did you mean watch?)
 # error 24:19 'recorder' is on the device 'device-003', which is not in 'devices' (did you mean device-002?)
 # error 27:27 'volumeMountPathList: /data' has no ':'
 # warning 28:5 unknown key 'favouriteColour' in a microservice; it has no effect

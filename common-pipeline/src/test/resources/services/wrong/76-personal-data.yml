@@ -1,6 +1,6 @@
 # error 9:13 'keep: 24' has no unit
 # error 10:17 'folders: ../other' is not a subfolder of the instance's folder
-# error 11:18 'metadata: a..b' is not a field of the metadata
+# error 11:18 'metadata: a..b' is not a metadata field
 # error 12:7 unknown key 'fodler' in personal data
 microservices:
   a:

@@ -61,7 +61,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         .filter(field -> readsValues && inherited.isCompared(field))
                         .findFirst()
                         .map(field -> mixes(
-                                "the values of '" + field + "', which its condition compares", "write by: " + field)));
+                                "kanban with different values of '" + field + "', a field in its condition", "write by: " + field)));
     }
 
     /** Returns a warning if the rule mixes the groups of an earlier {@code by}, or the alarms of other rules. */
@@ -87,7 +87,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         !fields.contains(node.setting("by")) && !(rule.isWindow() && node.has(Trait.RAISES_ALARMS)))
                 .findFirst()
                 .map(node -> mixes(
-                        "the values of '" + node.setting("by") + "' that '" + node.name() + "' separates",
+                        "kanban with different values of '" + node.setting("by") + "', which the earlier rule '" + node.name() + "' keeps apart",
                         "write by: " + node.setting("by")))
                 .or(() -> Optional.of(mixes("the alarms of several rules", "use a separate rule for each"))
                         .filter(_ -> alarms.size() > 1 && !inherited.separatesAlarms()));
@@ -197,7 +197,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
 
     private MixingWarning mixes(String mixed, String hint) {
         return new MixingWarning(
-                "'" + rule.name() + "' mixes " + mixed + ", so one can hide another",
-                "to keep them apart, " + hint + ". If this is intended, write combine: yes");
+                "'" + rule.name() + "' mixes " + mixed + ", so it may give wrong results or miss alarms",
+                "to keep them apart, " + hint + ". If mixing is intended, add 'combine: yes' to the rule");
     }
 }

@@ -58,7 +58,7 @@ record SharedMachines(SourceGraph graph, Microservice rule) {
                 .findFirst()
                 .map(conflict -> Fault.warning(
                         rule.line(),
-                        "'%s' mixes two machines, because '%s' and '%s' read the same tag under the name '%s'"
+                        "'%s' mixes two machines, because the connectors '%s' and '%s' read the same tag under the name '%s', which both use for their machine"
                                 .formatted(
                                         rule.name(), conflict.reader.name(), conflict.other.name(), conflict.machine),
                         "give the machines different names"));

@@ -45,7 +45,7 @@ class UserPageTest {
                 parse("  wall: {port: 8100, show: [{value: bus.kw}, {value: bus.heat}, {value: bus.haet}]}");
         assertThat(parsed.file()).isPresent();
         assertThat(parsed.faults().toString())
-                .contains("'haet' is in 'show' but not in 'read' of 'bus' or of its units (did you mean heat?)")
+                .contains("'haet' is in 'show' but not in the 'read' tags of 'bus' or of its units (did you mean heat?)")
                 .doesNotContain("'kw'", "'heat' is");
     }
 
@@ -175,9 +175,9 @@ class UserPageTest {
                 .contains(
                         "'receptoin' is in 'show' but not in 'microservices' (did you mean reception?)",
                         "'value: reception' is not a field in the form microservice.field",
-                        "'bars' is in 'show' but not in 'read' of 'line.press'",
+                        "'bars' is in 'show' but not in the 'read' tags of 'line.press'",
                         "'limit: 1,5' is not a number",
-                        "'bar' is in 'show' but not in 'write' of 'line.press'",
+                        "'bar' is in 'show' but not in the 'write' tags of 'line.press'",
                         "'limit' can't be used with 'input'",
                         "'reception' is in 'alarms', but is not an alarm",
                         "needs exactly one of value, curve",
@@ -203,7 +203,7 @@ class UserPageTest {
                         "'tiles' needs a 'show'",
                         "did you mean reception?",
                         "a repeated item",
-                        "'station' is in 'show' but not in 'read'",
+                        "'station' is in 'show' but not in the 'read' tags",
                         "without the microservice prefix (did you mean desk?)",
                         "'show' can't be used with 'value'");
     }
@@ -227,12 +227,12 @@ class UserPageTest {
                 """);
         assertThat(parsed.faults().toString())
                 .contains(
-                        "its query needs {serial}",
-                        "'scrap' is a 'lookup', but reads no rows",
-                        "'line.press' is a 'lookup', but reads no rows",
+                        "no input field for the query's placeholder {serial}",
+                        "'scrap' is used as a 'lookup', but has no SQL query that reads rows",
+                        "'line.press' is used as a 'lookup', but has no SQL query that reads rows",
                         "did you mean reception?",
                         "needs both 'button' and 'send'",
-                        "'good' is in 'show' but not in 'write'");
+                        "'good' is in 'show' but not in the 'write' tags");
     }
 
     @Test

@@ -151,7 +151,7 @@ public record MovedEdges(
         if (!bypassed.isEmpty()) {
             String names = String.join(", ", bypassed.keySet());
             String outcome = awaitsSpill()
-                    ? "is too large for the dead-letter queue. The change waits until that backlog is delivered"
+                    ? "is too large to move to the dead-letter queue. The change waits until that backlog is delivered"
                     : "is not shrinking. On the new route, those kanban would skip a microservice or reach one twice, so AION moves them to the dead-letter queue";
             return Fault.warning(
                     1,
@@ -169,7 +169,7 @@ public record MovedEdges(
         }
         return Fault.warning(
                 1,
-                "this change reroutes kanban, so it waits for the kanban that are still in "
+                "this change reroutes kanban, so it takes effect only after all kanban have left these microservices: "
                         + String.join(", ", intermediates),
                 "new kanban from " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s."
                         + " If a microservice on the previous route stalls, its backlog moves to the dead-letter queue");

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class StateLoss {
 
     private static final String RECOVERABLE_HINT =
-            "AION keeps them for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback restores them";
-    private static final String UNRECOVERABLE_HINT = "a rollback does not restore them";
+            "AION keeps this state for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback within that time restores it";
+    private static final String UNRECOVERABLE_HINT = "a rollback does not restore these alarms";
 
     private StateLoss() {}
 
@@ -77,7 +77,7 @@ public final class StateLoss {
             return warning(
                     newRule.line(),
                     newRule,
-                    "forgets the values that 'keep' has stored for " + String.join(", ", droppedFields),
+                    "loses the values that 'keep' has stored for these fields: " + String.join(", ", droppedFields),
                     RECOVERABLE_HINT);
         }
         // A lower scale removes instances together with their state. A window rule loses nothing, because the open
@@ -86,7 +86,7 @@ public final class StateLoss {
                 ? warning(
                         newRule.line(),
                         newRule,
-                        "loses the " + stateDescription + " of each instance with a number above " + newRule.scale(),
+                        "loses the " + stateDescription + " of the removed instances, because its scale drops to " + newRule.scale(),
                         RECOVERABLE_HINT)
                 : Optional.empty();
     }
@@ -96,7 +96,7 @@ public final class StateLoss {
         if (rule.has(Trait.RAISES_ALARMS)) {
             return "raised and shelved alarms";
         }
-        return rule.isWindow() ? "open windows" : keptFields(rule).isEmpty() ? "" : "kept fields";
+        return rule.isWindow() ? "open windows" : keptFields(rule).isEmpty() ? "" : "stored 'keep' values";
     }
 
     private static List<String> keptFields(Microservice rule) {
@@ -114,6 +114,6 @@ public final class StateLoss {
     }
 
     private static Optional<Fault> warning(int line, Microservice rule, String loss, String hint) {
-        return Optional.of(Fault.warning(line, "the rule '" + rule.name() + "' " + loss, hint));
+        return Optional.of(Fault.warning(line, "with this change, the rule '" + rule.name() + "' " + loss, hint));
     }
 }

@@ -67,8 +67,8 @@ public final class EdgeChecks implements ServicesCheck {
         if (Spelling.isTypoOf(key, Kanban.DEFAULT_KEY)) {
             faults.warning(
                     draft.keyPositionOf(service, "nextService", key),
-                    "only kanban with the connection key '" + key + "' use this entry; '" + service.name()
-                            + "' has no entry for other keys",
+                    "'nextService' of '" + service.name() + "' has the connection key '" + key
+                            + "' but no 'default', so kanban with an unlisted key are not delivered",
                     ScalarReader.didYouMean(Kanban.DEFAULT_KEY));
         }
     }
@@ -94,7 +94,7 @@ public final class EdgeChecks implements ServicesCheck {
             if (!names.contains(name)) {
                 faults.error(
                         edge.positionOf("name"),
-                        "'" + name + "' is the next service of '" + edge.sender.name() + "' but not in the file",
+                        "'" + name + "' is the next service of '" + edge.sender.name() + "' but is not defined in 'microservices'",
                         suggestion(name, names, "microservices"));
             }
             return;
@@ -153,7 +153,7 @@ public final class EdgeChecks implements ServicesCheck {
     }
 
     private static String describeScaleMismatch(Microservice from, Microservice to) {
-        String message = "pattern n between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
+        String message = "each instance sends to the instance with the same number ('pattern: n'), but the scales differ between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
                 + "' (scale " + to.scale() + "): ";
         return from.scale() > to.scale()
                 ? message + "sender instance " + (to.scale() + 1) + " wraps around and sends to instance 1, and so on"
@@ -178,7 +178,7 @@ public final class EdgeChecks implements ServicesCheck {
         return Spelling.hint(
                 name,
                 names,
-                names.isEmpty() ? "the file has no " + section : "there are: " + abbreviate(List.copyOf(names)));
+                names.isEmpty() ? "the file has no " + section : "the file defines: " + abbreviate(List.copyOf(names)));
     }
 
     private static String abbreviate(List<String> names) {

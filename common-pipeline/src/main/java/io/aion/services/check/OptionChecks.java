@@ -44,7 +44,7 @@ public final class OptionChecks implements ServicesCheck {
             faults.warning(
                     draft.keyPositionAt("microservices"),
                     "the file defines " + instanceCount + " instances, and RabbitMQ needs a queue for each",
-                    "is a 'scale' too large?");
+                    "check whether a 'scale' value is too large");
         }
         if (faults.errorCount() == 0) {
             draft.file().devices().values().forEach(device -> checkPort(draft, device, faults));
@@ -81,7 +81,7 @@ public final class OptionChecks implements ServicesCheck {
                 faults.warning(
                         position,
                         "'interval: " + interval.toMillis()
-                                + "' is shorter than a program takes to start; the unit is milliseconds",
+                                + "' is in milliseconds, and is shorter than a program takes to start",
                         "AION skips a start if the previous run has not finished");
             }
             if (service.always()) {
@@ -131,13 +131,13 @@ public final class OptionChecks implements ServicesCheck {
         if (service.personalData().get().folders().isEmpty()) {
             faults.warning(
                     draft.keyPositionOf(service, "personalData", "folders"),
-                    "'folders' is empty, so AION erases no files of '" + service.name() + "'",
+                    "'personalData.folders' is empty, so AION erases no files of '" + service.name() + "'",
                     "add a folder, or remove 'folders' to treat all files of the microservice as personal data");
         }
         draft.emptyKeyPosition(service, "personalData", "keep")
                 .ifPresent(position -> faults.warning(
                         position,
-                        "'keep' has no value, so AION does not delete the data of '" + service.name()
+                        "'personalData.keep' has no value, so AION does not delete the data of '" + service.name()
                                 + "' automatically",
                         "add a time, as in: keep: 24h"));
     }

@@ -43,7 +43,7 @@ public final class PlaceholderChecks implements ServicesCheck {
                         draft.keyPositionOf(service, "readyMade", readyMade.name(), setting),
                         "'" + setting + "' of " + readyMade.name() + " takes no placeholders, so " + placeholder.group()
                                 + " is not replaced",
-                        "write a fixed value, and use a separate microservice for each value. To insert this device's name, write $(DEVICE_NAME)");
+                        "write a fixed value; if you need several values, use one microservice for each. To insert this device's name, write $(DEVICE_NAME)");
             }
         });
     }

@@ -40,7 +40,7 @@ public final class ResourceChecks implements ServicesCheck {
                 faults.error(
                         position,
                         "two volumes are mounted at '" + volume.container() + "'",
-                        "the path in the container comes first");
+                        "give each volume its own container path; the format is container:host");
             }
             if (List.of(volume.host().split("/")).contains("..")) {
                 faults.error(

@@ -53,7 +53,7 @@ public final class RuleChecks implements ServicesCheck {
                         faults.error(
                                 draft.positionOf(service, "nextService", key, i),
                                 "'" + targets.get(i).name() + "' is a schedule, which does not accept kanban",
-                                "send to the microservice that follows the schedule");
+                                "send directly to the microservice in the schedule's 'nextService'");
                     }
                 }
             });

@@ -85,7 +85,7 @@ final class ShowChecks {
         if (curveCount > MAX_CURVES) {
             faults.error(
                     draft.keyPositionAt("pages"),
-                    "the pages have " + curveCount + " different curves; at most " + MAX_CURVES + " are allowed",
+                    "the pages have " + curveCount + " different curves (charts); at most " + MAX_CURVES + " are allowed",
                     "change some of them from 'curve' to 'value'");
         }
     }
@@ -165,7 +165,7 @@ final class ShowChecks {
      * audit it, and runs it again when the user downloads the result.
      */
     private void checkLookup(ShowItem.Lookup lookup, Microservice service, FilePosition position) {
-        String prefix = "'" + service.name() + "' is a 'lookup', but ";
+        String prefix = "'" + service.name() + "' is used as a 'lookup', but ";
         String query = service.readyMade()
                 .filter(builtIn -> builtIn.has(Trait.WRITES_ROWS))
                 .map(builtIn -> builtIn.scalarValues().get("query"))
@@ -174,7 +174,7 @@ final class ShowChecks {
                 && (query.isEmpty() || MODIFYING_STATEMENT.matcher(query).lookingAt())) {
             faults.error(
                     position,
-                    prefix + "reads no rows",
+                    prefix + "has no SQL query that reads rows",
                     "choose a microservice with readyMade: {sql: {query: select ...}}");
         } else if (service.nextService().values().stream().anyMatch(targets -> !targets.isEmpty())) {
             faults.error(position, prefix + "has a 'nextService'", "use a separate sql microservice for the lookup");
@@ -187,8 +187,8 @@ final class ShowChecks {
                 .filter(name -> !lookup.fields().containsKey(name))
                 .forEach(name -> faults.error(
                         position,
-                        prefix + "its query needs {" + name + "}",
-                        "add it to 'fields', as in: fields: {" + name + ": Its label}"));
+                        prefix + "the lookup has no input field for the query's placeholder {" + name + "}",
+                        "add it to 'fields', as in: fields: {" + name + ": Label text}"));
     }
 
     /** Checks a {@code tiles} or {@code rows} entry, which repeats its widgets for each value of one field. */
@@ -264,7 +264,7 @@ final class ShowChecks {
 
     private void reportUnlisted(
             Microservice service, String key, String field, Set<String> names, FilePosition position) {
-        String message = "'" + field + "' is in 'show' but not in '" + key + "' of '" + service.name() + "'";
+        String message = "'" + field + "' is in 'show' but not in the '" + key + "' tags of '" + service.name() + "'";
         String hint = Spelling.hint(field, names, "add it there, with its address");
         if (tagListsOfUnits(service, key).findAny().isPresent()) {
             // Earlier releases accepted such a file, so it must keep running.

@@ -23,7 +23,7 @@ public final class TroubleCheck implements ServicesCheck {
                     Spelling.hint(
                             name,
                             serviceNames,
-                            "choose a microservice without 'targetNode'; on a master, it also receives the workers' health alerts"));
+                            "choose a microservice that has no 'targetNode'. On a master, that microservice also receives the workers' health alerts"));
         } else if (draft.file()
                 .microservice(name)
                 .filter(receiver -> !receiver.hasQueue() || (receiver.isRule() && receiver.has(Trait.SOURCE)))

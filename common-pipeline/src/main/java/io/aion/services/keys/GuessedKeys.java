@@ -30,7 +30,7 @@ final class GuessedKeys implements KeyHints {
             "to run at fixed times, let a schedule rule send to the microservice, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}. To start a program at a fixed interval instead, use 'interval'",
             "schedule schedules cron crontab at timer period every daily hourly");
     private static final Guess THROTTLING = new Guess(
-            "route the kanban through a rule first: 'window' combines many kanban into one, and 'alarm' with 'for' waits until a condition has lasted",
+            "to batch or delay kanban, route them through a rule first: 'window' combines many kanban into one, and an 'alarm' rule sends only after its condition has been true for the time set in 'for'",
             "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
     private static final Guess ENABLING = new Guess(
             "to disable an entry, remove it or comment it out with '#'",

@@ -136,8 +136,8 @@ public final class MicroserviceKeys {
                             "keep",
                             new Text(TimeSpans.FORMAT),
                             "until somebody erases it",
-                            "how long AION keeps the microservice's files, log entries and log lines: `90s`, `30m`,"
-                                    + " `12h` or `7d`",
+                            "how long AION keeps the microservice's files, logged kanban and log output, such as"
+                                    + " `30m` or `7d`",
                             "maxAge",
                             "olderThan",
                             "retention",
@@ -230,8 +230,8 @@ public final class MicroserviceKeys {
                             new MapOf(
                                     TextRules.ENV_NAME, new Text(TextRules.ENV_VALUE), MAX_ENTRIES, "LOG_LEVEL: debug"),
                             "none",
-                            "environment variables, `KEY: VALUE`. Numbers and booleans stay as written. These values"
-                                    + " override those that AION sets. `${secret:name}` stands for the content of a"
+                            "environment variables, `KEY: VALUE`. Numbers and booleans are passed as written. These variables"
+                                    + " override those that AION sets. `${secret:name}` inserts a stored"
                                     + " secret",
                             "environment",
                             "envs",
@@ -267,12 +267,12 @@ public final class MicroserviceKeys {
                             "fromFolder",
                             new Bool(),
                             "no",
-                            "on Kubernetes, runs `command` from the folder of this file, in AION's Python image, so no custom image is needed"),
+                            "on Kubernetes, runs `command` from the folder containing services.yml, in AION's Python image, so no custom image is needed"),
                     Key.of(
                             "position",
                             new Choice(List.of("Runtime", "BackendService", "UI")),
                             "Runtime",
-                            "the microservice's category, which is also its parent folder",
+                            "the microservice's category, which also names its parent folder",
                             "kind",
                             "type"),
                     Key.of(
@@ -287,7 +287,7 @@ public final class MicroserviceKeys {
                             "volumeMountPathList",
                             new ListOf(new Text(TextRules.VOLUME), MAX_ENTRIES, "- /data:/var/lib/aion/Data/shared"),
                             "none",
-                            "`container:host[:propagation]`. Unlike in Docker, the path in the container comes first",
+                            "volume mounts, as `container:host[:propagation]`. Unlike in Docker, the path in the container comes first",
                             "volumes",
                             "volumeMounts",
                             "mounts"),
@@ -311,7 +311,7 @@ public final class MicroserviceKeys {
                             "resources",
                             RESOURCES,
                             "none",
-                            "requests and limits on Kubernetes: memory, CPU, and resources of device plugins such as `squat.ai/serial: 1`. Elsewhere they have no effect"),
+                            "requests and limits for memory, CPU and device plugin resources such as `squat.ai/serial: 1`. Ignored outside Kubernetes"),
                     Key.of(
                             "runtimeClass",
                             new Text(TextRules.KUBERNETES_NAME),
@@ -337,8 +337,8 @@ public final class MicroserviceKeys {
                             "order",
                             new Choice(List.of("normal", "strict")),
                             "normal",
-                            "`strict` allows one unconfirmed kanban at a time, so that even a full queue does not"
-                                    + " change the order"),
+                            "`strict` sends each kanban after RabbitMQ confirms the previous one, preserving their"
+                                    + " order even when a queue is full"),
                     Key.of(
                             "fast",
                             BOOL,
@@ -371,7 +371,7 @@ public final class MicroserviceKeys {
                             "traced",
                             BOOL,
                             "no",
-                            "routes messages for the queues in `env` through AION, so that the log, traces and live status"
+                            "routes messages for the `QUEUE_TO` queues through AION, so that the kanban log, traces and live status"
                                     + " show them",
                             "trace"),
                     Key.of(

@@ -35,7 +35,7 @@ public final class ServicesKeys {
                             "addr",
                             new Text(TextRules.ADDRESS),
                             "none",
-                            "host name or address. Without it, the other device opens the connection",
+                            "the remote device's address. If omitted, that device must open the connection",
                             "address",
                             "host",
                             "ip"),
@@ -70,19 +70,19 @@ public final class ServicesKeys {
                                     MicroserviceKeys.MAX_ENTRIES,
                                     "plc: 10.0.4.2"),
                             "none",
-                            "this device's values for `${value:name}`, in a file with [workers](../operating/workers.md#values-that-differ-by-device)",
+                            "values that replace `${value:name}` on this device, when using [workers](../operating/workers.md#values-that-differ-by-device)",
                             "vars",
                             "variables"),
                     Key.of(
                             "allow",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_MICROSERVICES, "[recorder]"),
                             "none",
-                            "local microservices that the device may send to, besides those set by `aionctl device allow`. A master sets this for each worker"),
+                            "local microservices that the remote device may send to, besides those from `aionctl device allow`. A master sets this for each worker"),
                     Key.of(
                             "publicKey",
                             new Text(TextRules.PUBLIC_KEY),
                             "none",
-                            "trusts the device with this public key, without `aionctl device join`. A master sets this for workers that exchange kanban")));
+                            "the remote device's public key, trusted without `aionctl device join`. A master sets this for workers that exchange kanban")));
 
     public static final Group FILE = GuessedKeys.group(
             "the file",

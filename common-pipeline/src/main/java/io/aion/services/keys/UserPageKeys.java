@@ -38,7 +38,7 @@ public final class UserPageKeys {
     private static final TextRule FOLDER = TextRule.of(
             "[^./\\u0000][^/\\u0000]*(/[^./\\u0000][^/\\u0000]*)*/?",
             512,
-            "a subfolder of the folder of services.yml, without '.' at the start of a name",
+            "a non-hidden subfolder of the folder containing services.yml",
             "pages/desk");
 
     private static final TextRule IP_ADDRESS =
@@ -74,7 +74,7 @@ public final class UserPageKeys {
                             "bind"),
                     Key.of(
                             "nodePort",
-                            new WholeNumber(30_000, 32_767, "these are the node ports of Kubernetes"),
+                            new WholeNumber(30_000, 32_767, "this is the NodePort range of Kubernetes"),
                             "none",
                             "on Kubernetes, allows remote access at this port of each node, regardless of `listen`"),
                     Key.of(

@@ -162,8 +162,8 @@ public final class IndentationCheck {
                     faults.error(
                             keyPosition(entry),
                             "unknown key " + quotedKey(entry) + " in " + current.label(),
-                            "its keys are " + knownKeys + ". If it belongs in " + owner.label()
-                                    + ", it needs more indentation");
+                            "the valid keys are " + knownKeys + ". If this key belongs in " + owner.label()
+                                    + ", indent it further");
                 } else {
                     faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it further");
                 }
@@ -227,7 +227,7 @@ public final class IndentationCheck {
             faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it less");
             return true;
         }
-        String hint = "indent it less; if it belongs in " + current.label() + ", put quotes around the key";
+        String hint = "indent it less. If it really belongs in " + current.label() + ", put quotes around the key instead";
         boolean expectsUpperCase = ShapeMatcher.isUpperCase(map.nameRule().example());
         if (expectsUpperCase
                 && !isFirst

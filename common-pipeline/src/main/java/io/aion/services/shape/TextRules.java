@@ -82,7 +82,7 @@ public final class TextRules {
     public static final TextRule METADATA_FIELD = TextRule.of(
             "[^.\\u0000]+(\\.[^.\\u0000]+)*",
             1_000,
-            "a field of the metadata: keys with dots between them",
+            "a metadata field, with dots between nested keys",
             "person.id");
 
     public static final TextRule IMAGE_TAG =
@@ -135,7 +135,7 @@ public final class TextRules {
         if (text.isEmpty()) {
             return "is empty";
         }
-        return Character.isDigit(text.charAt(0)) ? "begins with a digit; names of environment variables must not" : "";
+        return Character.isDigit(text.charAt(0)) ? "begins with a digit, which is not allowed for an environment variable" : "";
     }
 
     private static String explainInvalidMemory(String text) {

@@ -61,7 +61,7 @@ public final class LostWorkersCheck {
                     "no worker matches '" + target + "', so this change would stop '" + name + "' on "
                             + oldDevices.getFirst()
                             + (oldDevices.size() > 1 ? " and " + (oldDevices.size() - 1) + " more" : ""),
-                    "correct targetNode. If this is intended, first apply the file without this microservice");
+                    "correct targetNode. If you do want to stop the microservice there, first remove it from the file and apply that change");
         }
     }
 }

@@ -62,7 +62,7 @@ public final class LimitedParser implements Parser {
                 if (++aliasCount > MAX_ALIASES) {
                     throw new InvalidYamlException(
                             position,
-                            "the file has more than " + MAX_ALIASES + " aliases (*" + alias.getAnchor() + ")",
+                            "the file has more than " + MAX_ALIASES + " YAML aliases, such as *" + alias.getAnchor(),
                             "replace the aliases with their values");
                 }
             }

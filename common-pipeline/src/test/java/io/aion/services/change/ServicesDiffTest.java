@@ -116,16 +116,16 @@ class ServicesDiffTest {
         String keep = "a: {readyMade: {compute: {by: m, keep: {order: null, lot: null}}}}";
         String alarm = "a: {scale: 2, readyMade: {alarm: {by: m, when: hot}}}";
 
-        assertThat(loss(keep, "b: {}")).containsExactly("the rule 'a' is removed with its kept fields");
-        assertThat(loss(keep, alarm)).containsExactly("the rule 'a' restarts without its kept fields");
+        assertThat(loss(keep, "b: {}")).containsExactly("with this change, the rule 'a' is removed with its stored 'keep' values");
+        assertThat(loss(keep, alarm)).containsExactly("with this change, the rule 'a' restarts without its stored 'keep' values");
         assertThat(loss(keep, keep.replace(", lot: null", "")))
-                .containsExactly("the rule 'a' forgets the values that 'keep' has stored for lot");
+                .containsExactly("with this change, the rule 'a' loses the values that 'keep' has stored for these fields: lot");
         assertThat(loss(alarm, alarm.replace("by: m", "by: n")))
-                .containsExactly("the rule 'a' clears its raised and shelved alarms");
+                .containsExactly("with this change, the rule 'a' clears its raised and shelved alarms");
         assertThat(loss(alarm, alarm.replace("2", "1")))
                 .singleElement()
                 .asString()
-                .endsWith("of each instance with a number above 1");
+                .endsWith("of the removed instances, because its scale drops to 1");
         assertThat(loss(alarm, alarm.replace("hot", "warm"))).isEmpty();
         assertThat(loss(keep.replace("a: {", "b: {renamedFrom: a, "), keep)).isEmpty();
     }
