@@ -73,12 +73,12 @@ final class AlarmTrigger {
             return needsLimit ? missingNumber() : bitAlarm();
         }
         if (limit.operand().isEmpty()) {
-            return error("the limit '" + cell + "' is not a number (write it as in > 80 or = 5)");
+            return error("the limit '" + cell + "' is not a number (examples of valid limits: '> 80', '= 5')");
         }
         if (!hasOperator) {
             // A boolean rings at these limits, but a number must pass them.
             if (!mode.meaning().isOperator() && (mode.meaning().side + limit.operand()).matches("high1|low0")) {
-                warnings.accept("'" + modeCell + "' with the limit " + cell + " never raises an alarm if '" + tag
+                warnings.accept("the condition '" + modeCell + "' with the limit " + cell + " never raises an alarm if '" + tag
                         + "' is a flag sent as the number 0 or 1 (write =, > or < before the limit)");
             }
             return mode.meaning().isOperator() || !mode.meaning().side.isEmpty()
@@ -104,8 +104,8 @@ final class AlarmTrigger {
             return missingNumber();
         }
         if (cells.get("polarity") instanceof String cell && mode.meaning() != Meaning.CLEAR) {
-            warnings.accept("AION ignores the cell '" + cell + "', so the alarm is raised while '" + tag
-                    + "' is true (to change that, add a column 'Condition' with a value such as = 0 or > 80)");
+            warnings.accept("AION ignores the polarity '" + cell + "', so the alarm is raised while '" + tag
+                    + "' is true (to change that, add a column 'Condition' with a value such as '= 0' or '> 80')");
         }
         isUnstated = mode.meaning() != Meaning.SET && mode.meaning() != Meaning.CLEAR;
         cells.put("high", "0");
@@ -122,9 +122,9 @@ final class AlarmTrigger {
             return contradiction(number);
         }
         if (kind == Meaning.BIT && !isState) {
-            return error("'" + number + "' beside '" + modeCell
+            return error("the number " + number + " with the condition '" + modeCell
                     + "' is ambiguous: it may be a mask, or a bit number counted from 0 or from 1 (remove"
-                    + " it, and add the bit number to the tag, counted from 0, as in '" + tag + " bit 2')");
+                    + " it, and append the zero-based bit number to the tag, as in '" + tag + " bit 2')");
         }
         String name = cells.getOrDefault("name", tag);
         // A tag such as TANK_LL with the limit 1 is the alarm's own bit, and not the level of the tank.
@@ -140,7 +140,7 @@ final class AlarmTrigger {
                 && suffix.find()
                 && (suffix.group(1).length() > 1 || !name.equals(tag))) {
             if (isValue) {
-                warnings.accept("because of the name '" + name + "', AION reads " + number
+                warnings.accept("the name '" + name + "' ends in a level such as HI or LO, so AION reads " + number
                         + " as a limit, not as a fault code (to match exactly this value, write = " + number + ")");
             }
             compare(ConditionPhrase.of(suffix.group(1), tag).meaning(), limit);
@@ -175,11 +175,11 @@ final class AlarmTrigger {
 
     private Comparison unknownCondition() {
         return error(
-                "AION does not understand the condition '" + modeCell + "' (write it as in true, false, > 80 or = 5)");
+                "AION does not understand the condition '" + modeCell + "' (examples of valid conditions: 'true', 'false', '> 80', '= 5')");
     }
 
     private Comparison missingNumber() {
-        return error("the row has no number to compare with (add a limit, as in > 80 or = 5)");
+        return error("the row has no number to compare with (add a limit such as '> 80' or '= 5')");
     }
 
     private Comparison contradiction(String limit) {

@@ -146,7 +146,7 @@ public final class LimitsFile extends ListFile {
         if (isTruncated && lastRowLine <= previousLineCount) {
             error(
                     lastRowLine,
-                    "the file ends within this row, so it may be only partly saved (if it is complete, add a line break)");
+                    "this last row has no line break, so the file may be only partly saved (if the row is complete, add a line break)");
         }
     }
 
@@ -231,7 +231,7 @@ public final class LimitsFile extends ListFile {
         } else if (read(content, LimitColumns.HEADERS, headerTest) == 0) {
             error(
                     1,
-                    "no line has the headers 'tag' and 'low', 'high' or 'text' (add these headers, and save the file as CSV)");
+                    "no line has the headers that AION needs: 'tag', and at least one of 'low', 'high' and 'text' (add them, and save the file as CSV)");
         } else if (limitsByMachine.isEmpty() && errors().isEmpty()) {
             warning(1, "the file has no limits");
         }
@@ -239,7 +239,7 @@ public final class LimitsFile extends ListFile {
             warning(
                     extremePriorityLine,
                     "AION treats the lowest number as the highest priority, but lists from Ignition SCADA use 4 for the highest"
-                            + " (write high, medium or low instead)");
+                            + " (replace the priority numbers with high, medium or low)");
         }
         // A disabled row becomes a limit without bounds. For that row's machine, it overrides a row that applies to all
         // machines.
@@ -260,7 +260,7 @@ public final class LimitsFile extends ListFile {
         format.readHeader(indexes, header, header.stream().map(this::headerKey).toList());
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
-            warning(1, "'" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
+            warning(1, "the hysteresis column '" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
         }
     }
 

@@ -88,7 +88,7 @@ final class AlarmSettings {
         expiry = Expiry.of(settings);
         if (expiry.afterMillis() > 0 && expiry.afterMillis() <= delayMillis) {
             settings.addError(
-                    "'forgetAfter' is too short: the rule would forget a pending alarm before raising it",
+                    "'forgetAfter' is too short: the rule would discard its state while it is still waiting to raise the alarm",
                     "make it longer than '" + (hasSilence ? "silence" : "for") + "'",
                     Expiry.SETTING);
         }

@@ -155,7 +155,7 @@ public record Coverage(int limits, List<BlindSpot> blind, Set<String> devicesOfW
 
     /** Returns the reason for a limit whose tag can't violate these sides. */
     public static String unreachableReason(List<String> sides) {
-        return "no value of its type can violate the " + String.join(" or ", sides) + " limit";
+        return "no value of the tag's data type can violate the " + String.join(" or ", sides) + " limit";
     }
 
     /** Returns how many limits are being checked. */
@@ -199,16 +199,16 @@ public record Coverage(int limits, List<BlindSpot> blind, Set<String> devicesOfW
                 blind.add(
                         new BlindSpot(machine, "", tags.size(), "waiting", "waiting for the next full reading", false));
             } else if (mark == LastReading.MISSING) {
-                String reason = "its readings lack this tag; check the spelling and the tag list";
+                String reason = "the incoming readings lack this tag; check the spelling and the tag list";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "missing", reason, true)));
             } else if (mark == LastReading.STALE) {
                 tags.forEach(tag ->
                         blind.add(new BlindSpot(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
             } else if (mark == LastReading.UNREADABLE) {
-                String reason = "its limit has no direction, and the tag is analog; put >, < or = before the limit";
+                String reason = "the tag is an analog value, so its limit needs a comparison operator; put >, < or = before the limit";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "unreadable", reason, true)));
             } else if (mark == LastReading.DEPENDENT) {
-                String reason = "the tag of its condition or limit is bad or missing";
+                String reason = "this limit depends on another tag, whose value is invalid or missing";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "dependent", reason, true)));
             } else {
                 // The mark is NULL or INVALID. If it applies to all tags, report them as one entry. For example, an

@@ -151,7 +151,7 @@ final class FieldTally {
         if (copyOfStateMillis().size() >= MAX_STATES && !copyOfStateMillis().containsKey(Metadata.toText(value))) {
             throw new RuleRefusalException(
                     field + " has had " + MAX_STATES
-                            + " different values in this window, the limit for 'seconds'; use a compute rule to map them to a few states");
+                            + " different values in this time window, which is the limit for the function 'seconds'. Use a compute rule to map them to fewer values");
         }
     }
 

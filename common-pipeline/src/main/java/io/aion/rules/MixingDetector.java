@@ -71,7 +71,7 @@ public final class MixingDetector {
                     && lastOrigins.put(List.of(series, field), origin) instanceof Origin previous
                     && previous.differsFrom(origin)) {
                 alertText =
-                        "the rule mixes '%s' of %s and %s, so one value can hide the other. Keep them apart with 'by'. If mixing is intended, write combine: yes"
+                        "the rule mixes '%s' of %s and %s, so a value from one source can hide a value from the other. Set 'by' to a field that identifies the source. If mixing is intended, write 'combine: yes'"
                                 .formatted(
                                         field,
                                         Metadata.truncate(previous.displayName()),

@@ -175,8 +175,8 @@ public final class RuleState {
         // that case, refuse only further growth.
         if (newCount > Math.max(MAX_ENTRIES, entries.size())) {
             throw new RuleRefusalException(
-                    "the rule already tracks " + MAX_ENTRIES + " values of 'by', which is its limit;"
-                            + " choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
+                    "the rule already tracks " + MAX_ENTRIES + " values of 'by' (the field that it groups by), which is its limit."
+                            + " Choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
                             + " If the rule uses 'limits', divide that CSV file among several alarm rules");
         }
         if (newBytes > MAX_BYTES) {

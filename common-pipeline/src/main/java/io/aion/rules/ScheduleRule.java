@@ -78,7 +78,7 @@ final class ScheduleRule implements Rule {
     @Override
     public Step receive(RuleState state, RuleInput input, long now) {
         throw new RuleRefusalException(
-                "a schedule does not accept kanban; send the kanban to the microservice that follows the schedule");
+                "a schedule does not accept kanban; send the kanban directly to a microservice in the schedule's 'nextService'");
     }
 
     /** Emits one kanban for the latest scheduled time, even if several have been missed. */

@@ -31,7 +31,7 @@ public record TagPath(String tag, String field, @Nullable TagPath word, int bit,
      */
     private static final int WORD_BITS = 16;
 
-    private static final Limit.Unknown NO_SUCH_BIT = new Limit.Unknown("its word has no such bit");
+    private static final Limit.Unknown NO_SUCH_BIT = new Limit.Unknown("the tag's value does not contain this bit");
 
     /** Parses the name of a tag. */
     public static TagPath of(String tag) {

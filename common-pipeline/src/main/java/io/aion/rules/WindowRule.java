@@ -147,9 +147,9 @@ final class WindowRule implements Rule {
             return addToSeries(state, EARLIER_PREFIX + entryName, input, now);
         } else if (isLate) {
             throw new RuleRefusalException(
-                    "the kanban is late: its time is " + RuleTimeFormat.format(time) + ", and the windows until "
+                    "the kanban is late: its time is " + RuleTimeFormat.format(time) + ", but the time windows up to "
                             + RuleTimeFormat.format(windows.closedUntil)
-                            + " are closed. To accept later kanban, increase 'wait'",
+                            + " are closed. To allow a longer delay, increase the rule's 'wait' setting",
                     state.planUpdate(entryName, SourceClock.KEY, clock.stateToStore()));
         }
         windows.group = new HashMap<>(series.groupIn(input.metadata()));

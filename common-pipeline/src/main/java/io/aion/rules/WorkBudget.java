@@ -47,11 +47,11 @@ public final class WorkBudget {
     public void check() {
         if (growthBytes > MAX_GROWTH_BYTES) {
             throw new RuleRefusalException("the kanban would grow by more than " + (MAX_GROWTH_BYTES >> 20)
-                    + " MiB in this rule and the rules that follow. "
+                    + " MiB while this rule and the following rules process it. "
                     + (splitParts > 1
-                            ? "'split' copies all other fields into each output. Filter with 'where', remove fields with 'drop'"
-                                    + " in an earlier compute rule, or check the tags with an alarm that has 'limits'"
-                            : "Put large data in a file"));
+                            ? "'split' creates one kanban per list element, each with a copy of every field except the list."
+                                    + " Filter the elements with 'where', or remove large fields with 'drop' in an earlier compute rule"
+                            : "Put large data in a file instead of the metadata"));
         }
         if (splitParts > MAX_SPLIT_PARTS) {
             throw new RuleRefusalException("'split' would turn this kanban into more than " + MAX_SPLIT_PARTS
@@ -60,7 +60,7 @@ public final class WorkBudget {
         if (steps > MAX_STEPS) {
             throw new RuleRefusalException(
                     "processing the kanban takes more than " + MAX_STEPS
-                            + " steps to evaluate in this rule and the rules that follow. Compute values that all list elements share in a rule before 'split'");
+                            + " steps to evaluate in this rule and the rules that follow. If you use 'split', move calculations that are the same for every list element to an earlier rule");
         }
     }
 }

@@ -32,7 +32,7 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
                 && ExpressionLinter.isLiteral(leftNode)
                 && ExpressionLinter.isLiteral(rightNode)) {
             throw new UncomputableException(
-                    "'" + left + "' in quotes is a text; for the field, use backticks: `" + left + "`");
+                    "'" + left + "' in quotes is a text, not a field. To refer to the field, use backticks: `" + left + "`");
         }
         return switch (operator) {
             case "=" -> isAmong(left, List.of(right));

@@ -88,7 +88,7 @@ public final class TimeFunctions {
         }
         if (text.matches("[0-9]{5,}")) {
             throw new UncomputableException(
-                    "$toMillis needs a format string to parse a text of digits, such as '[Y0001][M01][D01]'");
+                    "$toMillis needs a format string such as '[Y0001][M01][D01]' to parse a text that has only digits");
         }
         // Without a picture, the text is in ISO 8601. If it has no offset, parse it as UTC and then reinterpret it.
         try {

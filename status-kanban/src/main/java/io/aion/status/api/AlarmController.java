@@ -323,7 +323,7 @@ public final class AlarmController {
             case null, default ->
                 throw ProblemException.badRequest(
                         "'" + rule.name() + "' keeps a separate state for each value of the field '" + field
-                                + "'; specify the value that you mean");
+                                + "'; specify the value of that field in the request");
         };
     }
 

@@ -161,7 +161,7 @@ final class LeftoverWatch {
                                 rule.instance(),
                                 RuleTrouble.Cause.UPSTREAM,
                                 "kanban for this rule are waiting in the queue " + queue
-                                        + " after a change of services.yml, until AION has moved them to their new queue; see: aionctl get services"));
+                                        + " because services.yml changed. AION has not yet moved them to their new queue; see: aionctl get services"));
     }
 
     /**

@@ -83,7 +83,7 @@ public final class SnapshotScheduler implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             // The health check already reports that Redis is unreachable.
-            LOG.debug("could not save a snapshot, so dry runs will start from an earlier one: {}", e.toString());
+            LOG.debug("could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}", e.toString());
         }
     }
 

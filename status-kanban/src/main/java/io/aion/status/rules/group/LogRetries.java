@@ -43,7 +43,7 @@ final class LogRetries implements AutoCloseable {
             var _ = buffers.computeIfAbsent(rule, _ -> newBuffer())
                     .add(bytes, message)
                     .exceptionally(failure -> {
-                        LOG.warn("could not write kanban of {} to the log: {}", rule.service(), failure.getMessage());
+                        LOG.warn("could not write kanban of the rule {} to the kanban log: {}", rule.service(), failure.getMessage());
                         return null;
                     });
         }

@@ -55,7 +55,7 @@ final class PoisonKanbanDetector {
             hasFoundPoison |= !isAllowed;
             return isAllowed;
         } catch (DataAccessException e) {
-            stopCounting(e);
+            stopCounting(rule, e);
             return true;
         }
     }
@@ -67,7 +67,7 @@ final class PoisonKanbanDetector {
                 store.forgetAttempts(rule, idOf(delivery));
             }
         } catch (DataAccessException e) {
-            stopCounting(e);
+            stopCounting(rule, e);
         }
     }
 
@@ -76,9 +76,10 @@ final class PoisonKanbanDetector {
         return hasFoundPoison;
     }
 
-    private void stopCounting(DataAccessException cause) {
+    private void stopCounting(Instance rule, DataAccessException cause) {
         LOG.debug(
-                "could not record a delivery attempt; attempts are not counted until these rules restart: {}",
+                "could not update a kanban's retry count in Redis. Until the rule {} restarts, AION can't detect a kanban that keeps crashing it: {}",
+                rule.service(),
                 cause.toString());
         enabled = false;
     }

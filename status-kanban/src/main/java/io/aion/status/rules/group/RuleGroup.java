@@ -326,7 +326,7 @@ public final class RuleGroup implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("{} has not answered: {}", thread.getName(), e.toString());
+            LOG.debug("the thread {} did not respond to a request: {}", thread.getName(), e.toString());
         }
         pendingCalls.remove(task);
         return Optional.empty();
