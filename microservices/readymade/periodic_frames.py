@@ -120,7 +120,7 @@ class FrameRate:
             )
             hint = "'aionctl top' shows where kanban wait. Speed that service up, or raise 'every'"
             # QueueHealth in status-kanban replaces "a later service" with the reader's name. LiveBoard makes this text a warning.
-            self.fault = f"a downstream service is too slow, so only {self._sent} of {self._captured} frames were sent; {hint}" if is_slowed else ""
+            self.fault = f"a later service is too slow, so only {self._sent} of {self._captured} frames were sent; {hint}" if is_slowed else ""
             self._period_start, self._captured, self._sent = now, 0, 0
 
     def _is_reader_busy(self) -> bool:

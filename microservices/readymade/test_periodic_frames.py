@@ -74,7 +74,7 @@ def test_a_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_ready_made(
         [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
     ):
         here, id = aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port), ids.first_id(0)
-        assert "a downstream service is too slow, so only 3 of 30 frames" in fault(here, 3, 10)
+        assert "a later service is too slow, so only 3 of 30 frames" in fault(here, 3, 10)
         assert not fault(here, 3, 1) and not fault(here, 100, 4) and not fault(here, 3, 10, reading=False)
         for readers, seconds, excused in (2, 60, False), (1, -60, False), (1, 60, True):
             trail = Trail(id=id, flow=id, service="gate")
