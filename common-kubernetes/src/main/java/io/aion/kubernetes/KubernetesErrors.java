@@ -25,7 +25,7 @@ public final class KubernetesErrors {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
                 return "Kubernetes can't be reached: " + cause;
             }
-            return "Kubernetes refuses it: " + statusOf(e);
+            return "Kubernetes rejected the request: " + statusOf(e);
         }
         return String.valueOf(error.getMessage());
     }

@@ -185,7 +185,7 @@ public final class LeaseLeadership implements Leadership {
         if (heldLease.isHeld()) {
             heldLease = heldLease.afterLoss();
             LOG.warn(
-                    "this {} is no longer active: {}. Instances keep running, and kanban keep flowing",
+                    "this {} is no longer active: {}. Microservices keep running, and kanban are still delivered",
                     settings.service(),
                     reason);
             onChange.run();
@@ -217,7 +217,7 @@ public final class LeaseLeadership implements Leadership {
                 if (e instanceof KubernetesClientException apiError
                         && apiError.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     LOG.info(
-                            "there is no pod named {} to label as the leader, so no Kubernetes Service routes to this {}",
+                            "could not set the leader label, because there is no pod named {}. No Kubernetes Service will route requests to this {}",
                             name(),
                             settings.service());
                     labelledTerm = term;

@@ -45,8 +45,8 @@ final class KeepAliveResponse {
                 out.write(' ');
                 out.flush();
             } catch (ExecutionException e) {
-                log.error("a sweep failed", e.getCause());
-                throw new IOException("the sweep failed", e);
+                log.error("a file cleanup failed", e.getCause());
+                throw new IOException("the file cleanup failed", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

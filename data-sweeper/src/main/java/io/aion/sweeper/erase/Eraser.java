@@ -184,7 +184,7 @@ public final class Eraser implements AutoCloseable {
         Path marker = stateDir.resolve("restored");
         if (Files.exists(marker)) {
             log.info(
-                    "a backup was restored, so AION repeats {} erasures of personal data that the backup may contain",
+                    "a backup was restored and may contain personal data that was already erased, so AION repeats {} erasures",
                     reopenAll());
             Files.delete(marker);
         }
@@ -223,7 +223,7 @@ public final class Eraser implements AutoCloseable {
         if (requestTimes.isInFuture(erasure)) {
             attempt.retryReasons()
                     .add(
-                            "the clock was set back after the erasure was requested. AION repeats the erasure until the clock reaches the request's timestamp");
+                            "the clock was set back after the erasure was requested. To miss no data, AION repeats the erasure until the clock has caught up with the time of the request");
         }
         if (dryRun) {
             return erasure.withAttempt(

@@ -117,7 +117,7 @@ final class ErasureAttempt {
         notifiedDevices.stream()
                 .filter(device -> !listedDevices.contains(device))
                 .forEach(device -> unerasable.add("device " + device
-                        + " may still have some of the data, but is no longer in services.yml; run the erasure there"));
+                        + " may still have some of the data, but is no longer in services.yml. Run the same 'aionctl erase' command on that device"));
         notices.devicesWithPendingNotices(
                         notifiedDevices.stream().filter(listedDevices::contains).toList())
                 .forEach(
@@ -163,14 +163,14 @@ final class ErasureAttempt {
             if (needsOldFilesNote && logStart != null) {
                 unerasable.add(
                         OLD_FILES_NOTE_PREFIX + logStart.truncatedTo(ChronoUnit.SECONDS)
-                                + " refer to were not erased. AION finds files through the kanban log, which starts at that time. Erase the older files with 'aionctl erase service'");
+                                + " used have not been erased. AION finds a person's files through the kanban log, and the log has no kanban from before that time. Erase the older files with 'aionctl erase service'");
             }
             for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {
                 eraseBatch(batch);
             }
             if (page.more()) {
                 retryReasons.add(
-                        "the kanban log has more matching kanban than AION erases at once; the rest follow automatically");
+                        "the kanban log has too many matching kanban to erase in one batch. AION will erase the rest automatically");
             }
             cursor = page.next();
         } while (!cursor.isEmpty());

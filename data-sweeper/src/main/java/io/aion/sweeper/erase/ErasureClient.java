@@ -40,7 +40,7 @@ public final class ErasureClient {
         try (ServiceResponse response = request.send()) {
             return response.orThrow().readJson(type);
         } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
-            throw new IOException(target.serviceName() + " does not answer", e);
+            throw new IOException(target.serviceName() + " did not respond", e);
         } catch (IOException e) {
             throw new IOException(target.serviceName() + " can't erase the data now: " + e.getMessage(), e);
         }

@@ -141,7 +141,7 @@ public final class ErasureNotices implements AutoCloseable {
                     }
                 }
             } catch (TimeoutException e) {
-                throw new IOException("RabbitMQ does not answer", e);
+                throw new IOException("RabbitMQ did not respond", e);
             }
         }
         return pending;

@@ -20,7 +20,7 @@ public enum FileVerdict {
     /** The file may be deleted on a full disk, but its space is not needed now. */
     ROOM(false, "kept until the disk is full"),
     /** The file is below the minimum age for any deletion. */
-    YOUNG(false, "too young"),
+    YOUNG(false, "too new to delete"),
     /** The file is among the newest, which the rule's {@code keepLast} protects. */
     LAST(false, "protected by keepLast"),
     /** The file's rule is not due in this sweep. */

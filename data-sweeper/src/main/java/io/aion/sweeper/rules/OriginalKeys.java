@@ -50,10 +50,10 @@ final class OriginalKeys {
     // and an example.
     private static final Text NAME = new Text(TextRule.of("[^\\u0000]+", 255, "a name", "image"));
     private static final Text SUFFIX = new Text(TextRule.of("[^/*?\\u0000]+", 255, "the end of a file's name", "jpg")
-            .withReason(text -> text.matches(".*[*?].*") ? "has a '*' or '?', but is only the end of a name" : ""));
+            .withReason(text -> text.matches(".*[*?].*") ? "must be a plain file name suffix, without the wildcards '*' and '?'" : ""));
     private static final Text MICROSERVICE =
             new Text(TextRule.of("[^/\\u0000][^\\u0000]*", 255, "the name of a microservice", "camera")
-                    .withReason(text -> text.startsWith("/") ? "begins with '/', but is not a path" : ""));
+                    .withReason(text -> text.startsWith("/") ? "must be a microservice name, not a path that starts with '/'" : ""));
     private static final Text TIME_OF_DAY = new Text(TextRule.of(
             "([01]?[0-9]|2[0-3]):[0-5]?[0-9]:[0-5]?[0-9]",
             8,
@@ -76,23 +76,23 @@ final class OriginalKeys {
     private static final Group EXCLUSION = new Group(
             "an entry of " + EXCLUSIONS_KEY,
             List.of(
-                    Key.of("microservice", MICROSERVICE, "all", "whose files stay", "name", "service"),
+                    Key.of("microservice", MICROSERVICE, "all", "microservice to protect", "name", "service"),
                     suffixes(SUFFIX_KEYS.getFirst()),
                     suffixes(SUFFIX_KEYS.getLast()),
                     Key.of(
                             "fileName",
                             new ListOf(SUFFIX, MAX_ITEMS, "['a.jpg']"),
                             "all",
-                            "files that stay",
+                            "files to keep",
                             "fileNames")),
             true);
 
     private static final Group SCHEDULE = new Group(
             SCHEDULE_KEY,
             List.of(
-                    Key.of("sweepStartType", new Choice(List.of("alarm", "interval")), "alarm", "what starts a sweep"),
+                    Key.of("sweepStartType", new Choice(List.of("alarm", "interval")), "alarm", "trigger for file cleanups"),
                     Key.of("sweepCheckInterval", milliseconds(1), "600000", "pause between two file cleanups"),
-                    Key.of("sweepCheckAlarm", TIME_OF_DAY, "00:00:00", "time of day of the sweep")),
+                    Key.of("sweepCheckAlarm", TIME_OF_DAY, "00:00:00", "time of the daily file cleanup")),
             true);
 
     private static final ListOf SCHEDULE_LIST =
@@ -110,7 +110,7 @@ final class OriginalKeys {
                 keyName,
                 new ListOf(SUFFIX, MAX_ITEMS, "[jpg, png]"),
                 "none",
-                "how the names of the files end",
+                "file name suffixes to match",
                 "extension");
     }
 
@@ -150,7 +150,7 @@ final class OriginalKeys {
                         new ListOf(EXCLUSION, MAX_ITEMS, "- {microservice: camera, fileExtention: [jpg]}"),
                         "none",
                         "the files that are never deleted"),
-                Key.of(SCHEDULE_KEY, scheduleShape, "each day at midnight", "when files are swept"));
+                Key.of(SCHEDULE_KEY, scheduleShape, "each day at midnight", "schedule of file cleanups"));
     }
 
     static void check(Fields file, Faults faults) {
@@ -160,15 +160,15 @@ final class OriginalKeys {
                 && !file.invalidKeys().contains("database")) {
             faults.warning(
                     targets.getFirst().position(),
-                    "this file has no 'database' key. The original data-sweeper keeps the files listed in its MySQL database, but without this key AION may delete them",
-                    "add 'database' with the values of the original data-sweeper's MYSQL_* environment variables. If you have no such database, rewrite these entries under the key 'rules'");
+                    "this file uses '" + TARGETS_KEY + "' from aion-core (AION's predecessor), but has no 'database' key. aion-core never deletes files that are listed in its MySQL database. Without 'database', AION can't read that list and may delete those files",
+                    "add 'database' with the values of aion-core's MYSQL_* environment variables. If you have no such database, replace '" + TARGETS_KEY + "' with 'rules'");
         }
         for (Fields target : targets) {
             if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {
                 faults.error(
                         target.position(),
-                        "the entry does not specify which files it matches",
-                        "add fileExtention: [jpg]");
+                        "this entry of '" + TARGETS_KEY + "' does not specify which files to delete",
+                        "add the file extensions, such as fileExtention: [jpg]");
             }
         }
     }

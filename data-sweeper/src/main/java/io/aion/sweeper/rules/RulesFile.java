@@ -146,7 +146,7 @@ public final class RulesFile {
                     Key.required(
                             "password",
                             SECRET_REFERENCE,
-                            "add '${secret:factory}', and write the password to AION_HOME/secrets/factory"),
+                            "set it to '${secret:factory}', and write the password to the file AION_HOME/secrets/factory"),
                     Key.of(
                             "publicKey",
                             SECRET_REFERENCE,
@@ -242,7 +242,7 @@ public final class RulesFile {
                 faults.error(
                         rule.position(),
                         "the rule has both 'unusedFor' and '" + String.join("', '", conflicts) + "'",
-                        "use 'unusedFor' in a rule of its own: it is based on a file's last use, while the other limits are based on the last write");
+                        "move 'unusedFor' to a separate rule. 'unusedFor' counts from a file's last use, but the other limits are based on its last write");
             }
             if (!has(rule, "folder") && !has(rule, "service") && !has(rule, "pattern")) {
                 faults.error(

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileEraser {
 
     private static final Predicate<TreeWalker.Entry> MATCH_ALL = entry -> true;
-    private static final String MOUNT_MESSAGE = "files behind a mount point were not erased; add the mount point to"
+    private static final String MOUNT_MESSAGE = "files under a mount point were not erased. Add the mount point to"
             + " personalData.folders in services.yml, or delete the files manually";
 
     private final Path home;
@@ -130,7 +130,7 @@ public final class FileEraser {
         public void eraseFolders(String service, List<String> folders, Predicate<TreeWalker.Entry> filter) {
             if (folders.isEmpty()) {
                 addUnerasable("all files of " + service
-                        + " were kept, because its personalData.folders list in services.yml is empty");
+                        + " were kept instead of being erased, because its personalData.folders list in services.yml is empty");
             }
             RuleScope.Service serviceScope = new RuleScope.Service(service);
             String[] names = home.resolve(RuleScope.DATA).toFile().list();

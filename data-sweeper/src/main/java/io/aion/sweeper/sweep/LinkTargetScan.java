@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class LinkTargetScan implements TreeWalker.Visitor<String> {
 
     static final String FILE_FOUND_MESSAGE =
-            "a file was not erased, because AION does not follow symbolic links. List the links with 'find AION_HOME/Data -type l', and delete the personal data behind them manually";
+            "a file was not erased, because AION does not follow symbolic links. List the links with 'find AION_HOME/Data -type l', and manually delete the personal data that they point to";
     static final String UNREADABLE_MESSAGE =
-            "a folder behind a symbolic link can't be read. List the links with 'find AION_HOME/Data -type l', and delete the personal data behind them manually";
+            "AION could not read a folder that a symbolic link points to, so personal data may remain there. List the links with 'find AION_HOME/Data -type l', and manually delete the personal data that they point to";
 
     /** Every ext4 disk has this folder. Only root can read it, and no microservice writes to it. */
     static final String LOST_AND_FOUND = "/lost+found";

@@ -217,7 +217,7 @@ public final class Sweeper implements AutoCloseable {
                 sweepClock.save(now);
             }
         } catch (RuntimeException e) {
-            log.error("a sweep failed; AION will retry", e);
+            log.error("a file cleanup failed; AION will retry", e);
         }
     }
 
@@ -236,7 +236,7 @@ public final class Sweeper implements AutoCloseable {
         fullDiskPause.start(usedPercent, steadyClock.now().plus(pause));
         if (result.files() == 0 && !wasUnableToFreeSpace) {
             log.warn(
-                    "the disk of {} is full, and no rule allows deleting a file; run 'aionctl sweep plan' to see why",
+                    "the disk that holds {} is full, and no cleanup rule allows AION to delete any file. Run 'aionctl sweep plan' to see why",
                     home);
         }
         wasUnableToFreeSpace = result.files() == 0;

@@ -37,7 +37,7 @@ public final class IgnoreTableReader {
     private static final String PUBLIC_KEY_ERROR = "RSA public key";
 
     private static final String PUBLIC_KEY_HINT =
-            "the server requires the full password, which AION sends only when encrypted with the server's public key."
+            "AION needs the MySQL server's public key to send the password encrypted."
                     + " Copy public_key.pem from MySQL's data directory to AION_HOME/secrets/mysql-key, and add publicKey: '${secret:mysql-key}'"
                     + " to 'database'";
 

@@ -53,7 +53,7 @@ public final class DataPaths {
             dataFolders.add(home.toRealPath().resolve(RuleScope.DATA));
             dataFolders.add(data.toRealPath());
         } catch (IOException e) {
-            log.trace("{} is not there yet", data);
+            log.trace("{} does not exist yet", data);
         }
         references = new FileReferences(
                 List.copyOf(dataFolders), LinkedFolders.scan(home).targets());
@@ -109,9 +109,9 @@ public final class DataPaths {
                         .resolve(file)
                         .normalize();
                 if (!file.isEmpty() && dataFolders.stream().noneMatch(path::startsWith) && Files.exists(path)) {
-                    return "a file listed in an erased kanban was not erased, because it is outside "
+                    return "a file listed in an erased kanban was not erased, because the file is outside "
                             + home.resolve(RuleScope.DATA)
-                            + ". AION does not record the file's name. Check where your microservices write outside that folder, and delete the file manually";
+                            + ". AION does not record the file's name. Find out which other folders your microservices write to, and delete the file there manually";
                 }
             } catch (InvalidPathException e) {
                 // An invalid path cannot refer to a file.

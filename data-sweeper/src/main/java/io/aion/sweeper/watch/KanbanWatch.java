@@ -100,7 +100,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         return state.unseenBefore()
                         .filter(date -> writtenAt <= date || isInFuture)
                         .isPresent()
-                ? "an older kanban that AION could not inspect may still be queued and need the file"
+                ? "an older kanban may still be queued and need the file; AION does not know which files that kanban uses"
                 : "";
     }
 
@@ -129,7 +129,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
                 .map(
                         date -> "AION does not know which files are needed by kanban sent before "
                                 + Instant.ofEpochMilli(date).truncatedTo(ChronoUnit.SECONDS)
-                                + ". Older files are kept until these kanban are processed and the dead-letter queues are empty (see 'aionctl dead')")
+                                + ". AION therefore keeps all files from before that time until those kanban are processed and the dead-letter queues are empty (see 'aionctl dead')")
                 .orElse("");
     }
 

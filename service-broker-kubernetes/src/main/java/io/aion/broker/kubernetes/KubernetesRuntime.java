@@ -196,7 +196,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (launch instanceof PodLaunch podLaunch) {
             return podLaunch;
         }
-        throw new IllegalArgumentException("the Kubernetes runtime can start only pods, not " + launch);
+        throw new IllegalArgumentException("internal error: AION runs microservices as Kubernetes pods here, but was asked to start a local process");
     }
 
     @Override
@@ -205,7 +205,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         Optional<ObservedRun> existing = findObserved(id);
         if (pendingRequests.containsKey(id)
                 || existing.filter(observedRun -> observedRun.run().isAlive()).isPresent()) {
-            throw new IllegalStateException(id + " runs already");
+            throw new IllegalStateException(id + " is already running");
         }
         String endedRunId =
                 existing.map(observedRun -> observedRun.run().runId()).orElse("");

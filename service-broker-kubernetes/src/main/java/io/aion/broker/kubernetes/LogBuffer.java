@@ -42,7 +42,7 @@ final class LogBuffer extends OutputStream {
             throw new IOException("interrupted", e);
         }
         if (closed || pending.size() > CAPACITY_BYTES) {
-            throw new IOException("nobody reads on");
+            throw new IOException("the client has stopped reading the pod's log");
         }
         pending.write(bytes, offset, length);
     }

@@ -77,7 +77,7 @@ final class ReaderMover implements AutoCloseable {
             String reason = KubernetesErrors.describe(e);
             if (!reason.equals(lastError)) {
                 LOG.warn(
-                        "could not check whether connectors must be moved off an unresponsive node: {}; retrying",
+                        "could not check for unresponsive nodes whose connector pods must move to another node: {}; retrying",
                         reason);
             }
             lastError = reason;

@@ -107,8 +107,8 @@ final class RefusedNodeClients {
         try {
             if (REFUSAL.matcher(logs.apply(pod)).find() && refusedServices.add(service)) {
                 LOG.warn(
-                        "RabbitMQ seems to have refused the old Node.js client of {}. AION restarts the microservice with a compatibility script"
-                                + " in NODE_OPTIONS. If the image also sets NODE_OPTIONS, copy the image's value to 'env' in services.yml, or it is lost.",
+                        "RabbitMQ seems to have refused a connection from {}, which uses an old Node.js client library. AION restarts the microservice with a compatibility script"
+                                + " in NODE_OPTIONS. This overrides any NODE_OPTIONS set in the image. To keep the image's value, copy it to 'env' in services.yml.",
                         service);
             }
         } catch (UncheckedIOException e) {

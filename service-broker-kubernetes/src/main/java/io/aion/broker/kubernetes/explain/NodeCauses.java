@@ -44,7 +44,7 @@ final class NodeCauses {
                         cause.problem()
                                 + "; AION can't read nodes for more details, because it lacks the permission to list them",
                         cause.advice()
-                                + " To let AION read nodes, build its manifests with WITH=nodes (docs/reference/explain.md).");
+                                + " To let AION read nodes, add WITH=nodes to the make command that builds AION's manifests (docs/reference/explain.md).");
             default -> cause;
         };
     }

@@ -67,7 +67,7 @@ public final class PodCauses {
                         .or(() -> predecessor.map(pod -> new Cause(
                                 CauseCode.ENDING,
                                 instanceName + ": its pod " + pod.getMetadata().getName() + " is stopping",
-                                "Wait. Kubernetes kills the pod after its grace period. To see its output: aionctl logs "
+                                "Wait for the pod to stop. Kubernetes kills it when its termination grace period ends. To see its output: aionctl logs "
                                         + facts.id().service())));
     }
 

@@ -59,7 +59,7 @@ final class StartErrors {
                 ? Optional.of(new Cause(
                         CauseCode.COMMAND_NOT_FOUND,
                         instanceName + ": the interpreter that " + programName(missingInterpreter)
-                                + " needs is missing in its image",
+                                + " needs is missing from the container image",
                         "If the script has Windows line endings, save it with Unix line endings (LF). Otherwise add"
                                 + " the interpreter to the image."))
                 : Optional.empty();

@@ -88,7 +88,7 @@ public final class DeploymentRollback {
     /** Returns a note for the operator if the Deployment was rolled back, or else an empty string. */
     static String note(Map<String, String> annotations) {
         return annotations.containsKey(Labels.ROLLED_BACK)
-                ? "runs with its previous definition: no pod of the new one became ready in time, "
+                ? "runs with its previous definition. AION rolled back the change, because the new pod did not become ready in time: "
                         + annotations.getOrDefault(Labels.ROLLBACK_REASON, "")
                 : "";
     }

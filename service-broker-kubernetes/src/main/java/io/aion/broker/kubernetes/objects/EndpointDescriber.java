@@ -23,7 +23,7 @@ public record EndpointDescriber(String namespace, String nodeAddress) {
                 : "localhost:" + page.port() + " after `kubectl -n " + namespace + " port-forward deployment/aion-avis "
                         + page.port() + "`";
         return prefix + address
-                + ". To reach the page from other machines, give it a node port in services.yml, such as `nodePort: 30810`";
+                + ". To reach this web page from other machines, give it a node port in services.yml, such as `nodePort: 30810`";
     }
 
     /**

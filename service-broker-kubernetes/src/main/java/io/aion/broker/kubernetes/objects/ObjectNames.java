@@ -68,7 +68,7 @@ public final class ObjectNames {
             int maxLength = MAX_NAME_LENGTH - INSTANCE_SUFFIX_LENGTH - RUN_SUFFIX_LENGTH;
             if (name.length() > maxLength) {
                 return Optional.of(
-                        tooLongMessage(name, maxLength, "its Jobs are called " + name + "-001-" + MAX_RUN_NUMBER));
+                        tooLongMessage(name, maxLength, "AION adds a suffix to name its Jobs, as in " + name + "-001-" + MAX_RUN_NUMBER));
             }
         }
         if (!service.ports().isEmpty()) {
@@ -77,7 +77,7 @@ public final class ObjectNames {
                 return Optional.of(tooLongMessage(
                         name,
                         maxLength,
-                        "the microservice has ports and so gets a Service called " + name + "-001" + SERVICE_SUFFIX));
+                        "AION adds a suffix to name the Service for its ports, as in " + name + "-001" + SERVICE_SUFFIX));
             }
             if (Character.isDigit(name.charAt(0))) {
                 return Optional.of(
@@ -90,6 +90,6 @@ public final class ObjectNames {
 
     private static String tooLongMessage(String name, int maxLength, String reason) {
         return "the name '" + name + "' has " + name.length() + " characters, but Kubernetes allows " + maxLength
-                + ", because " + reason + "; use a shorter one";
+                + " here, because " + reason + ". Use a shorter name";
     }
 }

@@ -43,7 +43,7 @@ public final class PodWarnings {
         if (!service.isRule()) {
             Map<String, String> connectorSettings =
                     service.readyMade().map(ReadyMade::scalarValues).orElse(Map.of());
-            PodCompiler.findError(service).ifPresent(reason -> collector.add("can't be a pod: " + reason, ""));
+            PodCompiler.findError(service).ifPresent(reason -> collector.add("can't run on Kubernetes: " + reason, ""));
             collector.checkAddresses(file, connectorSettings);
             collector.checkFiles(settings, connectorSettings);
             collector.checkPriority();
@@ -82,7 +82,7 @@ public final class PodWarnings {
             if (LOOPBACK_ADDRESS.matcher(value).matches()) {
                 add(
                         "uses localhost in '" + key + "', but in a pod localhost reaches only that pod",
-                        "to reach another microservice that has 'ports', write $(AION_HOST_NAME), replacing NAME with its name. To reach the node, write the node's address");
+                        "to reach another microservice that has 'ports', use its host variable, such as $(AION_HOST_CAMERA) for 'camera'. To reach the node, use the node's address");
             }
         });
         if (connectorSettings.containsKey("listen")
@@ -111,13 +111,13 @@ public final class PodWarnings {
         }
         if (NamedFiles.isMountNeeded(service) && new PodStorage(podSettings, service, false).hasSeparateStorage()) {
             add(
-                    "needs the files next to services.yml, which its targetNode does not have",
+                    "needs files from the folder that contains services.yml, but that folder is not available on its targetNode",
                     "remove 'targetNode', or run that node as an AION worker device");
         }
         if (!service.fromFolder()
                 && service.command().stream().anyMatch(word -> word.matches("\\$\\(AION_SERVICES_DIR\\).*\\.py"))) {
             add(
-                    "runs a Python script, and needs an image of its own on Kubernetes",
+                    "runs a Python script, so on Kubernetes you must build a container image for it",
                     "set 'fromFolder: yes' to run it in AION's Python image instead");
         }
     }
@@ -135,8 +135,8 @@ public final class PodWarnings {
         }
         if (CyclePriority.isNeeded(service)) {
             add(
-                    "has such a short cycle time that RabbitMQ also needs real-time priority, which RabbitMQ's pod can't get",
-                    "run these microservices on a worker installed from AION's package, or use a longer cycle");
+                    "has a cycle time (the deadline for each kanban) so short that RabbitMQ needs real-time CPU priority. RabbitMQ can't get that priority in a pod, so kanban may be late",
+                    "use a longer cycle time, or run the microservices that need it outside Kubernetes, on a worker device installed from AION's package");
         }
     }
 

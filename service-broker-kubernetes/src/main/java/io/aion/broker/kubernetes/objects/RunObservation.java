@@ -204,6 +204,6 @@ public final class RunObservation {
     private static String describeFailure(JobCondition condition) {
         return condition.getType().equals("Complete")
                 ? ""
-                : "Kubernetes says: " + condition.getReason() + ", " + condition.getMessage();
+                : "Kubernetes reports: " + condition.getReason() + ", " + condition.getMessage();
     }
 }
