@@ -150,7 +150,7 @@ public final class Replicator implements AutoCloseable {
                 flush();
             } catch (DataAccessException e) {
                 log.info(
-                        "could not store the most recent kanban in the log; AION will read them again at its next start: {}",
+                        "could not store the most recent kanban in the log; AION will read them from RabbitMQ again at its next start: {}",
                         e.getMessage());
             }
         }

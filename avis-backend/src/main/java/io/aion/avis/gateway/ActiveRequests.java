@@ -23,7 +23,7 @@ final class ActiveRequests {
         if (threads.size() == limit) {
             throw ProblemException.unavailable(
                     "avis-backend is already forwarding " + limit
-                            + " API requests, which is the limit of aion.avis-backend.gateway.calls. Close a browser tab that shows AION.");
+                            + " API requests, which is the limit of aion.avis-backend.gateway.calls. Close some of AION's browser tabs, or raise the limit.");
         }
         threads.add(Thread.currentThread());
     }

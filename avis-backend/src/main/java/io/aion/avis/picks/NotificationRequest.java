@@ -40,7 +40,7 @@ final class NotificationRequest {
             request = (token.isEmpty() ? builder : builder.header("Authorization", "Bearer " + token)).build();
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "the webhook's address or token contains invalid characters after its secrets are filled in");
+                    "the webhook's address or token contains invalid characters after AION replaced the ${secret:NAME} placeholders");
         }
         // Use a new client each time: notifications are rare, and an idle client's threads wake up every few seconds.
         HttpClient client = HttpClient.newBuilder()

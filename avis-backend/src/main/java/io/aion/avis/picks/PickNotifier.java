@@ -185,7 +185,7 @@ public final class PickNotifier implements AutoCloseable {
                     || trySend(
                             state,
                             notification.rule().name(),
-                            "its webhook",
+                            "the webhook",
                             () -> NotificationRequest.post(
                                     expandSecrets(target.webhook()),
                                     expandSecrets(target.token()),
@@ -252,7 +252,7 @@ public final class PickNotifier implements AutoCloseable {
             problem = "the response had HTTP status " + status;
             // Client errors are permanent, except for a timeout and rate limiting.
             if (status / 100 == 4 && status != 408 && status != 429) {
-                LOG.warn("could not notify {} of a log line that matched the rule '{}': {}", target, rule, problem);
+                LOG.warn("could not notify {} that a log line matched the rule '{}': {}", target, rule, problem);
                 return true;
             }
         } catch (IOException e) {
@@ -261,7 +261,7 @@ public final class PickNotifier implements AutoCloseable {
         if (System.nanoTime() - state.firstAttemptNanos
                 >= retryPolicy.giveUpAfter().toNanos()) {
             LOG.warn(
-                    "could not notify {} of a log line that matched the rule '{}'. AION stopped retrying after"
+                    "could not notify {} that a log line matched the rule '{}'. AION stopped retrying after"
                             + " {} hours: {}",
                     target,
                     rule,
@@ -272,7 +272,7 @@ public final class PickNotifier implements AutoCloseable {
         // Warn once, when the quick retries are used up.
         if (state.attemptCount == retryPolicy.delays().size() - 1) {
             LOG.warn(
-                    "could not notify {} of a log line that matched the rule '{}': {}. AION retries for {} hours",
+                    "could not notify {} that a log line matched the rule '{}': {}. AION will keep retrying for up to {} hours",
                     target,
                     rule,
                     problem,

@@ -79,8 +79,8 @@ public final class PickRules {
             faults.add(
                     new Line(
                             1,
-                            "the log rules are too slow: " + picker.skippedLineCount()
-                                    + " lines were not checked (add 'from' to a rule, so that it checks only the microservices that you list)"));
+                            "the log rules take too long to evaluate, so " + picker.skippedLineCount()
+                                    + " log lines were not checked (add 'from: MICROSERVICE' to a rule to check only that microservice's lines)"));
         }
         return new Content(new String(reloadableFile.readContent(), StandardCharsets.UTF_8), faults);
     }

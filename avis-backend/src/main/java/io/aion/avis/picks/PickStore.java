@@ -99,7 +99,7 @@ final class PickStore {
             out.add(JSON.readValue(in, StoredService.class));
         } catch (IOException | JacksonException e) {
             LOG.warn(
-                    "could not read the stored picks (important log lines) of {}, so AION starts without them: {}",
+                    "could not read the stored list of important log lines of {}, so AION starts with an empty list: {}",
                     document.name(),
                     e.toString());
         }

@@ -134,7 +134,7 @@ public final class Picker implements AutoCloseable {
                 loaded = true;
                 problem = "";
             } catch (DataAccessException e) {
-                reportFailureAndWait("could not read the stored picks (important log lines)", e);
+                reportFailureAndWait("could not read the stored list of important log lines", e);
             }
         }
     }
@@ -178,7 +178,7 @@ public final class Picker implements AutoCloseable {
         } catch (RuntimeException e) {
             // One bad line must not stop the processing of the others.
             LOG.error(
-                    "could not check log line {} of {} for importance",
+                    "could not check whether log line {} of the microservice {} is important, so the line was skipped",
                     line.sequence(),
                     line.line().service(),
                     e);
@@ -231,7 +231,7 @@ public final class Picker implements AutoCloseable {
                 problem = "";
             }
         } catch (DataAccessException e) {
-            reportFailureAndWait("could not store the picks (important log lines)", e);
+            reportFailureAndWait("could not store the list of important log lines", e);
         } finally {
             if (!written) {
                 synchronized (this) {

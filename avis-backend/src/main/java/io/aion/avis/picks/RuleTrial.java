@@ -108,8 +108,8 @@ public final class RuleTrial {
                 if (System.nanoTime() > deadline) {
                     faults.add(new PickRules.Line(
                             1,
-                            "the test of the log rules timed out, so not all lines were compared (add 'from' to limit a rule to specific"
-                                    + " microservices)"));
+                            "the test of the log rules timed out, so some log lines were not checked (add 'from: MICROSERVICE' to a rule to check only"
+                                    + " that microservice's lines)"));
                     break;
                 }
                 lineCount += replayBlock(block, since, trial);

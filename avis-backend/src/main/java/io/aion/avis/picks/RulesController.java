@@ -54,7 +54,7 @@ public final class RulesController {
             throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be written: "
                     + (rules.isReadOnly()
                             ? "its folder is mounted read-only, which is usual on Kubernetes. Edit the file directly on the node."
-                            : "AION's user needs write permission and free disk space"));
+                            : "check that the disk is not full, and that the Linux user that runs AION has write permission"));
         }
     }
 

@@ -32,8 +32,8 @@ final class Passwords {
         int length = password.codePointCount(0, password.length());
         if (length < MIN_CHARS || byteLength(password) > MAX_BYTES) {
             throw ProblemException.badRequest(
-                    "a password needs at least " + MIN_CHARS + " characters, and at most " + MAX_BYTES
-                            + " bytes; this one has " + length + " characters in " + byteLength(password) + " bytes");
+                    "a password needs at least " + MIN_CHARS + " characters, and may be at most " + MAX_BYTES
+                            + " bytes long. This password has " + length + " characters (" + byteLength(password) + " bytes)");
         }
         return runExclusively(() -> encode(password));
     }

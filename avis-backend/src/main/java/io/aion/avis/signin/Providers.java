@@ -47,8 +47,8 @@ public final class Providers {
             if (registration.redirectUri() == null
                     || !registration.redirectUri().endsWith(CALLBACK_PATH)) {
                 throw new IllegalArgumentException(REGISTRATIONS_PREFIX + "." + id
-                        + ".redirect-uri must be the address of the" + " page with " + CALLBACK_PATH.substring(1)
-                        + " at its end, such as https://device.example" + CALLBACK_PATH);
+                        + ".redirect-uri must be the URL of AION's web UI followed by " + CALLBACK_PATH
+                        + ", such as https://device.example" + CALLBACK_PATH);
             }
         });
         providers = registrations.entrySet().stream()

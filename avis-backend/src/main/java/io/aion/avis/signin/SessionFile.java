@@ -122,7 +122,7 @@ final class SessionFile {
             file.write(JsonMapper.shared().writeValueAsString(sessions));
         } catch (IOException e) {
             LOG.warn(
-                    "could not write {}, so recent sign-ins and sign-outs are lost at a restart: {}",
+                    "could not write {}, so recent sign-ins and sign-outs will be lost when AION restarts: {}",
                     file,
                     e.toString());
         }

@@ -104,7 +104,7 @@ public final class Users {
         } catch (IOException e) {
             LOG.warn("{} can't be written", file, e);
             throw ProblemException.unavailable("could not write the user file " + file
-                    + "; the disk may be full, or another user may own its folder");
+                    + ". The disk may be full, or AION may lack write permission for the folder.");
         }
     }
 }

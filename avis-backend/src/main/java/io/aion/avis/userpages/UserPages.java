@@ -242,7 +242,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         if (page.folder().isEmpty()) {
             if (!dependencies.frontendFiles().contains(PageServlet.SCREEN_HTML)) {
                 throw new IOException(
-                        "this AION was built without its web UI, which a page with a 'show' list needs. Install Node.js and npm, and build AION again");
+                        "a page with a 'show' list needs AION's web UI, but this AION was built without it. Install Node.js and npm, and build AION again");
             }
             return;
         }

@@ -96,7 +96,7 @@ public final class KanbanLogController {
                         () -> notFoundOrLagging(
                                 "flow " + flow,
                                 "no kanban of flow " + flow
-                                        + " is in the log; the flow may not be stored yet, or be older than the retention period"));
+                                        + " is in the log. This flow (a chain of related kanban) may not be stored yet, or may be older than the retention period"));
     }
 
     /**
@@ -120,7 +120,7 @@ public final class KanbanLogController {
         } catch (DataAccessException e) {
             if (e instanceof QueryTimeoutException || e.getCause() instanceof MongoExecutionTimeoutException) {
                 throw ProblemException.unavailable(
-                        "the search took too long; narrow it with the parameters flow, service, from or to");
+                        "the search took too long; narrow it with the parameters 'flow', 'service', 'from' or 'to'");
             }
             log.warn("could not query the log: {}", e.getMessage());
             throw ProblemException.unavailable("MongoDB did not respond. No kanban is lost; try again later");

@@ -30,7 +30,7 @@ public record LogLag(boolean behind, long seconds, Instant storedUntil, String m
         // Show seconds below 2 minutes, minutes below 2 hours, and otherwise hours.
         String lagText =
                 seconds < 120 ? seconds + " s" : seconds < 7_200 ? seconds / 60 + " min" : seconds / 3_600 + " h";
-        String reason = error.isEmpty() ? "newer kanban wait in RabbitMQ until they are stored" : error;
+        String reason = error.isEmpty() ? "newer kanban are still queued in RabbitMQ, waiting to be stored" : error;
         return new LogLag(true, seconds, storedUntil, "the log is " + lagText + " behind: " + reason);
     }
 }

@@ -45,7 +45,7 @@ record WaitingQuery(
         String count = String.join(",", parameters.getOrDefault("count", List.of()));
         if (!count.matches("\\d{1,9}")) {
             throw ProblemException.badRequest(
-                    "'count' must be the number of waiting kanban that GET /api/board reports");
+                    "the parameter 'count' must be the number of kanban in the microservice's queue, as reported by GET /api/board");
         }
         String timeText = String.join(",", parameters.getOrDefault("at", List.of(now.toString())));
         Instant countedAt = TimeParameter.parseOrReject("at", timeText, now);

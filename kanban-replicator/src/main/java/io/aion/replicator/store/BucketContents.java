@@ -120,7 +120,7 @@ final class BucketContents {
                     throw e;
                 }
                 log.warn(
-                        "MongoDB rejected bucket {} (a batch of logged kanban) uncompressed, so AION stores it compressed: {}",
+                        "MongoDB rejected the uncompressed batch {} of logged kanban, so AION stores the batch compressed instead: {}",
                         id,
                         e.getMessage());
             }
@@ -200,7 +200,7 @@ final class BucketContents {
             }
         } catch (IOException | DataFormatException e) {
             log.warn(
-                    "bucket {} (a batch of logged kanban) is damaged, so its kanban are left out: {}",
+                    "the stored batch {} of logged kanban is corrupt, so AION skips the kanban in it: {}",
                     id(bucket),
                     e.getMessage());
         }

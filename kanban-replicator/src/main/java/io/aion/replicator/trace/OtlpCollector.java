@@ -61,7 +61,7 @@ public record OtlpCollector(URI endpoint, Map<String, String> headers, String de
             // Reported below without the address, which may contain a secret.
         }
         throw new IllegalArgumentException(
-                "the trace endpoint is not a URL such as http://collector:4318 (OTLP over HTTP); correct"
+                "the trace endpoint must be an OTLP/HTTP URL such as http://collector:4318. Correct"
                         + " OTEL_EXPORTER_OTLP_ENDPOINT or aion.traces.endpoint");
     }
 

@@ -152,7 +152,7 @@ public final class OtlpSpanExporter implements SpanSink {
         if (!isFailureLogged) {
             isFailureLogged = true;
             LOG.warn(
-                    "the collector at {} does not accept traces ({}); AION drops traces until it does. Kanban"
+                    "the OpenTelemetry collector at {} does not accept traces ({}). AION drops traces until the collector accepts them again. Kanban"
                             + " are not affected",
                     collector,
                     reason);

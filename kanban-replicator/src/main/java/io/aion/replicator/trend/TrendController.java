@@ -150,7 +150,7 @@ public final class TrendController {
             store.scan(selection.before(endMillis * 1_000), scan);
             return scan;
         } catch (DataAccessException e) {
-            throw ProblemException.unavailable("the kanban log did not respond. Try again later.");
+            throw ProblemException.unavailable("could not read the kanban log from MongoDB. Try again later.");
         } finally {
             queryPermit.release();
         }

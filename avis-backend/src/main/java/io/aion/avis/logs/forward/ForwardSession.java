@@ -108,7 +108,7 @@ final class ForwardSession {
                 MessageReader.MessageResult result = messages.read();
                 if (!result.error().isEmpty() && !hasWarned) {
                     LOG.warn(
-                            "{} sends logs that can't be read; AION does not acknowledge them: {}",
+                            "AION can't read logs from the sender {}, so it does not acknowledge them: {}",
                             sender,
                             result.error());
                     hasWarned = true;

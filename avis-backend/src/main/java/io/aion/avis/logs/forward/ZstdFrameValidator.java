@@ -84,7 +84,7 @@ final class ZstdFrameValidator extends InputStream {
         boolean singleSegment = (descriptor & 0x20) != 0;
         int windowDescriptor = singleSegment ? 0 : (int) readLittleEndian(1);
         if ((descriptor & 0x3) != 0) {
-            throw new ZipException("the zstd data needs a dictionary; compress without one");
+            throw new ZipException("the zstd data needs a dictionary, which AION does not support. Compress the logs without a dictionary.");
         }
         int sizeFlag = descriptor >> 6;
         // The flags 1 to 3 mean 2, 4 or 8 bytes. Flag 0 means one byte in a single-segment frame, and otherwise none.
@@ -94,7 +94,7 @@ final class ZstdFrameValidator extends InputStream {
         long windowBytes = singleSegment ? contentSize : base + base / 8 * (windowDescriptor & 0x7);
         if (Long.compareUnsigned(windowBytes, MAX_WINDOW_BYTES) > 0) {
             throw new ZipException("the zstd data needs a window of more than " + (MAX_WINDOW_BYTES >> 20)
-                    + " MiB; compress with a level up to 19");
+                    + " MiB to decompress. Use compression level 19 or lower.");
         }
         hasChecksum = (descriptor & 0x4) != 0;
         inFrame = true;

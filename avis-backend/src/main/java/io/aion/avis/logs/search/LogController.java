@@ -97,7 +97,7 @@ public final class LogController {
                 : contextSearch
                         .nextPage(hit, page, lines, all)
                         .orElseThrow(() -> ProblemException.badRequest(
-                                "'page' must be the value of 'older' or 'newer' in the previous response, not \"" + page
+                                "the parameter 'page' must be copied from the field 'older' or 'newer' of the previous response, not \"" + page
                                         + "\"")));
     }
 

@@ -80,7 +80,7 @@ public final class PickRulesFile {
             .withReason(PickRulesFile::credentialsError));
     private static final Text TOKEN_FORMAT = new Text(TextRule.of(
                     SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
-            .withReason(text -> "is a secret and must not be in this file. Store the value in AION_HOME/secrets/hook"));
+            .withReason(text -> "is a secret and must not be in this file. Store the value in the file AION_HOME/secrets/hook, and write '${secret:hook}' here"));
 
     /**
      * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further
@@ -125,7 +125,7 @@ public final class PickRulesFile {
                             "times",
                             TIMES_FORMAT,
                             "each line",
-                            "number of matching lines within a time window that triggers the rule",
+                            "triggers the rule when this many lines match within a time window",
                             "count"),
                     Key.of(
                             "silence",
@@ -162,7 +162,7 @@ public final class PickRulesFile {
                     "rules",
                     new ListOf(RULE_SCHEMA, MAX_RULES, "- {name: no label, pattern: no label}"),
                     "none",
-                    "what is picked",
+                    "rules that mark log lines as important",
                     "rule")),
             true);
 
@@ -228,7 +228,7 @@ public final class PickRulesFile {
             faults.error(
                     rule.position(),
                     "the rule does not specify which lines it matches",
-                    "add pattern, field, level or from");
+                    "add one of the keys 'pattern', 'field', 'level' or 'from'");
         }
         if (has(rule, "silence") && !has(rule, "from")) {
             faults.error(

@@ -106,7 +106,7 @@ public final class PickChanges {
         }
         ServicePicks service = refs.getFirst().service();
         if (refs.stream().anyMatch(candidate -> candidate.service() != service)) {
-            throw new InvalidPickChangeException("only groups of the same service can be merged");
+            throw new InvalidPickChangeException("groups of log lines can be merged only if they belong to the same microservice");
         }
         checkPinnedLimit(service);
         service.groups().merge(refs.stream().map(GroupRef::group).toList());
@@ -221,7 +221,7 @@ public final class PickChanges {
     private void checkPinnedLimit(ServicePicks service) throws InvalidPickChangeException {
         if (service.groups().pinnedCount() > maxGroupsPerService / 2) {
             throw new InvalidPickChangeException(
-                    "this service has reached the limit of merged or split groups of log lines");
+                    "too many groups of this microservice's log lines are already merged or split. Undo an earlier merge or split first.");
         }
     }
 }

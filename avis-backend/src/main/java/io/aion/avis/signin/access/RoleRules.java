@@ -33,7 +33,7 @@ public record RoleRules(String claim, List<String> operators, List<String> viewe
     public String refusalReason(Map<String, ?> claims) {
         List<String> values = claimValues(claims);
         return values.isEmpty()
-                ? "the OpenID Connect provider sent no value for the role claim " + claim + ", only the claims "
+                ? "the OpenID Connect provider sent no value for the role claim " + claim + ". It sent only the claims "
                         + formatForLog(new TreeSet<>(claims.keySet()))
                         + ". Configure the provider to add the claim to the ID token, or set aion.avis-backend.sign-in.role-claim"
                 : "the user matches no role: the claim " + claim + " contains " + formatForLog(values)

@@ -313,7 +313,7 @@ public final class FollowedKanban {
                     JsonMapper.shared().writeValueAsString(latestData.toStored(logPosition))));
             hasUnsavedChanges = false;
         } catch (IOException e) {
-            LOG.warn("could not save the pages' latest values and charts in the folder of {}: {}", file, e.toString());
+            LOG.warn("could not save the web pages' latest values and charts to {} or other files in that folder: {}", file, e.toString());
         }
     }
 

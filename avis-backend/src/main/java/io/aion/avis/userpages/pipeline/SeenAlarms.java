@@ -37,7 +37,7 @@ final class SeenAlarms {
                         JsonMapper.shared().readValue(text, new TypeReference<Map<String, StoredAck>>() {}));
             }
         } catch (IOException | JacksonException e) {
-            LOG.warn("all alarms count as unacknowledged, because {} can't be read: {}", file, e.getClass());
+            LOG.warn("could not read the alarm acknowledgements from {}, so all alarms are shown as unacknowledged: {}", file, e.getClass());
         }
     }
 

@@ -89,6 +89,6 @@ public final class PageMetadata {
         return ProblemResponses.of(
                 HttpStatus.FORBIDDEN,
                 "'" + name + "' is not in '" + settingName + "' of the page " + page.name()
-                        + " in services.yml, so the page may not use it");
+                        + ". To let the page use '" + name + "', add it to the page's '" + settingName + "' list in services.yml.");
     }
 }

@@ -81,7 +81,7 @@ public final class PageSending {
             throw ProblemResponses.of(
                     HttpStatus.CONTENT_TOO_LARGE,
                     "the kanban is too large (" + contentLength + " bytes); 'maxSize' of the page " + page.name()
-                            + " allows " + page.maxSize());
+                            + " allows " + page.maxSize() + " bytes");
         }
         // The parameter `ask` names the microservice that must reply, or is empty to accept a reply from any. In the
         // page's JavaScript API, this option is called `from`.
@@ -99,7 +99,7 @@ public final class PageSending {
         if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS,
-                    "this page is already sending " + MAX_CONCURRENT_SENDS + " kanban, which is the maximum");
+                    "this page is already sending " + MAX_CONCURRENT_SENDS + " kanban at once, which is the maximum. Try again later.");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
@@ -137,7 +137,7 @@ public final class PageSending {
                 .orElse(0);
         int instanceNumber = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
         if (instanceNumber < 1 || instanceNumber > scale) {
-            throw ProblemException.badRequest("the instances of '" + service + "' are numbered 1 to " + scale);
+            throw ProblemException.badRequest("invalid instance number: the instances of '" + service + "' are numbered 1 to " + scale);
         }
         return instanceNumber;
     }

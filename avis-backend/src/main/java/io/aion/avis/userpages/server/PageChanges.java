@@ -100,7 +100,7 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
             if (!role.equals(Optional.of(Role.OPERATOR))) {
                 throw ProblemResponses.of(
                         HttpStatus.FORBIDDEN,
-                        "only a signed-in operator may delete an alarm's state. Sign in as an operator, or open Alarms in AION's built-in web UI.");
+                        "only a signed-in operator may delete an alarm's state. Sign in as an operator, or delete it on the Alarms tab of AION's built-in web UI.");
             }
             JsonNode body = readBody();
             show.forget(index, body, user);

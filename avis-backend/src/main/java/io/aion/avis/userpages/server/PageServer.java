@@ -100,8 +100,8 @@ public final class PageServer implements AutoCloseable {
             return bundle;
         } catch (RuntimeException e) {
             throw new IOException(
-                    "the secret " + page.certificate() + " must hold the certificates and their private key in PEM,"
-                            + " without a password (cat fullchain.pem privkey.pem > " + page.certificate() + ")",
+                    "the secret " + page.certificate() + " must hold the TLS certificate chain and its unencrypted private key in PEM format."
+                            + " To create the file, run: cat fullchain.pem privkey.pem > " + page.certificate(),
                     e);
         }
     }

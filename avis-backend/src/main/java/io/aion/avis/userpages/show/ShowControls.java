@@ -123,7 +123,7 @@ final class ShowControls {
                 .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
                 .orElseThrow(() -> ProblemException.notFound(
-                        "the button sent nothing, because AION no longer has the kanban that contained this picture"));
+                        "the button press was not sent, because the kanban with the displayed picture is no longer available"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
         String subject =

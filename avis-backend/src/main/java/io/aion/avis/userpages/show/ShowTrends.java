@@ -148,8 +148,8 @@ public final class ShowTrends {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "the page " + page.name()
-                            + " is not allowed to read this tag (recorded field). In services.yml, add {tags: "
-                            + service + "} to the page's 'show' list, or to its 'tiles' or 'rows' entry.");
+                            + " is not allowed to read the recorded values of the microservice '" + service + "'. To allow this, add {tags: "
+                            + service + "} to the page's 'show' list in services.yml.");
         }
         return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
     }
