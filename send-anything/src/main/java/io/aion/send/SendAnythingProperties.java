@@ -144,6 +144,6 @@ public record SendAnythingProperties(
         Assert.isTrue(
                 value > 0 && value <= Integer.MAX_VALUE,
                 "aion.send-anything." + name + " must be more than 0, and at most " + Integer.MAX_VALUE
-                        + " bytes or ms");
+                        + " (sizes are counted in bytes, durations in ms)");
     }
 }

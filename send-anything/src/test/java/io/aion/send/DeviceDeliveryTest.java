@@ -186,7 +186,7 @@ class DeviceDeliveryTest {
             devices.send();
             try (DeviceReceiver other =
                     DeviceParts.receive(devices.receiver.amqp(), devices.port, "edge-3", devices.there, 0)) {
-                soon().until(() -> devices.fault().contains("is called 'edge-3'; correct addr"));
+                soon().until(() -> devices.fault().contains("is called 'edge-3'. Correct addr"));
                 assertThat(other.portError()).isEmpty();
             }
             assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isEqualTo(3);

@@ -122,7 +122,7 @@ class SecondDiskTest extends FileTransferFixture {
         try (DeviceReceiver _ = devices.receive();
                 KanbanReader _ = devices.record(arrived)) {
             devices.send();
-            soon().until(() -> devices.fault().contains("a link to a folder that is missing; mount the disk"));
+            soon().until(() -> devices.fault().contains("a broken symbolic link. If it links to an unmounted disk"));
             Files.createDirectory(disk.resolve("mounted"));
             soon().until(() -> arrived.size() == 1);
         }

@@ -107,7 +107,7 @@ public final class DeliveringSource implements ServicesSource {
             steps.stream()
                     .filter(FileStep::needsWarning)
                     .forEach(step -> log.warn(
-                            "{} was written or changed on the device, so AION keeps the device's copy. To replace or remove the file, delete it"
+                            "{} was written or changed on the device, so AION does not overwrite or remove it. To discard the local changes, delete the file"
                                     + " and restart the service broker",
                             step.file().path()));
         }

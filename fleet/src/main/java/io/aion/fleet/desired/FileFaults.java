@@ -103,7 +103,7 @@ final class FileFaults {
                         1,
                         1,
                         "this device gets its services.yml from '" + master + "', which will overwrite this change",
-                        "change the file on that master, or stop it from managing this device by running here: aionctl device allow "
+                        "change the file on that master instead. To stop the master from managing this device, run on this device: aionctl device allow "
                                 + master + " --no-manage"));
     }
 

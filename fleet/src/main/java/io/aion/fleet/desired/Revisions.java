@@ -127,8 +127,8 @@ final class Revisions {
         } catch (IOException e) {
             if (failureMessage.isEmpty()) {
                 failureMessage =
-                        location + " is in effect in the service broker, but can't be written to " + folder + " (" + e
-                                + "). Until it is written, AION's other services keep using the previous file. Free space on that disk; the"
+                        location + " is already used by the service broker, but could not be copied to " + folder + " (" + e
+                                + "). Until the copy succeeds, AION's other services keep using the previous file. Free space on that disk; the"
                                 + " service broker retries automatically";
                 log.warn("{}", failureMessage);
             }

@@ -76,8 +76,8 @@ final class SourceReader {
                 "{} does not exist; {}",
                 source.location(),
                 hasValidFile
-                        ? "the last valid file stays in effect. To run nothing, write 'microservices: {}'"
-                        : "no microservice runs until it exists (" + advice + ")");
+                        ? "the last valid file stays in effect. To stop all microservices, create the file with 'microservices: {}'"
+                        : "no microservice will run until you create this file (" + advice + ")");
         onFaults.accept(hasValidFile ? FileFaults.missing(source.name(), source.location(), advice) : List.of());
     }
 }

@@ -205,20 +205,20 @@ final class Troubles {
         addIf(
                 !board.redisWorks(),
                 PipelineTrouble.UNKNOWN.createAlert(
-                        "Redis", "AION can't save the state of its rules, such as totals and alarms"));
+                        "Redis", "AION can't save the state of the rules in services.yml, such as running totals and active alarms"));
         addIf(
                 board.ruleStorage().noReplica(),
                 PipelineTrouble.NO_REPLICA.createAlert(
-                        "Redis", "a failover would lose the latest state of the rules, such as totals and alarms"));
+                        "Redis", "a failover would lose the latest state of the rules in services.yml, such as running totals and active alarms"));
         board.ruleStorage()
                 .stateLosses()
                 .forEach((rule, time) -> alerts.add(PipelineTrouble.STATE_LOST
                         .createAlert(
                                 rule,
-                                "Redis lost this rule's latest state and returned an older one. Check the rule's totals and alarms")
+                                "Redis lost this rule's latest state and returned an older one. Check whether the rule's totals and alarms are still correct")
                         .withStart(time.toString())));
         for (HealthFacts.MissedCycle cycle : board.cycles()) {
-            String reason = cycle.onTime() + " % of its kanban are delivered within one cycle time, but the goal is "
+            String reason = cycle.onTime() + " % of its kanban are delivered on time (before the next kanban is due), but the goal is "
                     + cycle.goal() + " %";
             alerts.add(PipelineTrouble.CYCLE
                     .createAlert(cycle.service(), reason)

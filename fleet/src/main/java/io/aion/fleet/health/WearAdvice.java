@@ -43,7 +43,7 @@ final class WearAdvice {
                         edge.to(),
                         edge.rate()))
                 .orElse(
-                        "No disk-backed queue is busy now. Look for a program that writes files or log lines, or use an SSD");
+                        "No disk-backed queue is busy now, so the disk writes probably have another source. Look for a program that writes many files or log lines, or use an SSD");
     }
 
     /**

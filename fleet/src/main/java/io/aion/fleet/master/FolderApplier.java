@@ -172,9 +172,9 @@ public final class FolderApplier {
                 "services.yml",
                 1,
                 1,
-                step.file().path() + " was written or changed on the device, so AION keeps the device's copy",
+                step.file().path() + " was written or changed on the device, so AION does not overwrite or remove it",
                 step.action() == Action.KEEP
-                        ? "to replace it, delete it in the device's AION_SERVICES_DIR and apply again"
-                        : "if it is no longer needed, delete it in the device's AION_SERVICES_DIR");
+                        ? "to replace the file, delete it from the device's AION_SERVICES_DIR and run 'aionctl apply' again"
+                        : "if the file is no longer needed, delete it from the device's AION_SERVICES_DIR");
     }
 }

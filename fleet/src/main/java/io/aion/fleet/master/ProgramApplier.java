@@ -114,7 +114,7 @@ public final class ProgramApplier {
                         1,
                         RolloutMessages.formatNames(names) + (names.size() == 1 ? " runs " : " run ")
                                 + WorkerHolds.UNKNOWN_PART_TEXT
-                                + ". A worker keeps that configuration until you apply a change for that worker",
+                                + ". AION will not overwrite that configuration until you apply a change that affects the worker",
                         "to overwrite a worker's configuration with this file now, run: aionctl device release NAME"));
     }
 }

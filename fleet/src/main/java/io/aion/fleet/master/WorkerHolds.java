@@ -131,7 +131,7 @@ final class WorkerHolds {
             }
         } catch (IOException e) {
             log.warn(
-                    "the revisions can't be read, so AION does not update workers that run an earlier configuration: {}",
+                    "could not read the earlier revisions of services.yml, so the master cannot recognize older configurations and will not update workers that run one: {}",
                     e.toString());
         }
         return ledger;

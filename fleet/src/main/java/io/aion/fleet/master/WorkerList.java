@@ -67,7 +67,7 @@ final class WorkerList {
         } catch (IOException | JacksonException e) {
             if (!lastError.equals(e.toString())) {
                 lastError = e.toString();
-                log.error("{} can't be read; each worker is listed again when it connects: {}", file, lastError);
+                log.error("could not read the list of workers in {}; AION will add each worker again when it connects: {}", file, lastError);
             }
         }
     }

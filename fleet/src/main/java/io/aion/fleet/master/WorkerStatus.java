@@ -113,7 +113,7 @@ public record WorkerStatus(
         if (worker.removed()) {
             return withoutSending(
                     State.REMOVED,
-                    "this worker was removed, but services.yml still needs it. Add it again with 'aionctl device invite', or change targetNode");
+                    "this worker was removed, but services.yml still assigns microservices to it. Add the worker again with 'aionctl device invite', or change their targetNode");
         }
         if (part == null) {
             return withoutSending(State.HELD, "the master's services.yml is missing or has errors");

@@ -353,7 +353,7 @@ public final class Workers {
         if (duplicateHost != null) {
             return "a second device with this name and key connects from " + duplicateHost
                     + " and is refused. On that device, delete AION_HOME/devices, set another deviceName, and run 'aionctl device join' again."
-                    + " If there is no second device, the worker is only reconnecting, and this message will disappear";
+                    + " If you have no such device, ignore this message: it also appears briefly when a worker reconnects";
         }
         if (state.manuallyEditedAt != null) {
             return "its services.yml was changed by hand at " + state.manuallyEditedAt

@@ -201,6 +201,6 @@ public final class ProgramSnapshots {
                 "the folder " + folder + " of '" + reference.name() + "' can't be sent to workers: " + reason,
                 reference.equals(FolderReference.AION_ARCHIVES)
                         ? "copy aion-VERSION.tar.gz into it"
-                        : "fix that error, or exclude files in the folder's .dockerignore");
+                        : "fix that error, or list the files that workers do not need in the folder's .dockerignore");
     }
 }

@@ -72,7 +72,7 @@ public record Rollout(
             remaining -= 1 + workerCount / 10;
         }
         String note = workerCount > 1 && mustChangeTogether
-                ? "all workers at once, because the change affects kanban routes between devices"
+                ? "all workers are updated at once, because the change affects kanban routes between devices"
                 : "";
         steps.add(new Step("all", remaining, List.of(), note));
         return new Rollout(State.RUNNING, steps, 0, StepVerdict.NONE, "", now, null);

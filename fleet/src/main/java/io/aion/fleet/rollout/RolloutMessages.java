@@ -33,7 +33,7 @@ public final class RolloutMessages {
         return switch (RolloutPlan.phase(rollout, workers)) {
             case ALL_AWAY ->
                 workers.stream().anyMatch(AffectedWorker::isHeld)
-                        ? "waiting for a worker that is connected and not held (excluded from updates)"
+                        ? "waiting for a worker that can be updated; each affected worker is disconnected or held (excluded from updates)"
                         : "waiting for a worker to connect";
             case DELIVERING -> "the change is being sent to " + devices;
             case UNDELIVERED -> "waiting for a worker that accepts the change";

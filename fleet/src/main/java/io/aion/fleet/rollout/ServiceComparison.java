@@ -188,7 +188,7 @@ final class ServiceComparison {
                 && currentMillis > MAX_TIME_RATIO * baselineMillis * drift + NEGLIGIBLE_MILLIS;
         String text = String.format(
                 Locale.ROOT,
-                "%s takes %.0f ms per kanban on %s; before the change, %.0f ms",
+                "%s takes %.0f ms per kanban on %s, compared with %.0f ms before the change",
                 service,
                 currentMillis,
                 canary.formatNames(),
@@ -235,7 +235,7 @@ final class ServiceComparison {
         Function<Activity, @Nullable Double> rate = ratio(Activity::kanbanCount, Activity::seconds);
         String text = String.format(
                 Locale.ROOT,
-                "%s handles %.1f kanban per second on %s; before the change, %.1f",
+                "%s handles %.1f kanban per second on %s, compared with %.1f before the change",
                 service,
                 orZero(rate.apply(canary.current())),
                 canary.formatNames(),

@@ -122,7 +122,7 @@ final class PartInstaller implements AutoCloseable {
             } else if (isFetched) {
                 throw new IOException(
                         "the worker's service broker cannot find the programs that send-anything downloaded;"
-                                + " give both services the same AION_HOME/programs");
+                                + " make sure that both services share the folder AION_HOME/programs");
             } else {
                 Thread previousFetch = fetchThread;
                 fetchingVersion.set(part.version());

@@ -232,7 +232,7 @@ public final class WorkerLinks implements AutoCloseable {
     private static WorkerReport requireValidReport(LinkMessage message) throws IOException {
         WorkerReport report = message.report();
         if (report == null || !report.master().isValid()) {
-            throw new IOException("the worker's report lacks a valid name and address for the master");
+            throw new IOException("the worker sent a status report in which the master's name or address is invalid");
         }
         return report;
     }

@@ -64,7 +64,7 @@ class WorkerHoldsTest {
         fleet.running("good").forEach(name -> fleet.workers().setHeld(name, true));
         fleet.apply(text("givesUp"));
         fleet.run(400);
-        assertThat(fleet.rollout().summary()).contains("connected and not held");
+        assertThat(fleet.rollout().summary()).contains("disconnected or held");
 
         fleet.running("good").forEach(name -> fleet.workers().setHeld(name, false));
         fleet.runToEnd();

@@ -217,7 +217,7 @@ public final class IncomingFiles implements AutoCloseable {
         } catch (FileSystemException e) {
             throw new ProtocolViolationException("the receiving disk does not accept the name " + abbreviate(name)
                     + (e.getReason() == null ? "" : " (" + e.getReason() + ")")
-                    + "; rename it. FAT, exFAT and Windows shares do not allow \" * : < > ? \\ |");
+                    + ". Rename the file or folder. FAT, exFAT and Windows shares do not allow \" * : < > ? \\ |");
         }
     }
 
@@ -269,7 +269,7 @@ public final class IncomingFiles implements AutoCloseable {
     private ProtocolViolationException nameCollision(Path target) {
         return new ProtocolViolationException("two files are called "
                 + abbreviate(stagingFolder.relativize(target).toString())
-                + " on the receiving disk, which ignores case or Unicode normalization; rename one");
+                + " on the receiving disk, because its file system treats names that differ only in case or Unicode normalization as equal. Rename one of the files");
     }
 
     private void checkNoFileOpen() throws ProtocolViolationException {

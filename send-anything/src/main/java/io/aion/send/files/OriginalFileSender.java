@@ -82,8 +82,8 @@ public final class OriginalFileSender implements AutoCloseable {
             throw new UnsendableException("the kanban's files can't be read: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw new UnsendableException(
-                    "the device runs the original AION, which puts all entries of fileList into one folder, and "
-                            + e.getMessage() + "; rename the file, or list only its folder in fileList");
+                    "the device runs the original AION, which puts all entries of fileList into one folder. As a result, "
+                            + e.getMessage() + ". Rename the file, or list only its folder in fileList");
         }
     }
 

@@ -286,7 +286,7 @@ final class IncomingTransfers implements AutoCloseable {
                 "AION's user may not write to " + denied.getFile() + " on the receiving device";
             case FileAlreadyExistsException fileError ->
                 fileError.getFile()
-                        + " on the receiving device is not a folder, or is a link to a folder that is missing; mount the disk that the link points to, or remove the file or link";
+                        + " on the receiving device is not a folder, or is a broken symbolic link. If it links to an unmounted disk, mount that disk. Otherwise remove the file or link";
             case FileSystemException fileError
             when fileError.getReason() != null -> fileError.getReason() + ": " + fileError.getFile();
             default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();

@@ -53,7 +53,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
         }
         if (!TransferPaths.isFolderName(message.fileOwner())) {
             throw new KanbanRefused(
-                    "'" + message.fileOwner() + "' is not a valid instance folder on the receiving device");
+                    "'" + message.fileOwner() + "' is not a valid folder name, so the receiving device cannot locate the kanban's files");
         }
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         Path folder = kanban.fileList().isEmpty()
@@ -120,7 +120,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
             fileStore.forget(owner, String.valueOf(folder.getFileName()));
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "the kanban's files were deleted on the receiving device, which is not ready to receive them again yet",
+                    "the kanban's files were deleted on the receiving device before delivery, and that device could not reset the transfer to receive them again",
                     e);
         }
         throw new IllegalStateException("the kanban's files no longer exist");

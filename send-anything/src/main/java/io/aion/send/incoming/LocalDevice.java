@@ -45,8 +45,8 @@ public record LocalDevice(
     String checkOwnName(String addressedName) {
         return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
-                : "the device at the address of '" + addressedName + "' is called '" + name
-                        + "'; correct addr or aionPort of '" + addressedName
+                : "the sender tried to reach device '" + addressedName + "', but the device at that address is called '" + name
+                        + "'. Correct addr or aionPort of '" + addressedName
                         + "' under 'devices' on the sender, or deviceName on the receiver";
     }
 
@@ -57,7 +57,7 @@ public record LocalDevice(
     String checkImpersonation(String claimedName) {
         return permits.allowedByDevice().containsKey(claimedName)
                 ? "device '" + claimedName + "' has joined (paired with) '" + name
-                        + "', so its connections have to be encrypted. If it was"
+                        + "', so its unencrypted connection was refused. If '" + claimedName + "' was"
                         + " reinstalled, run 'aionctl device remove " + claimedName + "' on '" + name
                         + "', then pair them again with 'aionctl device invite'"
                 : "";

@@ -106,7 +106,7 @@ final class ReverseDialer implements AutoCloseable {
                 connection
                         .socket()
                         .close(
-                                "the receiver opened a connection to the sender (a reverse connection), which needs a newer AION on the sender");
+                                "the sending device's AION version is too old to send kanban over a connection that the receiving device opened. Update AION on the sending device");
                 return OLD_PEER_RETRY_INTERVAL;
             }
             lastLoggedReason = "";
@@ -169,7 +169,7 @@ final class ReverseDialer implements AutoCloseable {
     private void logFailure(String reason) {
         if (closed.getCount() > 0 && !reason.equals(lastLoggedReason)) {
             LOG.info(
-                    "device {} can't send kanban to this device over a connection that this device opens: {}",
+                    "could not keep a connection open to device {} for receiving its kanban: {}",
                     device.name(),
                     reason);
         }

@@ -131,7 +131,7 @@ final class OriginalChannel implements AutoCloseable {
                 "AION on the other device responds at port " + port
                         + ", but not at its device-to-device port. If the devices have not joined (paired) yet, "
                         + ConnectionFaults.JOIN_ADVICE
-                        + "; otherwise correct aionPort on this device, or aion.send-anything.device.address on the other device");
+                        + ". Otherwise check that device's aionPort in this device's services.yml, and aion.send-anything.device.address on that device");
     }
 
     /** Returns the port on which the device responded. */

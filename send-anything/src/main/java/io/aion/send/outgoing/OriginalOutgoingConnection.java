@@ -181,13 +181,13 @@ final class OriginalOutgoingConnection implements AutoCloseable {
                 Peer.nextServices(context.servicesFile().get(), queue, delivery.trail(), kanban.routingConnectionKey());
         if (targets.isEmpty()) {
             throw new UnsendableException(
-                    "the device runs the original AION, which needs the name of the next microservice; list that microservice"
+                    "the receiving device runs the original AION, which requires each kanban to name its target microservice. List that microservice"
                             + " with its device in nextService on the sending device");
         }
         // Reject a kanban that refers to payloads (data stored outside its body).
         if (Payloads.handedOn(kanban) != null) {
             throw new UnsendableException(
-                    "the device runs the original AION, which does not support payloads; write them to files instead");
+                    "the device runs the original AION, which does not support payloads (data stored outside the kanban's body). Write the data to files and list them in fileList");
         }
         KanbanCodec.checkGrpcNesting(kanban);
         if (!kanban.fileList().isEmpty()) {

@@ -117,7 +117,7 @@ public sealed interface IncomingRoute {
         }
         if (!service.hasQueue()) {
             return new Refused("microservice '" + address.service() + "' of device '" + ownDevice
-                    + "' accepts no kanban; remove withoutKanban in that device's services.yml");
+                    + "' accepts no kanban, because it has the setting withoutKanban. Remove that setting from that device's services.yml");
         }
         int number = localInstanceNumber(address, service);
         return new Direct(PublishTarget.forInstance(service.name(), number), folderName(service, number));

@@ -14,7 +14,7 @@ public final class PlainTextPolicy {
     public static String refusalToSend(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION refuses to send kanban unencrypted to " + address.getHostAddress() + ", which is another host; "
+                : "AION refuses to send kanban unencrypted to " + address.getHostAddress() + ", which is another host. "
                         + hint();
     }
 
@@ -22,11 +22,11 @@ public final class PlainTextPolicy {
     public static String refusalToListen(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION refuses to listen, because it would accept unencrypted kanban from anybody who reaches "
-                        + address.getHostAddress() + "; " + hint();
+                : "AION refuses to open its port, because it would accept unencrypted kanban from anybody who can connect to "
+                        + address.getHostAddress() + ". " + hint();
     }
 
     private static String hint() {
-        return PROPERTY_NAME + "=true allows that; use it only if you trust every machine in the network";
+        return "To allow this, set " + PROPERTY_NAME + "=true, but only if you trust every machine in the network";
     }
 }

@@ -307,6 +307,6 @@ public final class ReverseConnections {
         return (lastConnected == null
                         ? device + " has not connected yet"
                         : device + " has not been connected since " + lastConnected.truncatedTo(ChronoUnit.SECONDS))
-                + "; it has no addr in this device's services.yml, so this device has to wait for it to connect";
+                + ". This device cannot open the connection itself, because its services.yml has no addr for " + device;
     }
 }

@@ -111,7 +111,7 @@ public final class Admissions {
                         .anyMatch(other ->
                                 !other.equals(applicant) && other.name().equals(name))) {
             throw new IllegalArgumentException("'" + name
-                    + "' is taken, or is not valid. Choose another name, using only letters, digits and '-'");
+                    + "' is already in use, or is not a valid device name. Choose another name, using only letters, digits and '-'");
         }
         entry.setValue(new Applicant(applicant.id(), applicant.host(), applicant.address(), applicant.asked(), name));
     }

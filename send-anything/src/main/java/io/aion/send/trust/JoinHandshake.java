@@ -115,7 +115,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
         }
         if (!transcript.isValidProof(in.readNBytes(MAC_BYTES), secret, "invites")) {
             throw new DeviceRefusedException(
-                    "the device at that address does not know the code, so the code was issued by a different device; check the address in the join code");
+                    "the device at that address does not know the code that you entered, so it is not the device that issued this join code. Check the address in the join code");
         }
         return devices.trust(transcript.invitingName(), transcript.invitingKey(), ownName, allowedServices);
     }
@@ -131,7 +131,7 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
      */
     TrustedDevice runAsApplicant(TlsSocket peer, String secret, String masterFingerprint) throws IOException {
         if (!Admissions.fingerprint(peer.peerKey()).equals(masterFingerprint)) {
-            throw new DeviceRefusedException("the device that responded did not issue the invitation");
+            throw new DeviceRefusedException("the device at the invitation's address did not issue the invitation (its key does not match). Check the address in the invitation");
         }
         DataInputStream in = new DataInputStream(peer.getInputStream());
         DataOutputStream out = new DataOutputStream(peer.getOutputStream());

@@ -93,7 +93,7 @@ class JoinHandshakeTest {
             assertThatThrownBy(() -> two.connect(anew)).hasMessageContaining("a different key than 'edge-1'");
             SocketDevice.join(three, two);
             assertThatThrownBy(() -> two.sockets.connect("edge-1", "127.0.0.1", three.port, SocketDevice.WITHIN))
-                    .hasMessageContaining("is 'edge-3'; correct addr");
+                    .hasMessageContaining("is 'edge-3'. Correct addr");
             assertThatThrownBy(() -> SocketDevice.join(anew, two))
                     .hasMessageContaining("another device called 'edge-1' has already joined")
                     .hasMessageContaining("aionctl device remove edge-1");
