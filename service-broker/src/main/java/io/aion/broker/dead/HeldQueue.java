@@ -97,7 +97,7 @@ final class HeldQueue {
     void acknowledge(HeldMessage message) throws IOException {
         Channel openChannel = channel;
         if (openChannel == null || !openChannel.isOpen()) {
-            throw new IOException("the RabbitMQ channel that held the unacknowledged kanban was closed");
+            throw new IOException("could not remove the kanban from its queue, because the RabbitMQ channel was closed");
         }
         openChannel.basicAck(message.message().getEnvelope().getDeliveryTag(), false);
         heldMessages.remove(message.id());

@@ -35,8 +35,8 @@ public final class QueueEmptier {
     private static final Logger log = LoggerFactory.getLogger(QueueEmptier.class);
     private static final String OPERATOR_REASON = "set aside by an operator";
     private static final String BYPASS_REASON =
-            "this kanban was queued for a stalled microservice when a change of services.yml rerouted the"
-                    + " pipeline around that microservice. To process the kanban as before, roll the change back and"
+            "this kanban was waiting for a stalled microservice, and a change of services.yml then rerouted the"
+                    + " pipeline around that microservice. To have that microservice process the kanban, roll the change back and"
                     + " resend the kanban";
 
     /** Restarts the instances of a microservice. */

@@ -163,7 +163,7 @@ public final class InstanceCauses {
                         + (stall.flowId().isEmpty() ? "" : " and the kanban (aionctl trace " + stall.flowId() + ")")
                         + ". If the program hangs, fix it and run: aionctl restart " + instanceArgs
                         + ". The program then receives the same kanban again. If the work is just slow, make the program"
-                        + " report progress. A full downstream queue can also block the program.");
+                        + " report progress with work.progress() of the AION client library. A full downstream queue can also block the program.");
     }
 
     private static Cause waitingCause(InstanceFacts facts, RabbitFacts rabbit, String problem) {

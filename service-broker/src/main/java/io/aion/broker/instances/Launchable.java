@@ -24,7 +24,7 @@ public sealed interface Launchable {
          * that program still consumes the queue.
          */
         public static final NotYet UNPACKING =
-                new NotYet("AION is splitting the batches of readings in the instance's queue into single kanban");
+                new NotYet("the instance starts after AION has split the batches of readings in its queue into single kanban");
 
         /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
         public static final NotYet MOVING_FILES =

@@ -98,10 +98,10 @@ final class BridgePlan {
         String exchangeType = host.tracedExchangeType().orElse(TOPIC);
         if (!exchangeType.equals(TOPIC)) {
             return "the exchange '" + TracedRoute.EXCHANGE + "' exists as " + exchangeType + " but should be " + TOPIC
-                    + "; nothing was changed. Use another name for that exchange, or remove 'traced' from services.yml";
+                    + "; nothing was changed. Delete that exchange so that AION can recreate it, or remove 'traced' from services.yml";
         }
         if (existing != null && !existing.isPlain()) {
-            return "'traced' needs this queue name, but a queue with other properties already has it; nothing was changed. Delete that queue, or remove"
+            return "the option 'traced' needs this queue name, but a queue with other properties already has it; nothing was changed. Delete that queue, or remove"
                     + " 'traced' from services.yml";
         }
         if (existing != null
@@ -112,7 +112,7 @@ final class BridgePlan {
                     + " from that policy";
         }
         if (existing != null && existing.policy().isEmpty() && existing.consumers() > 0) {
-            return "'traced' needs this queue name, but an existing queue with that name has consumers; nothing was changed. Rename that queue, or remove"
+            return "the option 'traced' needs this queue name, but an existing queue with that name has consumers; nothing was changed. Rename that queue, or remove"
                     + " 'traced' from services.yml";
         }
         QueueInfo existingCopyQueue = isOwnHost ? null : host.queues().get(copyQueue);

@@ -29,7 +29,7 @@ final class VirtualHostPlan {
     static final int MAX_PATTERN_LENGTH = 20_000;
 
     static final String TOO_MANY_QUEUES_REASON =
-            "this virtual host has too many queues for one RabbitMQ policy pattern. Delete the queues that 'aionctl get queues' shows as"
+            "this virtual host has too many queues: their names do not fit into the pattern of AION's RabbitMQ policy. Delete the queues that 'aionctl get queues' shows as"
                     + " unused, or move some queues to another virtual host";
     private static final String FANOUT = "fanout";
 
@@ -153,7 +153,7 @@ final class VirtualHostPlan {
                     } else if (!host.queues().containsKey(id.name())) {
                         conflicts.put(
                                 id,
-                                "this queue name has a form reserved for AION's own queues, but matches no microservice in services.yml");
+                                "this queue name has a form reserved for AION's own queues, but matches no microservice in services.yml. Correct the name, or choose another");
                     }
                 });
         return desiredNames;

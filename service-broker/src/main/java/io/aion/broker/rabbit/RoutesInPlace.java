@@ -91,7 +91,7 @@ public final class RoutesInPlace {
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(
-                    "could not record that the new routes exist in RabbitMQ, so changes to rules do not take effect yet: "
+                    "could not record that the new routes exist in RabbitMQ, so changes to the rules in services.yml do not take effect yet: "
                             + e));
         }
     }

@@ -153,7 +153,7 @@ final class SourceHold {
             }
             bypassedBacklogs.raiseAlert(
                     movedEdges.senders(),
-                    "A queue downstream of this microservice stayed at least half full during a route change");
+                    "A route change waited for free space in a queue downstream of this microservice, but that queue stayed at least half full");
         }
         if (movedEdges.sources().isEmpty()) {
             return true;
@@ -178,7 +178,7 @@ final class SourceHold {
             // No microservice is busy, except those that report an outage.
             bypassedBacklogs.raiseAlert(
                     currentBacklogs.keySet(),
-                    "The microservice reports an outage, and could not empty its queue before a route change");
+                    "The microservice reports an outage, such as an unreachable database, and could not empty its queue before a route change");
             return true;
         }
         boolean isAnyProgramBusy = currentBacklogs.keySet().stream()

@@ -59,7 +59,7 @@ final class HintConsumer {
             }
         } catch (IOException | TimeoutException | RuntimeException e) {
             LOG.warn(
-                    "could not subscribe to notifications of waiting kanban ({}); AION still polls the queues",
+                    "could not subscribe to notifications of waiting kanban ({}). AION still polls the queues, so on-demand microservices may start late",
                     e.toString());
         }
     }

@@ -50,7 +50,7 @@ public final class CyclePriority {
         Optional<String> requested = requestedPriority(service);
         String priority = requested.orElse(DEFAULT_PRIORITY);
         String howToAllow =
-                "set LimitRTPRIO=" + priority + " under [Service] in 'sudo systemctl edit aion', and restart AION";
+                "run 'sudo systemctl edit aion', set LimitRTPRIO=" + priority + " under [Service], and restart AION";
         if (requested.isPresent()) {
             return isPermitted.test(priority)
                     ? Optional.empty()

@@ -149,7 +149,7 @@ public final class TopologyPlan {
                 problems.add("queue " + queue.name() + " exists as "
                         + existing.queue().kind() + " but should be "
                         + queue.kind()
-                        + "; RabbitMQ can't change that, and it may hold kanban, so AION does not modify the queue. "
+                        + "; RabbitMQ can't change a queue's type. The queue may hold kanban, so AION does not modify the queue. "
                         + "Empty and delete it, and AION creates it again");
             }
         }
