@@ -71,7 +71,7 @@ public final class Cache implements AutoCloseable {
         checkKey(key);
         if (value.length > CacheSettings.MAX_VALUE) {
             throw new IllegalArgumentException("the value of '" + key + "' has " + value.length
-                    + " bytes, but the cache accepts " + CacheSettings.MAX_VALUE + " at most: use a file");
+                    + " bytes, but the cache accepts " + CacheSettings.MAX_VALUE + " at most. Store the value in a file instead");
         }
         if (ttl.compareTo(MIN_TTL) < 0 || ttl.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("'" + key + "' has an expiry of " + ttl.toMillis() / 1000.0
@@ -107,7 +107,7 @@ public final class Cache implements AutoCloseable {
         if (redis == null) {
             if (settings.host().isEmpty()) {
                 throw new CacheUnavailable("the environment variable REDIS_HOST is not set: AION sets it for the"
-                        + " microservices it starts; to run one manually, set it to the host of a Redis");
+                        + " microservices it starts; to run one manually, set it to the host of a Redis server");
             }
             try {
                 redis = new RedisCommands(settings.host(), settings.port());

@@ -70,7 +70,7 @@ final class PayloadCleaner implements AutoCloseable {
             if (!executor.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 int droppedCount = executor.shutdownNow().size();
                 LOG.info(
-                        "{} payloads were not deleted before the shutdown. They will expire automatically",
+                        "{} payloads (binary attachments of kanban) were not deleted before the shutdown. They will expire automatically",
                         droppedCount);
             }
         } catch (InterruptedException e) {

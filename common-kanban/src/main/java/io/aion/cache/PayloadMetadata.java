@@ -38,7 +38,7 @@ final class PayloadMetadata {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));
         if (!rawByName.containsKey(name)) {
             throw new IllegalArgumentException(
-                    "the kanban has no payload '" + name + "'; it has " + rawByName.keySet());
+                    "the kanban has no payload '" + name + "'. Its payloads are " + rawByName.keySet());
         }
         return parseReference(name, rawByName);
     }

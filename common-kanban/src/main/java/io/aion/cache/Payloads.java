@@ -205,7 +205,7 @@ public final class Payloads implements AutoCloseable {
                 }
                 if (fallbackLogThrottle.shouldLog()) {
                     LOG.warn(
-                            "could not store a payload in the Redis cache, so it goes to a file (logged at most once a minute): {}",
+                            "could not store a payload in the Redis cache, so it is stored in a file instead (logged at most once a minute): {}",
                             e.getMessage());
                 }
             }
@@ -240,7 +240,7 @@ public final class Payloads implements AutoCloseable {
         Optional<byte[]> cachedBytes = cache.redis().get(reference.cacheKey());
         byte[] bytes = cachedBytes.orElseThrow(() -> goneException(
                 name,
-                "not in the cache as " + reference.cacheKey() + " (" + describeTtl()
+                "the Redis cache has no key " + reference.cacheKey() + " (" + describeTtl()
                         + ", or less when the cache is full)"));
         if (bytes.length != reference.bytes()) {
             throw goneException(name, describeSizeMismatch(reference, bytes.length));
@@ -255,7 +255,7 @@ public final class Payloads implements AutoCloseable {
         }
         Optional<byte[]> bytes = size.isPresent() ? files.read(reference) : Optional.empty();
         return bytes.orElseThrow(
-                () -> goneException(name, "not in the file " + files.file(reference) + " (" + describeTtl() + ")"));
+                () -> goneException(name, "the file " + files.file(reference) + " does not exist (" + describeTtl() + ")"));
     }
 
     private String describeTtl() {
@@ -265,7 +265,7 @@ public final class Payloads implements AutoCloseable {
     }
 
     private static PayloadGone goneException(String name, String reason) {
-        return new PayloadGone("its payload '" + name + "' is gone: " + reason + "; send it again");
+        return new PayloadGone("its payload '" + name + "' is gone: " + reason + ". Send a new kanban with the payload");
     }
 
     private String describeSizeMismatch(PayloadReference reference, long actualBytes) {

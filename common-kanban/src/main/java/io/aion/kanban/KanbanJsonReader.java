@@ -147,7 +147,7 @@ final class KanbanJsonReader {
         if (token == JsonToken.VALUE_NULL) {
             return "";
         }
-        expect(name, token == JsonToken.VALUE_STRING, "a text", token);
+        expect(name, token == JsonToken.VALUE_STRING, "a string", token);
         String text = in.getString();
         limits.checkName(name, text.length());
         return text;
@@ -173,10 +173,10 @@ final class KanbanJsonReader {
         if (token == JsonToken.VALUE_NULL) {
             return List.of();
         }
-        expect(name, token == JsonToken.START_ARRAY, "a list of texts", token);
+        expect(name, token == JsonToken.START_ARRAY, "a list of strings", token);
         List<String> files = new ArrayList<>();
         for (JsonToken entry = in.nextToken(); entry != JsonToken.END_ARRAY; entry = in.nextToken()) {
-            expect(name, entry == JsonToken.VALUE_STRING, "a list of texts", entry);
+            expect(name, entry == JsonToken.VALUE_STRING, "a list of strings", entry);
             limits.checkFiles(files.size() + 1);
             String file = in.getString();
             limits.checkName("an entry of fileList", file.length());
@@ -257,10 +257,10 @@ final class KanbanJsonReader {
 
     private static String describe(JsonToken token) {
         return switch (token) {
-            case VALUE_STRING -> "a text";
-            case VALUE_TRUE, VALUE_FALSE -> "a truth value";
+            case VALUE_STRING -> "a string";
+            case VALUE_TRUE, VALUE_FALSE -> "a boolean";
             case VALUE_NULL -> "null";
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "another number";
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "the given number";
             case START_OBJECT -> "an object";
             case START_ARRAY -> "a list";
             default -> "something else";
@@ -278,7 +278,7 @@ final class KanbanJsonReader {
         if (message.contains("Number")) {
             return "a number has more than " + MAX_NUMBER_LENGTH + " digits";
         }
-        return "a text in the metadata is longer than " + limits.maxText() + " characters";
+        return "a string in the metadata is longer than " + limits.maxText() + " characters";
     }
 
     private static String describeLocation(TokenStreamLocation location) {

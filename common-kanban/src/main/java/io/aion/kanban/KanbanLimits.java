@@ -31,8 +31,8 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
 
     public KanbanLimits {
         if (maxBytes < 1 || maxDepth < 1 || maxFiles < 0 || maxValues < 0 || maxText < 1 || maxName < 1) {
-            throw new IllegalArgumentException("the limits of a kanban must be positive: bytes " + maxBytes + ", depth "
-                    + maxDepth + ", files " + maxFiles + ", values " + maxValues + ", text " + maxText + ", name "
+            throw new IllegalArgumentException("all values of KanbanLimits must be positive, but they are: maxBytes " + maxBytes + ", maxDepth "
+                    + maxDepth + ", maxFiles " + maxFiles + ", maxValues " + maxValues + ", maxText " + maxText + ", maxName "
                     + maxName);
         }
     }
@@ -65,7 +65,7 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
 
     void checkText(int characters) {
         if (characters > maxText) {
-            throw new BadKanban("a text in the metadata is longer than " + maxText + " characters");
+            throw new BadKanban("a string in the metadata is longer than " + maxText + " characters");
         }
     }
 

@@ -47,7 +47,7 @@ public record ReaderSettings(
         }
         if (firstPrefetch < 1 || firstPrefetch > maxPrefetch) {
             throw new IllegalArgumentException(
-                    "the first prefetch must be 1 to " + maxPrefetch + ", not " + firstPrefetch);
+                    "the reader setting firstPrefetch must be 1 to " + maxPrefetch + ", not " + firstPrefetch);
         }
         if (number < 0 || remembered < 0) {
             throw new IllegalArgumentException("the reader settings 'number' (" + number + ") and 'remembered' ("

@@ -47,12 +47,12 @@ public record SenderSettings(
             throw new IllegalArgumentException("the sender setting inFlight must be 1 to 10000, not " + inFlight);
         }
         if (firstPause.isNegative() || firstPause.compareTo(longestPause) > 0) {
-            throw new IllegalArgumentException("the first pause (" + firstPause
-                    + ") must not be negative or longer than the longest (" + longestPause + ")");
+            throw new IllegalArgumentException("the sender setting firstPause (" + firstPause
+                    + ") must not be negative or longer than longestPause (" + longestPause + ")");
         }
         if (widenAfter < 1) {
             throw new IllegalArgumentException(
-                    "the sender setting widenAfter must be at least 1 confirm, not " + widenAfter);
+                    "the sender setting widenAfter must be at least 1, not " + widenAfter);
         }
     }
 

@@ -73,7 +73,7 @@ public final class Threads {
                     .invoke(builder);
             return task -> virtualThreadFactory.newThread(task).start();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("every Java from 21 on has virtual threads", e);
+            throw new IllegalStateException("could not use virtual threads, although this is Java 21 or later", e);
         }
     }
 }

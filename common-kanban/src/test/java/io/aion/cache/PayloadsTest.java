@@ -77,8 +77,8 @@ class PayloadsTest {
         await().atMost(SOON).until(() -> !redis.exists(reference.cacheKey()));
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
-                .withMessage("its payload 'image' is gone: not in the cache as " + reference.cacheKey()
-                        + " (payloads are kept 24 h at most, or less when the cache is full); send it again");
+                .withMessage("its payload 'image' is gone: the Redis cache has no key " + reference.cacheKey()
+                        + " (payloads are kept 24 h at most, or less when the cache is full). Send a new kanban with the payload");
         reader.close();
     }
 
@@ -102,8 +102,8 @@ class PayloadsTest {
         await().atMost(SOON).until(() -> Files.notExists(file));
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
-                .withMessage("its payload 'image' is gone: not in the file " + file
-                        + " (payloads are kept 24 h at most); send it again");
+                .withMessage("its payload 'image' is gone: the file " + file
+                        + " does not exist (payloads are kept 24 h at most). Send a new kanban with the payload");
         reader.close();
     }
 

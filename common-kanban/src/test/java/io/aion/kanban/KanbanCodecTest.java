@@ -101,13 +101,13 @@ class KanbanCodecTest {
 
     @Test
     void aFieldOfTheWrongTypeIsNamed() {
-        assertBad("{\"processNumber\":\"1\"}", "processNumber must be a whole number of 32 bits, not a text");
+        assertBad("{\"processNumber\":\"1\"}", "processNumber must be a whole number of 32 bits, not a string");
         assertBad("{\"processNumber\":1.5}", "processNumber");
         assertBad("{\"processNumber\":3000000000}", "processNumber");
-        assertBad("{\"startAt\":5}", "startAt must be a text, not another number");
-        assertBad("{\"priorSuccess\":\"yes\"}", "priorSuccess must be true or false, not a text");
-        assertBad("{\"fileList\":\"a\"}", "fileList must be a list of texts, not a text");
-        assertBad("{\"fileList\":[1]}", "fileList must be a list of texts, not another number");
+        assertBad("{\"startAt\":5}", "startAt must be a string, not the given number");
+        assertBad("{\"priorSuccess\":\"yes\"}", "priorSuccess must be true or false, not a string");
+        assertBad("{\"fileList\":\"a\"}", "fileList must be a list of strings, not a string");
+        assertBad("{\"fileList\":[1]}", "fileList must be a list of strings, not the given number");
         assertBad("{\"metadata\":[]}", "metadata must be an object, not a list, at line 1, column 13");
     }
 

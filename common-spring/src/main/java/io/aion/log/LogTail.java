@@ -135,7 +135,7 @@ final class LogTail implements LogHandler {
                         () -> detached || hasFullBatch());
             }
             if (failed) {
-                throw new LogUnavailableException("the shared consumer of the log was interrupted", null);
+                throw new LogUnavailableException("the RabbitMQ consumer that reads the kanban log has stopped", null);
             }
             EntryQueue batch = new EntryQueue();
             while (!backlog.entries.isEmpty() && !isFull(batch)) {

@@ -18,13 +18,13 @@ import java.util.function.ToDoubleFunction;
  * {@code aion.meters.every}.
  */
 public enum AionMeter {
-    IN("aion.kanban.in", Kind.COUNTER, "", "Kanban for which an instance called its handler", Tag.SERVICE, Tag.NUMBER),
+    IN("aion.kanban.in", Kind.COUNTER, "", "Kanban passed to a microservice instance's handler", Tag.SERVICE, Tag.NUMBER),
     OUT("aion.kanban.out", Kind.COUNTER, "", "Kanban that an instance sent as its output", Tag.SERVICE, Tag.NUMBER),
     WAITING(
             "aion.kanban.waiting",
             Kind.GAUGE,
             "",
-            "Kanban in the queue of an instance, including those it is handling; NaN while unknown",
+            "Kanban queued for a microservice instance, including those being handled; NaN while unknown",
             Tag.SERVICE,
             Tag.NUMBER),
     AGE(
@@ -59,7 +59,7 @@ public enum AionMeter {
             "aion.kanban.reordered",
             Kind.COUNTER,
             "",
-            "Kanban logged out of order: after a newer kanban from the same instance with the same connection key"),
+            "Kanban logged after a newer kanban from the same instance with the same connection key (routing key)"),
     LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that were sent, but neither arrived nor are in any queue"),
     // Kanban in the dead-letter queue.
     DEAD("aion.kanban.dead", Kind.GAUGE, "", "Kanban in the dead-letter queue `dead`"),
@@ -113,7 +113,7 @@ public enum AionMeter {
             "aion.meters.hidden",
             Kind.GAUGE,
             "",
-            "Instances or queues without metrics of their own, because there are more than aion.meters.max-instances",
+            "Instances or queues omitted from the metrics because their number exceeds the setting aion.meters.max-instances",
             Tag.PART),
     TROUBLE(
             "aion.trouble",
@@ -167,7 +167,7 @@ public enum AionMeter {
             "aion.broker.resync",
             Kind.TIMER,
             "seconds",
-            "Time taken to reconcile the running state with services.yml. The tag `part` is `topology` for RabbitMQ, or `instances` for"
+            "Duration of one reconciliation with services.yml. The tag `part` is `topology` for RabbitMQ's topology, or `instances` for"
                     + " processes and queues",
             Tag.PART),
     REACHABLE(
@@ -255,7 +255,7 @@ public enum AionMeter {
             "aion.sweeper.disk.full",
             Kind.GAUGE,
             "seconds",
-            "Time until a disk of AION is full at the current rate; NaN if no disk is filling"),
+            "Estimated time until a disk that AION uses is full; NaN if no disk is filling up"),
     SENT_TO_DEVICE("aion.device.sent", Kind.COUNTER, "", "Kanban that another device has accepted", Tag.DEVICE),
     // Kanban received from other devices.
     TAKEN_FROM_DEVICES("aion.device.taken", Kind.COUNTER, "", "Kanban that came from other devices"),
@@ -306,7 +306,7 @@ public enum AionMeter {
         QUANTILE("quantile", "0.5 or 0.99"),
         CAUSE(
                 "cause",
-                "why the processing cycle was late: `queue`, `handler`, `program`, `standstill` (no activity), `core` (waiting for a CPU) or `collector` (garbage collection)"),
+                "why the processing cycle was late: `queue`, `handler`, `program` (late sender), `standstill` (no activity), `core` (CPU wait) or `collector` (garbage collection)"),
         STATE("state", "the instance's state, as in `GET /api/services`"),
         HOST("virtual_host", "the RabbitMQ virtual host"),
         QUEUE("queue", "the queue's name"),

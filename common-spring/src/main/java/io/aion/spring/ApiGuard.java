@@ -116,8 +116,8 @@ public final class ApiGuard extends OncePerRequestFilter {
         if (!isOpenPath(request.getRequestURI()) && !hasToken(request)) {
             return refusal(
                     HttpStatus.UNAUTHORIZED,
-                    "a request that changes something needs the API token. Send the token in AION_HOME/token "
-                            + "as 'Authorization: Bearer TOKEN'");
+                    "a request that changes something needs the API token. Read the token from the file AION_HOME/token, and send it "
+                            + "as the header 'Authorization: Bearer TOKEN'");
         }
         return checkBody(request);
     }

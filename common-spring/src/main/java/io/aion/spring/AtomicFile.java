@@ -131,7 +131,7 @@ public final class AtomicFile {
             view.setGroup(original.group());
             view.setOwner(original.owner());
         } catch (IOException e) {
-            log.debug("could not keep the owner of {}", file, e);
+            log.debug("could not preserve the owner and group of {} while replacing the file", file, e);
         }
         view.setPermissions(original.permissions());
     }

@@ -70,7 +70,7 @@ public final class BootConnections {
         }
         for (String key : UNSUPPORTED_PROPERTIES) {
             if (binder.bind(prefix + "." + key, String[].class).isBound()) {
-                throw new IllegalArgumentException("AION does not support " + prefix + "." + key + "; set " + property);
+                throw new IllegalArgumentException("AION does not support " + prefix + "." + key + "; set " + property + " instead");
             }
         }
         derivedUrls.put(property, url.get());

@@ -61,8 +61,8 @@ public final class EventSubscribers {
      */
     public void serve(HttpServletResponse response, Iteration iteration) throws InterruptedException {
         if (!slots.tryAcquire()) {
-            throw ProblemException.unavailable(MAX_SUBSCRIBERS + " pages are already showing " + contentName
-                    + ", which is the maximum; close one of these browser pages");
+            throw ProblemException.unavailable(MAX_SUBSCRIBERS + " browser tabs are already showing " + contentName
+                    + ", which is the maximum. Close one of those tabs");
         }
         try {
             EventStream events = new EventStream(response);

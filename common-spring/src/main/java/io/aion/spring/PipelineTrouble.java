@@ -17,8 +17,8 @@ public enum PipelineTrouble {
     LOST(
             "bad",
             "kanban were lost",
-            "In the kanban log, find the flows (chains of related kanban) that stopped early, and resend their kanban."),
-    READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
+            "In the kanban log, find the flows (chains of related kanban) that did not reach their last microservice, and resend their kanban."),
+    READ_ONLY("bad", "its disk is read-only", "Look for disk errors in 'dmesg', and check or replace the disk."),
     BLOCKED("bad", "does not accept kanban", "Check RabbitMQ, and free up disk space or memory for it."),
     FULL(
             "bad",
@@ -34,7 +34,7 @@ public enum PipelineTrouble {
     NO_ROUTES(
             "warn",
             "is waiting for its new routes in RabbitMQ",
-            "Remove the cause, or undo the change with: aionctl rollback"),
+            "Check RabbitMQ and fix any reported cause, or undo the change to services.yml with: aionctl rollback"),
     DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files the cleanup will not delete."),
     BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
     /** A service or server does not respond, so its state is unknown. */

@@ -41,7 +41,7 @@ class EventSubscribersTest {
             // Only a fault would serve it; then the limit of this test can interrupt the sleep.
             assertThatThrownBy(() -> watchers.serve(new MockHttpServletResponse(), events -> Thread.sleep(1)))
                     .isInstanceOf(ProblemException.class)
-                    .hasMessageContaining("32 pages are already showing picks");
+                    .hasMessageContaining("32 browser tabs are already showing picks");
             service.close();
             closed.countDown();
             for (Future<?> answer : answers) {

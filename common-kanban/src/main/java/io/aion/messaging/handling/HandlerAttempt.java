@@ -136,8 +136,8 @@ final class HandlerAttempt implements Work {
 
     private StateChanges stateForHandler() {
         if (handlerReturned) {
-            throw new IllegalStateException("the state was used after the handler of kanban " + trail().id()
-                    + " had returned; finish that work before the handler returns");
+            throw new IllegalStateException("the microservice's stored state was accessed after the handler of kanban " + trail().id()
+                    + " had returned. Access the state only while the handler runs");
         }
         return pendingChanges();
     }
@@ -188,7 +188,7 @@ final class HandlerAttempt implements Work {
         }
         if (finishedOutputs.size() >= maxOutputs) {
             throw new IllegalStateException(
-                    "one kanban may have " + maxOutputs + " outputs at most; combine several into one");
+                    "a handler may send " + maxOutputs + " outputs at most for one input kanban. Combine several outputs into one");
         }
         Kanban numbered = outputRouter.assignInstanceNumber(output);
         PublishTarget target = outputRouter.target(numbered);

@@ -49,9 +49,9 @@ public final class KanbanOutputs {
         boolean isValidNumber = number == settings.number() || (number >= 1 && number <= settings.scale());
         if (!isValidNumber) {
             String allowed = settings.scale() > 0
-                    ? "the instance numbers 1 to " + settings.scale()
+                    ? "only the instance numbers 1 to " + settings.scale()
                     : "instance number " + settings.number() + " in this process";
-            throw new KanbanRefused("the finished kanban has processNumber " + number + ", but " + settings.service()
+            throw new KanbanRefused("the output kanban has processNumber " + number + ", but " + settings.service()
                     + " has " + allowed + "; leave processNumber as it was received");
         }
         return PublishTarget.forOutput(

@@ -179,7 +179,7 @@ public final class KanbanReceiver implements AutoCloseable {
             handlerInterrupted = true;
             handlerThread.interrupt();
             if (!handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
-                LOG.warn("the handler of {} ignored an interrupt; RabbitMQ will redeliver its kanban", instanceName());
+                LOG.warn("the handler of {} did not stop when it was interrupted at shutdown. RabbitMQ will redeliver the kanban that it was handling", instanceName());
             }
         }
         state.sync();

@@ -48,7 +48,7 @@ record OutputPublisher(OutputSender sender, KanbanOutputs outputRouter, ReceiptS
         } catch (InterruptedException | IllegalStateException e) {
             KanbanLogLine.withIds(LOG.atInfo(), kanban.trail())
                     .log(
-                            "stopped before the outputs of kanban {} of flow {} were sent; RabbitMQ will redeliver it",
+                            "the microservice stopped before it had sent the outputs of kanban {} of flow {}. RabbitMQ will redeliver the input kanban",
                             kanban.trail().id(),
                             kanban.trail().flow());
             kanban.requeue();

@@ -141,7 +141,7 @@ public final class Receipt {
     private static void expect(boolean condition) {
         if (!condition) {
             throw new BadKanban(
-                    "the receipt is not an array of handled kanban, each with the fields id, flow, parent, entered, left");
+                    "the receipt (a microservice's report of handled kanban) is malformed. It must be an array of objects with the fields id, flow, parent, entered, left");
         }
     }
 }

@@ -345,14 +345,14 @@ public final class KanbanReader implements AutoCloseable {
         } catch (RuntimeException e) {
             KanbanLogLine.withIds(LOG.atError(), trail)
                     .setCause(e)
-                    .log("the receiver of {} failed on kanban {} of flow {}", queue, trail.id(), trail.flow());
+                    .log("the consumer of queue {} failed on kanban {} of flow {}", queue, trail.id(), trail.flow());
             delivery.deadLetter("the receiver failed: " + e);
         } catch (Error e) {
             // An error, such as a full heap, is not the kanban's fault, so requeue it. An unsettled kanban would block
             // the queue.
             delivery.requeue();
             KanbanLogLine.withIds(LOG.atError(), trail)
-                    .log("the receiver of {} failed; RabbitMQ will redeliver the kanban: {}", queue, e.toString());
+                    .log("the consumer of queue {} failed; RabbitMQ will redeliver the kanban: {}", queue, e.toString());
         }
     }
 

@@ -218,7 +218,7 @@ final class SendWindow {
             if (wasThrottled && unconfirmed.pace() instanceof SendPace.FullSpeed) {
                 hasReplacedChannel = false;
                 LOG.info(
-                        "sending at full speed again; {} kanban have arrived out of order so far",
+                        "RabbitMQ accepts kanban again, so the sender is back at full speed. So far, resending has put {} kanban out of order",
                         unconfirmed.stats(epoch).reordered());
             }
             signalWaiters();

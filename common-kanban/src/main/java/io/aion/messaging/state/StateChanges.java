@@ -119,7 +119,7 @@ public final class StateChanges implements State {
     private static String checkName(String name) {
         if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
             throw new KanbanRefused(
-                    "the name of a state entry or a timer must be a text of 1 to " + MAX_NAME_BYTES + " bytes");
+                    "the name of a state entry or a timer must be a string of 1 to " + MAX_NAME_BYTES + " bytes");
         }
         return name;
     }

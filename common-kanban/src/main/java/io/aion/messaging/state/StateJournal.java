@@ -148,7 +148,7 @@ public final class StateJournal {
 
     private void truncateDamaged(byte[] damagedTail) throws IOException {
         LOG.warn(
-                "the last {} bytes of {} are incomplete, as after a power cut; moving them to journal.damaged",
+                "the last {} bytes of {} are an incomplete record, possibly from a power cut. Moving those bytes to the file journal.damaged",
                 damagedTail.length,
                 path);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {

@@ -83,7 +83,7 @@ public final class AuditLog {
                     "",
                     "AION",
                     "",
-                    "daily limit reached: no more entries like the previous one are recorded today"));
+                    "daily limit reached: the audit log records no more entries of the previous entry's kind today"));
         }
     }
 

@@ -44,12 +44,12 @@ final class MicroserviceLifecycle implements SmartLifecycle {
         if (KanbanAutoConfiguration.isWithoutAion(context.getBean(InstanceEnvironment.class))) {
             LOG.warn("AION_AMQP_URL is not set, so this application receives and sends no kanban."
                     + " 'aionctl env SERVICE' prints the environment variables that connect it to a running pipeline."
-                    + " Tests ignore those variables unless they set aion.microservice.connect-in-tests=true");
+                    + " In a test, those variables take effect only with aion.microservice.connect-in-tests=true");
             return;
         }
         for (String property : RedisPropertyConflicts.findAffectedProperties(context.getEnvironment())) {
             LOG.warn(
-                    "{} takes its value from REDIS_HOST or REDIS_PORT, which AION points at its own Redis. To use another"
+                    "the property {} takes its value from REDIS_HOST or REDIS_PORT, which AION sets to the address of AION's Redis. To connect to a different"
                             + " Redis, use other variable names, such as SPRING_DATA_REDIS_HOST under 'env' in services.yml",
                     property);
         }
