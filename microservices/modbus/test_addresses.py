@@ -35,8 +35,8 @@ def test_an_array_keeps_the_elements_that_are_numbers():
 @pytest.mark.parametrize(
     ("address", "value", "reason"),
     [
-        ("40001 STRING[3]", "ABCD", "at most 3 characters"),
-        ("40001 STRING[4]", "A\0B", "at most 4 characters"),
+        ("40001 STRING[3]", "ABCD", "at most 3 Latin-1 characters"),
+        ("40001 STRING[4]", "A\0B", "at most 4 Latin-1 characters"),
         ("40001 REAL", 16_777_217, "would be stored as 16777216"),
         ("40001 UINT * 0.5 - 40", -41, "without its offset and divided by 0.5, -2 does not fit"),
     ],

@@ -155,7 +155,7 @@ def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
         "1.5 is not a whole number": {"speed": 1.5},
         "0.1, 40000 does not fit": {"speed": 1, "heat": 4000},
         "1e+39 does not fit": {"gain": 1e39},
-        "at most 4 characters": {"name": "ABCDE"},
+        "at most 4 Latin-1 characters": {"name": "ABCDE"},
         "neither true nor false": {"on": "yes"},
         "no field that 'write' allows": {"kept": 1},
         "refuses 'absent': illegal data address": {"absent": 1},

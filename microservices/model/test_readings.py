@@ -79,7 +79,7 @@ def test_each_machine_keeps_its_own_values_and_none_is_invented(device, export):
     read("left", True, bar={"mean": 50})
     assert round(device.take()["metadata"]["value"]) == 90
     device.await_outage_report("")
-    for amps, reason in (None, "no value for amps"), ("7", "takes float32"), (1e300, "takes float32"):
+    for amps, reason in (None, "no value for amps"), ("7", "expects float32"), (1e300, "expects float32"):
         device.put({"bar": {"mean": 1}, "amps": amps})
         assert reason in device.take_dead()[1]
 
