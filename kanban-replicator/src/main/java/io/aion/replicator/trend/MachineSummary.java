@@ -11,16 +11,18 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds and reads the summary of one machine in one period of the log. Building takes two passes over the readings:
- * a reading also concerns the tags that it lacks, so all tags must be known first.
+ * Builds and reads the summary of one machine in one period of the log. A reading also concerns the tags that it
+ * lacks, so a tag that appears later first gets the samples that it has missed.
  *
  * <p>The summary is a series of compressed blocks, each after its length. The first block has the tags' names. Each
  * further one has a few {@link TagSummary}s, so that a trend need not inflate all tags.
@@ -29,6 +31,8 @@ final class MachineSummary {
 
     private static final int TAGS_PER_BLOCK = 16;
     private static final int MAX_NAME_LENGTH = 1_000;
+    /** The approximate heap size of a sample, or of a set's entry without its text. */
+    private static final int ENTRY_BYTES = 64;
 
     /** Limits the heap that the summaries of several machines take while they are built. */
     static final class Budget {
@@ -49,6 +53,11 @@ final class MachineSummary {
 
     private final Budget budget;
     private final Map<String, Tag> tags = new LinkedHashMap<>();
+    /** The samples that the readings so far imply for a tag that none of them contains. */
+    private final List<Sample> omittedSamples = new ArrayList<>();
+    /** The top-level fields of the readings so far. */
+    private final Set<Object> seenFields = new HashSet<>();
+
     private boolean sendsOnlyChanges;
 
     MachineSummary(Budget budget) {
@@ -59,35 +68,58 @@ final class MachineSummary {
         return service + "\n" + machine;
     }
 
-    /** Learns the tags of a reading, in the first pass. */
-    void addTagsOf(Reading reading) {
+    /** Adds the next reading in the order of the log. */
+    void add(Reading reading) throws IOException {
         sendsOnlyChanges |= reading.partial() != null;
-        reading.metadata().forEach((name, value) -> addTag(name, name.equals("machine") ? reading.minor() : value));
+        for (var field : reading.metadata().entrySet()) {
+            addTag(field.getKey(), field.getKey().equals("machine") ? reading.minor() : field.getValue());
+        }
+        for (Tag tag : tags.values()) {
+            if (tag.reader().read(reading) instanceof Sample sample) {
+                addSample(tag, sample);
+            }
+        }
+        // Once the budget is spent, no new tag gets a summary, so nothing needs to be remembered.
+        if (budget.bytes >= 0) {
+            for (Object field : reading.fields()) {
+                budget.bytes -=
+                        seenFields.add(field) ? ENTRY_BYTES + field.toString().length() : 0;
+            }
+            if (reading.omitted() instanceof Sample sample) {
+                omittedSamples.add(sample);
+                budget.bytes -= ENTRY_BYTES;
+            }
+        }
     }
 
-    private void addTag(String name, @Nullable Object value) {
+    private void addTag(String name, @Nullable Object value) throws IOException {
         if (value instanceof Map<?, ?> members) {
             String prefix = name.equals("machine") ? "" : name + ".";
-            members.forEach((member, memberValue) -> addTag(prefix + member, memberValue));
+            for (var member : members.entrySet()) {
+                addTag(prefix + member.getKey(), member.getValue());
+            }
         } else if (!tags.containsKey(name)
                 && budget.tags > 0
                 && name.length() <= MAX_NAME_LENGTH
                 && TagValues.isTag(name)) {
             budget.tags--;
-            tags.put(name, new Tag(new TagReader(name, true), new TagSummary()));
+            Tag tag = new Tag(new TagReader(name, true), new TagSummary());
+            tags.put(name, tag);
+            // An earlier reading with the tag's parent or alias may say more about the tag than the omitted samples do.
+            if (budget.bytes < 0 || tag.reader().rootFields.stream().anyMatch(seenFields::contains)) {
+                tag.summary().abandon();
+            }
+            for (Sample sample : omittedSamples) {
+                addSample(tag, sample);
+            }
         }
     }
 
-    /** Adds the values of a reading, in the second pass. */
-    void addValuesOf(Reading reading) throws IOException {
-        for (Tag tag : tags.values()) {
-            if (tag.reader().read(reading) instanceof Sample sample) {
-                if (budget.bytes < 0) {
-                    tag.summary().abandon();
-                }
-                budget.bytes -= tag.summary().add(sample);
-            }
+    private void addSample(Tag tag, Sample sample) throws IOException {
+        if (budget.bytes < 0) {
+            tag.summary().abandon();
         }
+        budget.bytes -= tag.summary().add(sample);
     }
 
     byte[] finish() throws IOException {

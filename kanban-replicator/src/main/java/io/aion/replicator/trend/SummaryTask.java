@@ -102,29 +102,21 @@ public final class SummaryTask implements AutoCloseable {
             String section = Integer.toString(number);
             Map<String, MachineSummary> machines = new HashMap<>();
             MachineSummary.Budget budget = new MachineSummary.Budget();
-            for (boolean isFirstPass : List.of(true, false)) {
-                long workStart = System.nanoTime();
-                for (var buckets = store.readPeriod(period, section).iterator(); buckets.hasNext(); ) {
-                    for (StoredKanban kanban : buckets.next()) {
-                        String name =
-                                TagValues.groupName(kanban.metadata(), LimitTable.MACHINE_FIELD, kanban.service());
-                        if (MachineReadings.isReading(kanban)
-                                && LogSection.keyOf(name).equals(section)) {
-                            MachineSummary machine = machines.computeIfAbsent(
-                                    MachineSummary.keyOf(kanban.service(), name), _ -> new MachineSummary(budget));
-                            Reading reading = Reading.of(MachineReadings.eventTimeMillis(kanban), kanban.metadata());
-                            if (isFirstPass) {
-                                machine.addTagsOf(reading);
-                            } else {
-                                machine.addValuesOf(reading);
-                            }
-                        }
+            long workStart = System.nanoTime();
+            for (var buckets = store.readPeriod(period, section).iterator(); buckets.hasNext(); ) {
+                for (StoredKanban kanban : buckets.next()) {
+                    String name = TagValues.groupName(kanban.metadata(), LimitTable.MACHINE_FIELD, kanban.service());
+                    if (MachineReadings.isReading(kanban)
+                            && LogSection.keyOf(name).equals(section)) {
+                        machines.computeIfAbsent(
+                                        MachineSummary.keyOf(kanban.service(), name), _ -> new MachineSummary(budget))
+                                .add(Reading.of(MachineReadings.eventTimeMillis(kanban), kanban.metadata()));
                     }
-                    if (machines.size() > MAX_MACHINES || !rest(restFactor * (System.nanoTime() - workStart))) {
-                        return null;
-                    }
-                    workStart = System.nanoTime();
                 }
+                if (machines.size() > MAX_MACHINES || !rest(restFactor * (System.nanoTime() - workStart))) {
+                    return null;
+                }
+                workStart = System.nanoTime();
             }
             for (var machine : machines.entrySet()) {
                 summaries.put(machine.getKey(), machine.getValue().finish());

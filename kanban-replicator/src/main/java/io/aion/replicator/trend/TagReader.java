@@ -3,9 +3,10 @@ package io.aion.replicator.trend;
 import io.aion.rules.Limit;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.TagValues;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -20,23 +21,33 @@ final class TagReader {
      * A machine's reading, with the facts that concern all of its tags.
      *
      * @param minor the values that changed by less than their deadband
+     * @param fields the top-level names in the metadata and in {@code minor}
      * @param partial null without a deadband, and otherwise whether the reading omits unchanged tags
+     * @param omitted the sample of each tag that the reading lacks, or null if the reading says nothing about such tags
      */
     record Reading(
             long at,
             Map<String, @Nullable Object> metadata,
             Map<?, ?> minor,
+            Set<?> fields,
             @Nullable Object partial,
-            boolean isOffline) {
+            TrendLine.@Nullable Sample omitted) {
 
         static Reading of(long at, Map<String, @Nullable Object> metadata) {
             Map<?, ?> machine = metadata.get("machine") instanceof Map<?, ?> fields ? fields : Map.of();
+            Map<?, ?> minor = machine.get("minor") instanceof Map<?, ?> values ? values : Map.of();
+            Set<Object> names = new HashSet<>(metadata.keySet());
+            names.addAll(minor.keySet());
+            Object partial = machine.get("partial");
             return new Reading(
                     at,
                     metadata,
-                    machine.get("minor") instanceof Map<?, ?> minor ? minor : Map.of(),
-                    machine.get("partial"),
-                    machine.get("offline") != null);
+                    minor,
+                    names,
+                    partial,
+                    partial != null || machine.get("offline") != null
+                            ? TrendLine.Sample.of(at, Double.NaN, Boolean.TRUE.equals(partial), null)
+                            : null);
         }
     }
 
@@ -64,22 +75,21 @@ final class TagReader {
 
     /** Returns the tag's sample, or null if the reading says nothing about the tag. */
     TrendLine.@Nullable Sample read(Reading reading) {
-        Map<String, @Nullable Object> metadata = reading.metadata();
-        boolean concernsAllTags = reading.partial() != null || reading.isOffline();
         if (!mayContainTag(reading)) {
-            return concernsAllTags
-                    ? TrendLine.Sample.of(reading.at(), Double.NaN, Boolean.TRUE.equals(reading.partial()), null)
-                    : null;
+            return reading.omitted();
         }
-        Optional<String> path = valuePaths.stream()
-                .filter(candidate -> (!reading.minor().isEmpty() || !candidate.startsWith("machine.minor."))
-                        && TagValues.has(metadata, candidate))
-                .findFirst();
-        if (path.isEmpty() && !concernsAllTags) {
-            return null;
+        Map<String, @Nullable Object> metadata = reading.metadata();
+        for (String path : valuePaths) {
+            if ((!reading.minor().isEmpty() || !path.startsWith("machine.minor.")) && TagValues.has(metadata, path)) {
+                return sampleOf(reading.at(), TagValues.valueAt(metadata, path));
+            }
         }
-        Object rawValue =
-                path.map(valuePath -> TagValues.valueAt(metadata, valuePath)).orElse(null);
+        return reading.omitted() == null
+                ? null
+                : TrendLine.Sample.of(reading.at(), Double.NaN, PartialReadings.isUnchanged(metadata, baseTag), null);
+    }
+
+    private TrendLine.Sample sampleOf(long at, @Nullable Object rawValue) {
         String state = hasStates && (rawValue instanceof String || rawValue instanceof Boolean)
                 ? StringUtils.truncate(rawValue.toString(), MAX_STATE_LENGTH)
                 : null;
@@ -89,14 +99,13 @@ final class TagReader {
             // A text state is drawn at 0. NaN marks a reading without a usable value.
             case null, default -> state == null ? Double.NaN : 0;
         };
-        return TrendLine.Sample.of(
-                reading.at(), value, path.isEmpty() && PartialReadings.isUnchanged(metadata, baseTag), state);
+        return TrendLine.Sample.of(at, value, false, state);
     }
 
     /** Rules out most readings cheaply. A summary asks for each tag of each reading, and a partial one has few. */
     private boolean mayContainTag(Reading reading) {
-        for (String name : rootFields) {
-            if (reading.metadata().containsKey(name) || reading.minor().containsKey(name)) {
+        for (int i = 0; i < rootFields.size(); i++) {
+            if (reading.fields().contains(rootFields.get(i))) {
                 return true;
             }
         }

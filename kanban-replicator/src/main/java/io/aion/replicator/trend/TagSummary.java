@@ -41,6 +41,7 @@ final class TagSummary {
     private @Nullable Sample last;
     private @Nullable Sample middle;
     private int runLength;
+    private long minuteEnd;
     private long shortestPause;
     private long longestPause;
     private long newestAt = Long.MIN_VALUE;
@@ -64,6 +65,7 @@ final class TagSummary {
         if (previous == null || !continuesRun(previous, sample)) {
             endRun();
             write(sample);
+            minuteEnd = (sample.at() / MINUTE_MILLIS + 1) * MINUTE_MILLIS;
         } else if (runLength > 1) {
             middle = middle == null ? previous : middle.plus(previous);
         }
@@ -76,7 +78,7 @@ final class TagSummary {
     private boolean continuesRun(Sample previous, Sample sample) {
         return shortestPause >= 0
                 && (longestPause <= TrendLine.MIN_GAP_MILLIS || longestPause <= MAX_PAUSE_RATIO * shortestPause)
-                && previous.at() / MINUTE_MILLIS == sample.at() / MINUTE_MILLIS
+                && sample.at() < minuteEnd
                 && previous.unchanged() == sample.unchanged()
                 && Double.isFinite(previous.value()) == Double.isFinite(sample.value())
                 && Objects.equals(previous.state(), sample.state());
