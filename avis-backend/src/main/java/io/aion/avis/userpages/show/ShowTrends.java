@@ -144,11 +144,18 @@ public final class ShowTrends {
                                 rules.stream().map(alarmHistory(this::mayReadTag)::thingField),
                                 page.repeats().stream().map(ShowItem.Repeat::by))
                         .anyMatch(by::equals);
-        if (!mayReadTag(service, requestParam.apply("field")) || !isByAllowed) {
+        if (!isByAllowed) {
+            throw ProblemResponses.of(
+                    HttpStatus.FORBIDDEN,
+                    "the page " + page.name() + " is not allowed to read values by the field '" + by
+                            + "'. In 'by', use a field that identifies machines in the page's rules, tiles or rows.");
+        }
+        if (!mayReadTag(service, requestParam.apply("field"))) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
                     "the page " + page.name()
-                            + " is not allowed to read the recorded values of the microservice '" + service + "'. To allow this, add {tags: "
+                            + " is not allowed to read the recorded values of the microservice '" + service
+                            + "'. To allow this, add {tags: "
                             + service + "} to the page's 'show' list in services.yml.");
         }
         return new HashMap<>(Map.of("service", service, "by", by, "thing", requestParam.apply("thing")));
