@@ -15,7 +15,8 @@ class EnvCommandTest extends CommandTest {
         CommandResult run = run("env", "a", "-n", "2");
 
         assertThat(run.out()).isEqualTo("MS_NUMBER=2\nTEXT='it'\\''s $(two)'\n");
-        assertThat(run.err()).contains("set DB_PASSWORD manually", "set a.b manually", "remove the microservice's 'command'");
+        assertThat(run.err())
+                .contains("set DB_PASSWORD manually", "set a.b manually", "remove the microservice's 'command'");
         assertThat(run.code()).isZero();
     }
 }

@@ -16,7 +16,8 @@ class KanbanCommandsTest extends CommandTest {
         CommandResult run =
                 run("get", "kanban", "--flow", "f 1", "--service", "a", "--meta", "result.class=b&c", "--limit", "2");
         assertThat(run.err())
-                .isEqualTo("older matching kanban are not shown. To see them, use a higher --limit or an earlier --to. To export all matches, use --save FILE\n");
+                .isEqualTo(
+                        "older matching kanban are not shown. To see them, use a higher --limit or an earlier --to. To export all matches, use --save FILE\n");
         assertThat(run.out()).isEqualTo("""
             SENT                         SERVICE  NO  KEY      WORK MS  FLOW  ID  METADATA
             2026-11-22T11:00:00.000001Z  a         1  default     12.5  f 1   i1  {"load":1.0}

@@ -70,8 +70,9 @@ public final class Cache implements AutoCloseable {
     public void put(String key, byte[] value, Duration ttl) {
         checkKey(key);
         if (value.length > CacheSettings.MAX_VALUE) {
-            throw new IllegalArgumentException("the value of '" + key + "' has " + value.length
-                    + " bytes, but the cache accepts " + CacheSettings.MAX_VALUE + " at most. Store the value in a file instead");
+            throw new IllegalArgumentException(
+                    "the value of '" + key + "' has " + value.length + " bytes, but the cache accepts "
+                            + CacheSettings.MAX_VALUE + " at most. Store the value in a file instead");
         }
         if (ttl.compareTo(MIN_TTL) < 0 || ttl.compareTo(MAX_TTL) > 0) {
             throw new IllegalArgumentException("'" + key + "' has an expiry of " + ttl.toMillis() / 1000.0

@@ -254,8 +254,8 @@ public final class Payloads implements AutoCloseable {
             throw goneException(name, describeSizeMismatch(reference, size.getAsLong()));
         }
         Optional<byte[]> bytes = size.isPresent() ? files.read(reference) : Optional.empty();
-        return bytes.orElseThrow(
-                () -> goneException(name, "the file " + files.file(reference) + " does not exist (" + describeTtl() + ")"));
+        return bytes.orElseThrow(() ->
+                goneException(name, "the file " + files.file(reference) + " does not exist (" + describeTtl() + ")"));
     }
 
     private String describeTtl() {
@@ -265,7 +265,8 @@ public final class Payloads implements AutoCloseable {
     }
 
     private static PayloadGone goneException(String name, String reason) {
-        return new PayloadGone("its payload '" + name + "' is gone: " + reason + ". Send a new kanban with the payload");
+        return new PayloadGone(
+                "its payload '" + name + "' is gone: " + reason + ". Send a new kanban with the payload");
     }
 
     private String describeSizeMismatch(PayloadReference reference, long actualBytes) {

@@ -88,7 +88,8 @@ final class FlowStarter {
         boolean isValidNumber = number == environment.number() || (number >= 1 && number <= environment.scale());
         if (!isValidNumber) {
             throw new KanbanRefused("the kanban has processNumber " + number + ", but " + environment.service()
-                    + " runs as instance " + environment.number() + " in this process. Leave processNumber at 0, so that AION fills in the instance number");
+                    + " runs as instance " + environment.number()
+                    + " in this process. Leave processNumber at 0, so that AION fills in the instance number");
         }
         return numbered;
     }

@@ -31,9 +31,11 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
 
     public KanbanLimits {
         if (maxBytes < 1 || maxDepth < 1 || maxFiles < 0 || maxValues < 0 || maxText < 1 || maxName < 1) {
-            throw new IllegalArgumentException("all values of KanbanLimits must be positive, but they are: maxBytes " + maxBytes + ", maxDepth "
-                    + maxDepth + ", maxFiles " + maxFiles + ", maxValues " + maxValues + ", maxText " + maxText + ", maxName "
-                    + maxName);
+            throw new IllegalArgumentException(
+                    "all values of KanbanLimits must be positive, but they are: maxBytes " + maxBytes + ", maxDepth "
+                            + maxDepth + ", maxFiles " + maxFiles + ", maxValues " + maxValues + ", maxText " + maxText
+                            + ", maxName "
+                            + maxName);
         }
     }
 

@@ -34,8 +34,9 @@ public record Trail(
 
     public Trail {
         if (parents.size() > MAX_PARENTS) {
-            throw new IllegalArgumentException("a kanban can have at most " + MAX_PARENTS + " parents (input kanban that it was made from), not "
-                    + parents.size() + ". Combine fewer input kanban into one output");
+            throw new IllegalArgumentException(
+                    "a kanban can have at most " + MAX_PARENTS + " parents (input kanban that it was made from), not "
+                            + parents.size() + ". Combine fewer input kanban into one output");
         }
         parents = List.copyOf(parents);
     }

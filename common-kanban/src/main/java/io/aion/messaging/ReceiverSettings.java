@@ -41,12 +41,12 @@ public record ReceiverSettings(
     public ReceiverSettings {
         if (service.isEmpty() || number < 1 || scale < 0) {
             throw new IllegalArgumentException(
-                    "a receiver needs a service name, an instance number of 1 or more and a scale of 0 or more. Got service '" + service
-                            + "', number " + number + ", scale " + scale);
+                    "a receiver needs a service name, an instance number of 1 or more and a scale of 0 or more. Got service '"
+                            + service + "', number " + number + ", scale " + scale);
         }
         if (attempts < 1 || maxOutputs < 1) {
-            throw new IllegalArgumentException(
-                    "the receiver settings attempts (" + attempts + ") and maxOutputs (" + maxOutputs + ") must be at least 1");
+            throw new IllegalArgumentException("the receiver settings attempts (" + attempts + ") and maxOutputs ("
+                    + maxOutputs + ") must be at least 1");
         }
     }
 

@@ -51,8 +51,7 @@ public record SenderSettings(
                     + ") must not be negative or longer than longestPause (" + longestPause + ")");
         }
         if (widenAfter < 1) {
-            throw new IllegalArgumentException(
-                    "the sender setting widenAfter must be at least 1, not " + widenAfter);
+            throw new IllegalArgumentException("the sender setting widenAfter must be at least 1, not " + widenAfter);
         }
     }
 

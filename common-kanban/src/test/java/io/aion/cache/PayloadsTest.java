@@ -77,8 +77,9 @@ class PayloadsTest {
         await().atMost(SOON).until(() -> !redis.exists(reference.cacheKey()));
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
-                .withMessage("its payload 'image' is gone: the Redis cache has no key " + reference.cacheKey()
-                        + " (payloads are kept 24 h at most, or less when the cache is full). Send a new kanban with the payload");
+                .withMessage(
+                        "its payload 'image' is gone: the Redis cache has no key " + reference.cacheKey()
+                                + " (payloads are kept 24 h at most, or less when the cache is full). Send a new kanban with the payload");
         reader.close();
     }
 

@@ -169,7 +169,8 @@ class PayloadsOverRabbitTest {
             assertThat(String.valueOf(
                             Objects.requireNonNull(out("dead").getProps().getHeaders())
                                     .get("aion-dead-reason")))
-                    .startsWith("its payload 'image' is gone: the Redis cache has no key aion:payload:" + camera + "_1:");
+                    .startsWith(
+                            "its payload 'image' is gone: the Redis cache has no key aion:payload:" + camera + "_1:");
         }
     }
 

@@ -78,8 +78,9 @@ final class AlarmTrigger {
         if (!hasOperator) {
             // A boolean rings at these limits, but a number must pass them.
             if (!mode.meaning().isOperator() && (mode.meaning().side + limit.operand()).matches("high1|low0")) {
-                warnings.accept("the condition '" + modeCell + "' with the limit " + cell + " never raises an alarm if '" + tag
-                        + "' is a flag sent as the number 0 or 1 (write =, > or < before the limit)");
+                warnings.accept(
+                        "the condition '" + modeCell + "' with the limit " + cell + " never raises an alarm if '" + tag
+                                + "' is a flag sent as the number 0 or 1 (write =, > or < before the limit)");
             }
             return mode.meaning().isOperator() || !mode.meaning().side.isEmpty()
                     ? compare(mode.meaning(), limit)
@@ -174,8 +175,8 @@ final class AlarmTrigger {
     }
 
     private Comparison unknownCondition() {
-        return error(
-                "AION does not understand the condition '" + modeCell + "' (examples of valid conditions: 'true', 'false', '> 80', '= 5')");
+        return error("AION does not understand the condition '" + modeCell
+                + "' (examples of valid conditions: 'true', 'false', '> 80', '= 5')");
     }
 
     private Comparison missingNumber() {

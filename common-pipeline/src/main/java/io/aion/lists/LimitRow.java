@@ -59,7 +59,8 @@ final class LimitRow {
         addLevels(tag, trigger == null ? Comparison.BEYOND : trigger.copyLimitToColumn(format.isAnalogSheet));
         lacksTrigger = trigger != null && trigger.isUnstated;
         if (levels.size() > 1 && tripsBeforeWarning(levels.getFirst(), levels.getLast())) {
-            warnings.add("'" + tag + "' would reach its trip (shutdown) limit before its warning limit (swap the two limits)");
+            warnings.add("'" + tag
+                    + "' would reach its trip (shutdown) limit before its warning limit (swap the two limits)");
         }
     }
 
@@ -145,8 +146,9 @@ final class LimitRow {
         TagPath path = parseTagPath(cell);
         if ((path.word() == null && cell.matches("(?s).*[\\s<>=].*"))
                 || ENABLED_BY_WORD.containsKey(cell.toLowerCase(Locale.ROOT))) {
-            warnings.add("the condition '" + cell
-                    + "' is read as a tag name, not as an expression. It has no effect unless a tag has exactly that name");
+            warnings.add(
+                    "the condition '" + cell
+                            + "' is read as a tag name, not as an expression. It has no effect unless a tag has exactly that name");
         }
         return path;
     }

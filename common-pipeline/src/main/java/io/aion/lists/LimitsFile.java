@@ -260,7 +260,10 @@ public final class LimitsFile extends ListFile {
         format.readHeader(indexes, header, header.stream().map(this::headerKey).toList());
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
-            warning(1, "the hysteresis column '" + header.get(index) + "' is read as an absolute amount, not as a percentage of the limit");
+            warning(
+                    1,
+                    "the hysteresis column '" + header.get(index)
+                            + "' is read as an absolute amount, not as a percentage of the limit");
         }
     }
 

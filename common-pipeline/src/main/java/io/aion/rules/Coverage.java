@@ -205,7 +205,8 @@ public record Coverage(int limits, List<BlindSpot> blind, Set<String> devicesOfW
                 tags.forEach(tag ->
                         blind.add(new BlindSpot(machine, tag, 1, "stale", "this tag has stopped arriving", true)));
             } else if (mark == LastReading.UNREADABLE) {
-                String reason = "the tag is an analog value, so its limit needs a comparison operator; put >, < or = before the limit";
+                String reason =
+                        "the tag is an analog value, so its limit needs a comparison operator; put >, < or = before the limit";
                 tags.forEach(tag -> blind.add(new BlindSpot(machine, tag, 1, "unreadable", reason, true)));
             } else if (mark == LastReading.DEPENDENT) {
                 String reason = "this limit depends on another tag, whose value is invalid or missing";

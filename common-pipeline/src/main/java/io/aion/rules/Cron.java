@@ -151,7 +151,9 @@ final class Cron {
             int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
             if (step > max) {
                 throw new InvalidTextException(
-                        offset, "has a step of " + step + ", but the " + fieldName + " field only goes up to " + max, "");
+                        offset,
+                        "has a step of " + step + ", but the " + fieldName + " field only goes up to " + max,
+                        "");
             }
             for (int value = from; value <= to; value += step) {
                 values.set(value);

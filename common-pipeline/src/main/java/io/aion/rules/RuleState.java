@@ -174,10 +174,10 @@ public final class RuleState {
         // A change of the window length gives each series a second entry, so the state may already exceed the limit. In
         // that case, refuse only further growth.
         if (newCount > Math.max(MAX_ENTRIES, entries.size())) {
-            throw new RuleRefusalException(
-                    "the rule already tracks " + MAX_ENTRIES + " values of 'by' (the field that it groups by), which is its limit."
-                            + " Choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
-                            + " If the rule uses 'limits', divide that CSV file among several alarm rules");
+            throw new RuleRefusalException("the rule already tracks " + MAX_ENTRIES
+                    + " values of 'by' (the field that it groups by), which is its limit."
+                    + " Choose a field with fewer values, or set 'forgetAfter' (compute and alarm rules only)."
+                    + " If the rule uses 'limits', divide that CSV file among several alarm rules");
         }
         if (newBytes > MAX_BYTES) {
             throw new RuleRefusalException("the rule would have to store more than " + (MAX_BYTES >> 20)

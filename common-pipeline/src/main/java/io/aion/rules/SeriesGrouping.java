@@ -156,10 +156,10 @@ record SeriesGrouping(String by, String time, Optional<ZoneId> zone) {
     }
 
     private RuleRefusalException invalidTime() {
-        return new RuleRefusalException(
-                time + " is not a valid time. Use milliseconds since 1970, or a time with an offset such as 2026-03-02T08:15:07+09:00"
-                        + (zone.isEmpty()
-                                ? ". A time without an offset needs 'timeZone' at the top of services.yml"
-                                : ", or a local time such as 2026-03-02 08:15:07"));
+        return new RuleRefusalException(time
+                + " is not a valid time. Use milliseconds since 1970, or a time with an offset such as 2026-03-02T08:15:07+09:00"
+                + (zone.isEmpty()
+                        ? ". A time without an offset needs 'timeZone' at the top of services.yml"
+                        : ", or a local time such as 2026-03-02 08:15:07"));
     }
 }

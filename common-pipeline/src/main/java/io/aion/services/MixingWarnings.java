@@ -61,7 +61,8 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         .filter(field -> readsValues && inherited.isCompared(field))
                         .findFirst()
                         .map(field -> mixes(
-                                "kanban with different values of '" + field + "', a field in its condition", "write by: " + field)));
+                                "kanban with different values of '" + field + "', a field in its condition",
+                                "write by: " + field)));
     }
 
     /** Returns a warning if the rule mixes the groups of an earlier {@code by}, or the alarms of other rules. */
@@ -87,7 +88,8 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         !fields.contains(node.setting("by")) && !(rule.isWindow() && node.has(Trait.RAISES_ALARMS)))
                 .findFirst()
                 .map(node -> mixes(
-                        "kanban with different values of '" + node.setting("by") + "', which the earlier rule '" + node.name() + "' keeps apart",
+                        "kanban with different values of '" + node.setting("by") + "', which the earlier rule '"
+                                + node.name() + "' keeps apart",
                         "write by: " + node.setting("by")))
                 .or(() -> Optional.of(mixes("the alarms of several rules", "use a separate rule for each"))
                         .filter(_ -> alarms.size() > 1 && !inherited.separatesAlarms()));

@@ -45,7 +45,8 @@ class UserPageTest {
                 parse("  wall: {port: 8100, show: [{value: bus.kw}, {value: bus.heat}, {value: bus.haet}]}");
         assertThat(parsed.file()).isPresent();
         assertThat(parsed.faults().toString())
-                .contains("'haet' is in 'show' but not in the 'read' tags of 'bus' or of its units (did you mean heat?)")
+                .contains(
+                        "'haet' is in 'show' but not in the 'read' tags of 'bus' or of its units (did you mean heat?)")
                 .doesNotContain("'kw'", "'heat' is");
     }
 

@@ -137,7 +137,9 @@ public final class LogFollower implements AutoCloseable {
 
     /** Reads from the shared consumer until the follower is closed or falls behind. */
     private void readShared(TailListener listener) throws LogUnavailableException, IOException, InterruptedException {
-        log.debug("{} has caught up with the kanban log, and now shares one RabbitMQ consumer with the other log readers", reader.name());
+        log.debug(
+                "{} has caught up with the kanban log, and now shares one RabbitMQ consumer with the other log readers",
+                reader.name());
         while (closeSignal.getCount() > 0) {
             List<LogEntry> entries = listener.next(POLL_TIMEOUT);
             if (entries == null) {

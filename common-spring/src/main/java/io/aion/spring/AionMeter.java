@@ -18,7 +18,13 @@ import java.util.function.ToDoubleFunction;
  * {@code aion.meters.every}.
  */
 public enum AionMeter {
-    IN("aion.kanban.in", Kind.COUNTER, "", "Kanban passed to a microservice instance's handler", Tag.SERVICE, Tag.NUMBER),
+    IN(
+            "aion.kanban.in",
+            Kind.COUNTER,
+            "",
+            "Kanban passed to a microservice instance's handler",
+            Tag.SERVICE,
+            Tag.NUMBER),
     OUT("aion.kanban.out", Kind.COUNTER, "", "Kanban that an instance sent as its output", Tag.SERVICE, Tag.NUMBER),
     WAITING(
             "aion.kanban.waiting",

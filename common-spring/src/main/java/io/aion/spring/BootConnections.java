@@ -70,7 +70,8 @@ public final class BootConnections {
         }
         for (String key : UNSUPPORTED_PROPERTIES) {
             if (binder.bind(prefix + "." + key, String[].class).isBound()) {
-                throw new IllegalArgumentException("AION does not support " + prefix + "." + key + "; set " + property + " instead");
+                throw new IllegalArgumentException(
+                        "AION does not support " + prefix + "." + key + "; set " + property + " instead");
             }
         }
         derivedUrls.put(property, url.get());

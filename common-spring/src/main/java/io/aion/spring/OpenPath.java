@@ -20,7 +20,8 @@ public record OpenPath(String prefix) {
         // The shortest allowed value is like "/a/". A bare "/" would open every path.
         if (!prefix.startsWith("/") || prefix.length() < 3) {
             throw new IllegalArgumentException(
-                    "an API path that is exempt from the token check must begin with '/', and must not be just '/': '" + prefix + "'");
+                    "an API path that is exempt from the token check must begin with '/', and must not be just '/': '"
+                            + prefix + "'");
         }
     }
 

@@ -28,7 +28,11 @@ public final class StreamMarks {
             Files.createDirectories(folder);
             Files.write(fileOf(service, number), new byte[0]);
         } catch (IOException e) {
-            LOG.warn("could not record in {} that {} has opened its gRPC stream of kanban: {}", folder, service, e.toString());
+            LOG.warn(
+                    "could not record in {} that {} has opened its gRPC stream of kanban: {}",
+                    folder,
+                    service,
+                    e.toString());
         }
     }
 

@@ -68,7 +68,8 @@ public record KanbanReplicatorProperties(
 
         public Traces {
             Assert.isTrue(
-                    queue >= 1 && batch >= 1, "aion.kanban-replicator.traces.queue and aion.kanban-replicator.traces.batch must be greater than 0");
+                    queue >= 1 && batch >= 1,
+                    "aion.kanban-replicator.traces.queue and aion.kanban-replicator.traces.batch must be greater than 0");
         }
     }
 

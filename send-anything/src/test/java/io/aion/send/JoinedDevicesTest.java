@@ -114,7 +114,8 @@ class JoinedDevicesTest {
                 soon().ignoreExceptions().until(() -> greet("edge-7", two.port) instanceof Frame.Welcome);
                 assertThat(greet("edge-1", two.port))
                         .isInstanceOfSatisfying(
-                                Frame.Bye.class, bye -> assertThat(bye.reason()).contains("its unencrypted connection was refused"));
+                                Frame.Bye.class,
+                                bye -> assertThat(bye.reason()).contains("its unencrypted connection was refused"));
             }
         }
     }

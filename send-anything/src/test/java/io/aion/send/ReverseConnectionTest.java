@@ -104,7 +104,8 @@ class ReverseConnectionTest {
         devices.put(DevicePair.RECORDER, "large", withFile(20 << 20));
         devices.fill(DevicePair.RECORDER, 100, 200);
         devices.send(office.reverseConnections(), NO_ADDRESS);
-        soon().until(() -> devices.fault().contains("edge-2 has not connected yet. This device cannot open the connection"));
+        soon().until(() ->
+                devices.fault().contains("edge-2 has not connected yet. This device cannot open the connection"));
         List<Delivery> arrived = arrivals();
         try (KanbanReader recorder = devices.record(arrived)) {
             try (DeviceReceiver edge2 = behindRouter(port)) {
@@ -118,7 +119,8 @@ class ReverseConnectionTest {
             assertThat(numbers(arrived.subList(102, 202))).isEqualTo(numbers(100, 200));
             assertThat(recorder.stats().repeated()).isZero();
         }
-        soon().until(() -> devices.fault().matches("edge-2 has not been connected since 20.*Z. This device .* has no addr.*"));
+        soon().until(() ->
+                devices.fault().matches("edge-2 has not been connected since 20.*Z. This device .* has no addr.*"));
     }
 
     @Test

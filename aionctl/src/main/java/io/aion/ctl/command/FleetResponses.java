@@ -83,8 +83,8 @@ public record FleetResponses(List<Json> responses, String failureReason) {
             }
             throw owners.isEmpty()
                     ? fleet.notFoundFailure()
-                    : CommandFailedException.refused(
-                            "the devices " + String.join(", ", owners) + " each have a kanban with this id; choose one with --device");
+                    : CommandFailedException.refused("the devices " + String.join(", ", owners)
+                            + " each have a kanban with this id; choose one with --device");
         }
     }
 

@@ -98,7 +98,8 @@ final class UsageAdvice {
             "logs --timestamps", TIMESTAMPS_HINT,
             "logs -t", TIMESTAMPS_HINT,
             "logs -u", "give the name without this option: aionctl logs NAME",
-            "rollback --to-revision", "omit this option: aionctl rollback REVISION. 'aionctl get revisions' lists the revisions",
+            "rollback --to-revision",
+                    "omit this option: aionctl rollback REVISION. 'aionctl get revisions' lists the revisions",
             "-n", NAMESPACE_HINT,
             "--namespace", NAMESPACE_HINT,
             "--context", "-n NAMESPACE uses kubectl's current context");

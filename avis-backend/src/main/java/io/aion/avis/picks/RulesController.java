@@ -51,10 +51,11 @@ public final class RulesController {
                     .body(result.content());
         } catch (IOException e) {
             LOG.warn("{} can't be written: {}", PickRulesFile.FILE_NAME, e.toString());
-            throw ProblemException.unavailable(PickRulesFile.FILE_NAME + " can't be written: "
-                    + (rules.isReadOnly()
-                            ? "its folder is mounted read-only, which is usual on Kubernetes. Edit the file directly on the node."
-                            : "check that the disk is not full, and that the Linux user that runs AION has write permission"));
+            throw ProblemException.unavailable(
+                    PickRulesFile.FILE_NAME + " can't be written: "
+                            + (rules.isReadOnly()
+                                    ? "its folder is mounted read-only, which is usual on Kubernetes. Edit the file directly on the node."
+                                    : "check that the disk is not full, and that the Linux user that runs AION has write permission"));
         }
     }
 

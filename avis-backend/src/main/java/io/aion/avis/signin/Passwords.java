@@ -31,9 +31,9 @@ final class Passwords {
     String hash(String password) {
         int length = password.codePointCount(0, password.length());
         if (length < MIN_CHARS || byteLength(password) > MAX_BYTES) {
-            throw ProblemException.badRequest(
-                    "a password needs at least " + MIN_CHARS + " characters, and may be at most " + MAX_BYTES
-                            + " bytes long. This password has " + length + " characters (" + byteLength(password) + " bytes)");
+            throw ProblemException.badRequest("a password needs at least " + MIN_CHARS
+                    + " characters, and may be at most " + MAX_BYTES + " bytes long. This password has " + length
+                    + " characters (" + byteLength(password) + " bytes)");
         }
         return runExclusively(() -> encode(password));
     }

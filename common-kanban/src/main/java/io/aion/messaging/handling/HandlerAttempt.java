@@ -136,8 +136,8 @@ final class HandlerAttempt implements Work {
 
     private StateChanges stateForHandler() {
         if (handlerReturned) {
-            throw new IllegalStateException("the microservice's stored state was accessed after the handler of kanban " + trail().id()
-                    + " had returned. Access the state only while the handler runs");
+            throw new IllegalStateException("the microservice's stored state was accessed after the handler of kanban "
+                    + trail().id() + " had returned. Access the state only while the handler runs");
         }
         return pendingChanges();
     }
@@ -187,8 +187,8 @@ final class HandlerAttempt implements Work {
                     + " was called after its handler had returned; call it before the handler returns");
         }
         if (finishedOutputs.size() >= maxOutputs) {
-            throw new IllegalStateException(
-                    "a handler may send " + maxOutputs + " outputs at most for one input kanban. Combine several outputs into one");
+            throw new IllegalStateException("a handler may send " + maxOutputs
+                    + " outputs at most for one input kanban. Combine several outputs into one");
         }
         Kanban numbered = outputRouter.assignInstanceNumber(output);
         PublishTarget target = outputRouter.target(numbered);

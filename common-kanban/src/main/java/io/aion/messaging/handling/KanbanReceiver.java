@@ -179,7 +179,9 @@ public final class KanbanReceiver implements AutoCloseable {
             handlerInterrupted = true;
             handlerThread.interrupt();
             if (!handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
-                LOG.warn("the handler of {} did not stop when it was interrupted at shutdown. RabbitMQ will redeliver the kanban that it was handling", instanceName());
+                LOG.warn(
+                        "the handler of {} did not stop when it was interrupted at shutdown. RabbitMQ will redeliver the kanban that it was handling",
+                        instanceName());
             }
         }
         state.sync();

@@ -352,7 +352,10 @@ public final class KanbanReader implements AutoCloseable {
             // the queue.
             delivery.requeue();
             KanbanLogLine.withIds(LOG.atError(), trail)
-                    .log("the consumer of queue {} failed; RabbitMQ will redeliver the kanban: {}", queue, e.toString());
+                    .log(
+                            "the consumer of queue {} failed; RabbitMQ will redeliver the kanban: {}",
+                            queue,
+                            e.toString());
         }
     }
 

@@ -105,8 +105,8 @@ public final class StoredState {
         checkCount("entries", entries, record.state());
         checkCount("timers", timers, record.timers());
         if (totalBytes + growthInBytes(record.state()) > MAX_TOTAL_BYTES) {
-            throw new KanbanRefused(
-                    "the microservice's stored state would have more than " + MAX_TOTAL_BYTES + " bytes; keep large data in files");
+            throw new KanbanRefused("the microservice's stored state would have more than " + MAX_TOTAL_BYTES
+                    + " bytes; keep large data in files");
         }
         if (journal != null) {
             journal.append(record);
@@ -206,8 +206,8 @@ public final class StoredState {
                         change -> (change.getValue() == null ? 0 : 1) - (existing.containsKey(change.getKey()) ? 1 : 0))
                 .sum();
         if (existing.size() + netAdded > MAX_ENTRIES) {
-            throw new KanbanRefused("the microservice's stored state would have more than " + MAX_ENTRIES + " " + subject
-                    + "; delete those that are no longer needed");
+            throw new KanbanRefused("the microservice's stored state would have more than " + MAX_ENTRIES + " "
+                    + subject + "; delete those that are no longer needed");
         }
     }
 }

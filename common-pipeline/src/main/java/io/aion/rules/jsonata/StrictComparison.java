@@ -31,8 +31,8 @@ record StrictComparison(String operator, Symbol leftNode, Symbol rightNode, bool
                 && fields.containsKey(left)
                 && ExpressionLinter.isLiteral(leftNode)
                 && ExpressionLinter.isLiteral(rightNode)) {
-            throw new UncomputableException(
-                    "'" + left + "' in quotes is a text, not a field. To refer to the field, use backticks: `" + left + "`");
+            throw new UncomputableException("'" + left
+                    + "' in quotes is a text, not a field. To refer to the field, use backticks: `" + left + "`");
         }
         return switch (operator) {
             case "=" -> isAmong(left, List.of(right));

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateLoss {
 
-    private static final String RECOVERABLE_HINT =
-            "AION keeps this state for " + RuleState.UNUSED_RETENTION_DAYS + " days, and a rollback within that time restores it";
+    private static final String RECOVERABLE_HINT = "AION keeps this state for " + RuleState.UNUSED_RETENTION_DAYS
+            + " days, and a rollback within that time restores it";
     private static final String UNRECOVERABLE_HINT = "a rollback does not restore these alarms";
 
     private StateLoss() {}
@@ -86,7 +86,8 @@ public final class StateLoss {
                 ? warning(
                         newRule.line(),
                         newRule,
-                        "loses the " + stateDescription + " of the removed instances, because its scale drops to " + newRule.scale(),
+                        "loses the " + stateDescription + " of the removed instances, because its scale drops to "
+                                + newRule.scale(),
                         RECOVERABLE_HINT)
                 : Optional.empty();
     }

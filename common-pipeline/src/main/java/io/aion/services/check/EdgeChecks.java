@@ -94,7 +94,8 @@ public final class EdgeChecks implements ServicesCheck {
             if (!names.contains(name)) {
                 faults.error(
                         edge.positionOf("name"),
-                        "'" + name + "' is the next service of '" + edge.sender.name() + "' but is not defined in 'microservices'",
+                        "'" + name + "' is the next service of '" + edge.sender.name()
+                                + "' but is not defined in 'microservices'",
                         suggestion(name, names, "microservices"));
             }
             return;
@@ -153,8 +154,10 @@ public final class EdgeChecks implements ServicesCheck {
     }
 
     private static String describeScaleMismatch(Microservice from, Microservice to) {
-        String message = "each instance sends to the instance with the same number ('pattern: n'), but the scales differ between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
-                + "' (scale " + to.scale() + "): ";
+        String message =
+                "each instance sends to the instance with the same number ('pattern: n'), but the scales differ between '"
+                        + from.name() + "' (scale " + from.scale() + ") and '" + to.name() + "' (scale " + to.scale()
+                        + "): ";
         return from.scale() > to.scale()
                 ? message + "sender instance " + (to.scale() + 1) + " wraps around and sends to instance 1, and so on"
                 : message

@@ -43,7 +43,8 @@ public final class NameChecks implements ServicesCheck {
         if (!file.deviceName().isEmpty() && file.devices().containsKey(file.deviceName())) {
             faults.warning(
                     draft.keyPositionAt("devices", file.deviceName()),
-                    "'" + file.deviceName() + "' is the name of this device (deviceName), so its entry in 'devices' has no effect",
+                    "'" + file.deviceName()
+                            + "' is the name of this device (deviceName), so its entry in 'devices' has no effect",
                     "");
         }
         checkRenames(draft, faults);

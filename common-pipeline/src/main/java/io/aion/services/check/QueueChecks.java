@@ -152,7 +152,8 @@ public final class QueueChecks implements ServicesCheck {
         Optional<String> similarQueue =
                 Spelling.nearest(queue, vhostsByReadQueue.keySet()).filter(name -> Spelling.isTypoOf(queue, name));
         String hint = readerVhost != null
-                ? "a queue of that name is read in the virtual host '" + readerVhost + "', but this microservice writes to the virtual host '" + vhost(queues) + "'"
+                ? "a queue of that name is read in the virtual host '" + readerVhost
+                        + "', but this microservice writes to the virtual host '" + vhost(queues) + "'"
                 : similarQueue
                         .map(ScalarReader::didYouMean)
                         .orElse("its messages wait until a microservice sets QUEUE_ORIGIN to this queue");

@@ -85,7 +85,8 @@ final class ShowChecks {
         if (curveCount > MAX_CURVES) {
             faults.error(
                     draft.keyPositionAt("pages"),
-                    "the pages have " + curveCount + " different curves (charts); at most " + MAX_CURVES + " are allowed",
+                    "the pages have " + curveCount + " different curves (charts); at most " + MAX_CURVES
+                            + " are allowed",
                     "change some of them from 'curve' to 'value'");
         }
     }

@@ -227,7 +227,8 @@ public final class IndentationCheck {
             faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it less");
             return true;
         }
-        String hint = "indent it less. If it really belongs in " + current.label() + ", put quotes around the key instead";
+        String hint =
+                "indent it less. If it really belongs in " + current.label() + ", put quotes around the key instead";
         boolean expectsUpperCase = ShapeMatcher.isUpperCase(map.nameRule().example());
         if (expectsUpperCase
                 && !isFirst

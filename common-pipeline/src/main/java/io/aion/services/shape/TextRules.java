@@ -80,10 +80,7 @@ public final class TextRules {
                     : "");
     /** A field path as written after {@code meta.} in {@code GET /api/kanban}. */
     public static final TextRule METADATA_FIELD = TextRule.of(
-            "[^.\\u0000]+(\\.[^.\\u0000]+)*",
-            1_000,
-            "a metadata field, with dots between nested keys",
-            "person.id");
+            "[^.\\u0000]+(\\.[^.\\u0000]+)*", 1_000, "a metadata field, with dots between nested keys", "person.id");
 
     public static final TextRule IMAGE_TAG =
             TextRule.of("[A-Za-z0-9_][A-Za-z0-9_.-]*", 128, "an image tag: letters, digits, '_', '.' and '-'", "1.2.0");
@@ -135,7 +132,9 @@ public final class TextRules {
         if (text.isEmpty()) {
             return "is empty";
         }
-        return Character.isDigit(text.charAt(0)) ? "begins with a digit, which is not allowed for an environment variable" : "";
+        return Character.isDigit(text.charAt(0))
+                ? "begins with a digit, which is not allowed for an environment variable"
+                : "";
     }
 
     private static String explainInvalidMemory(String text) {

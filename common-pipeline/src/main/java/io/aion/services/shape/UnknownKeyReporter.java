@@ -82,7 +82,9 @@ public final class UnknownKeyReporter {
                 "unknown key '" + ShapeReader.truncate(entry.key()) + "' in " + group.title(),
                 ShapeReader.hint(
                         entry.key(),
-                        suggestion.map(ScalarReader::didYouMean).orElse("the valid keys are " + String.join(", ", names))));
+                        suggestion
+                                .map(ScalarReader::didYouMean)
+                                .orElse("the valid keys are " + String.join(", ", names))));
     }
 
     /** Returns the known key of which the entry's key is a synonym, such as {@code scale} for {@code replicas}. */

@@ -113,7 +113,8 @@ final class DeviceLinks {
         } else if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
             faults.error(
                     NodeInfo.positionOf(next),
-                    "kanban go from '" + from + "' to '" + to + "', but neither worker has an address that the other could connect to",
+                    "kanban go from '" + from + "' to '" + to
+                            + "', but neither worker has an address that the other could connect to",
                     "give one of them an 'addr' in 'devices', or send through a microservice on the master");
         }
     }

@@ -58,7 +58,8 @@ public final class ServiceImages {
                     .orElse(false);
             List<String> tags = tags(root, service);
             if (tags.isEmpty() || !TextRules.SERVICE_NAME.problem(name).isEmpty()) {
-                throw new IllegalArgumentException("the name or the 'tag' of the microservice '" + name + "' is not valid in a container image name");
+                throw new IllegalArgumentException("the name or the 'tag' of the microservice '" + name
+                        + "' is not valid in a container image name");
             }
             tags.forEach(tag -> images.add((isBuiltInConnector || isFromFolder ? READY_MADE_IMAGE : name) + ":" + tag));
         });

@@ -116,10 +116,13 @@ class ServicesDiffTest {
         String keep = "a: {readyMade: {compute: {by: m, keep: {order: null, lot: null}}}}";
         String alarm = "a: {scale: 2, readyMade: {alarm: {by: m, when: hot}}}";
 
-        assertThat(loss(keep, "b: {}")).containsExactly("with this change, the rule 'a' is removed with its stored 'keep' values");
-        assertThat(loss(keep, alarm)).containsExactly("with this change, the rule 'a' restarts without its stored 'keep' values");
+        assertThat(loss(keep, "b: {}"))
+                .containsExactly("with this change, the rule 'a' is removed with its stored 'keep' values");
+        assertThat(loss(keep, alarm))
+                .containsExactly("with this change, the rule 'a' restarts without its stored 'keep' values");
         assertThat(loss(keep, keep.replace(", lot: null", "")))
-                .containsExactly("with this change, the rule 'a' loses the values that 'keep' has stored for these fields: lot");
+                .containsExactly(
+                        "with this change, the rule 'a' loses the values that 'keep' has stored for these fields: lot");
         assertThat(loss(alarm, alarm.replace("by: m", "by: n")))
                 .containsExactly("with this change, the rule 'a' clears its raised and shelved alarms");
         assertThat(loss(alarm, alarm.replace("2", "1")))

@@ -169,7 +169,8 @@ class ServicesSplitterTest {
         assertThat(errors(split))
                 .satisfiesExactly(
                         error -> assertThat(error).startsWith("2: a loop without a way out: a -> b -> a"),
-                        error -> assertThat(error).startsWith("4: 'bb' is the next service of 'c' but is not defined in 'microservices'"),
+                        error -> assertThat(error)
+                                .startsWith("4: 'bb' is the next service of 'c' but is not defined in 'microservices'"),
                         error -> assertThat(error).isEqualTo("4: 'b' does not run on 'press-1'"),
                         error -> assertThat(error).startsWith("5: kanban go from 'press-1' to 'Pack_1', but neither"),
                         error -> assertThat(error).startsWith("5: no worker runs 'f' yet"),

@@ -75,7 +75,10 @@ public final class UpgradeFiles {
                 Files.createFile(marker);
             }
         } catch (IOException e) {
-            log.debug("could not create the marker file {}. If AION was just upgraded, its launcher will roll the upgrade back", marker, e);
+            log.debug(
+                    "could not create the marker file {}. If AION was just upgraded, its launcher will roll the upgrade back",
+                    marker,
+                    e);
         }
     }
 

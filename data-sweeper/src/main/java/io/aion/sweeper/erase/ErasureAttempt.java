@@ -116,8 +116,10 @@ final class ErasureAttempt {
         Set<String> listedDevices = services.devices().keySet();
         notifiedDevices.stream()
                 .filter(device -> !listedDevices.contains(device))
-                .forEach(device -> unerasable.add("device " + device
-                        + " may still have some of the data, but is no longer in services.yml. Run the same 'aionctl erase' command on that device"));
+                .forEach(
+                        device -> unerasable.add(
+                                "device " + device
+                                        + " may still have some of the data, but is no longer in services.yml. Run the same 'aionctl erase' command on that device"));
         notices.devicesWithPendingNotices(
                         notifiedDevices.stream().filter(listedDevices::contains).toList())
                 .forEach(

@@ -65,7 +65,10 @@ public final class DiskMeter {
             log.debug("stat -f {} said: {}", folder, output);
         } catch (IOException | NumberFormatException e) {
             isInodeCountUnavailable = true;
-            log.warn("could not read the inode usage of {}, so AION checks only the free disk space: {}", folder, e.getMessage());
+            log.warn(
+                    "could not read the inode usage of {}, so AION checks only the free disk space: {}",
+                    folder,
+                    e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

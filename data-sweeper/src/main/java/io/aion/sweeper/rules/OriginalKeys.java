@@ -50,10 +50,13 @@ final class OriginalKeys {
     // and an example.
     private static final Text NAME = new Text(TextRule.of("[^\\u0000]+", 255, "a name", "image"));
     private static final Text SUFFIX = new Text(TextRule.of("[^/*?\\u0000]+", 255, "the end of a file's name", "jpg")
-            .withReason(text -> text.matches(".*[*?].*") ? "must be a plain file name suffix, without the wildcards '*' and '?'" : ""));
-    private static final Text MICROSERVICE =
-            new Text(TextRule.of("[^/\\u0000][^\\u0000]*", 255, "the name of a microservice", "camera")
-                    .withReason(text -> text.startsWith("/") ? "must be a microservice name, not a path that starts with '/'" : ""));
+            .withReason(text -> text.matches(".*[*?].*")
+                    ? "must be a plain file name suffix, without the wildcards '*' and '?'"
+                    : ""));
+    private static final Text MICROSERVICE = new Text(TextRule.of(
+                    "[^/\\u0000][^\\u0000]*", 255, "the name of a microservice", "camera")
+            .withReason(text ->
+                    text.startsWith("/") ? "must be a microservice name, not a path that starts with '/'" : ""));
     private static final Text TIME_OF_DAY = new Text(TextRule.of(
             "([01]?[0-9]|2[0-3]):[0-5]?[0-9]:[0-5]?[0-9]",
             8,
@@ -90,7 +93,11 @@ final class OriginalKeys {
     private static final Group SCHEDULE = new Group(
             SCHEDULE_KEY,
             List.of(
-                    Key.of("sweepStartType", new Choice(List.of("alarm", "interval")), "alarm", "trigger for file cleanups"),
+                    Key.of(
+                            "sweepStartType",
+                            new Choice(List.of("alarm", "interval")),
+                            "alarm",
+                            "trigger for file cleanups"),
                     Key.of("sweepCheckInterval", milliseconds(1), "600000", "pause between two file cleanups"),
                     Key.of("sweepCheckAlarm", TIME_OF_DAY, "00:00:00", "time of the daily file cleanup")),
             true);
@@ -160,8 +167,10 @@ final class OriginalKeys {
                 && !file.invalidKeys().contains("database")) {
             faults.warning(
                     targets.getFirst().position(),
-                    "this file uses '" + TARGETS_KEY + "' from aion-core (AION's predecessor), but has no 'database' key. aion-core never deletes files that are listed in its MySQL database. Without 'database', AION can't read that list and may delete those files",
-                    "add 'database' with the values of aion-core's MYSQL_* environment variables. If you have no such database, replace '" + TARGETS_KEY + "' with 'rules'");
+                    "this file uses '" + TARGETS_KEY
+                            + "' from aion-core (AION's predecessor), but has no 'database' key. aion-core never deletes files that are listed in its MySQL database. Without 'database', AION can't read that list and may delete those files",
+                    "add 'database' with the values of aion-core's MYSQL_* environment variables. If you have no such database, replace '"
+                            + TARGETS_KEY + "' with 'rules'");
         }
         for (Fields target : targets) {
             if (suffixes(target).isEmpty() && SUFFIX_KEYS.stream().noneMatch(target.invalidKeys()::contains)) {

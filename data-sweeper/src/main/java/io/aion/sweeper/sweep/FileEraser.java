@@ -129,8 +129,9 @@ public final class FileEraser {
          */
         public void eraseFolders(String service, List<String> folders, Predicate<TreeWalker.Entry> filter) {
             if (folders.isEmpty()) {
-                addUnerasable("all files of " + service
-                        + " were kept instead of being erased, because its personalData.folders list in services.yml is empty");
+                addUnerasable(
+                        "all files of " + service
+                                + " were kept instead of being erased, because its personalData.folders list in services.yml is empty");
             }
             RuleScope.Service serviceScope = new RuleScope.Service(service);
             String[] names = home.resolve(RuleScope.DATA).toFile().list();

@@ -31,7 +31,8 @@ final class SweepClock {
     /** The note that the sweep plan shows after a clock jump. */
     static final String JUMP_NOTE =
             "the clock has jumped forward. In case the new date is wrong, AION calculates the age of existing files as if the clock had not jumped, so that none is deleted too early."
-                    + " AION accepts the new date after " + TrustedClock.JUMP_GRACE_PERIOD.toHours() + " h of running time";
+                    + " AION accepts the new date after " + TrustedClock.JUMP_GRACE_PERIOD.toHours()
+                    + " h of running time";
 
     private static final Logger log = LoggerFactory.getLogger(SweepClock.class);
     /** The interval at which the trusted time is stored. */

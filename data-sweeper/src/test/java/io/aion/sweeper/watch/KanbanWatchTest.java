@@ -82,7 +82,7 @@ class KanbanWatchTest extends WatchScene {
     void withoutRabbitMqNobodyKnows() {
         watch.close();
         watch = start(new BrokerAddress("amqp://guest:guest@127.0.0.1:" + FreePorts.next() + "/none"));
-        await().atMost(SOON).until(() -> watch.note().contains("does not answer"));
+        await().atMost(SOON).until(() -> watch.note().contains("did not respond"));
         assertThat(watch.uncertaintyReason(CLOCK.millis()))
                 .isEqualTo("AION can't currently determine which kanban are queued");
     }

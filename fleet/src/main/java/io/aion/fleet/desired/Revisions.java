@@ -126,10 +126,10 @@ final class Revisions {
             failureMessage = "";
         } catch (IOException e) {
             if (failureMessage.isEmpty()) {
-                failureMessage =
-                        location + " is already used by the service broker, but could not be copied to " + folder + " (" + e
-                                + "). Until the copy succeeds, AION's other services keep using the previous file. Free space on that disk; the"
-                                + " service broker retries automatically";
+                failureMessage = location + " is already used by the service broker, but could not be copied to "
+                        + folder + " (" + e
+                        + "). Until the copy succeeds, AION's other services keep using the previous file. Free space on that disk; the"
+                        + " service broker retries automatically";
                 log.warn("{}", failureMessage);
             }
         }

@@ -205,11 +205,13 @@ final class Troubles {
         addIf(
                 !board.redisWorks(),
                 PipelineTrouble.UNKNOWN.createAlert(
-                        "Redis", "AION can't save the state of the rules in services.yml, such as running totals and active alarms"));
+                        "Redis",
+                        "AION can't save the state of the rules in services.yml, such as running totals and active alarms"));
         addIf(
                 board.ruleStorage().noReplica(),
                 PipelineTrouble.NO_REPLICA.createAlert(
-                        "Redis", "a failover would lose the latest state of the rules in services.yml, such as running totals and active alarms"));
+                        "Redis",
+                        "a failover would lose the latest state of the rules in services.yml, such as running totals and active alarms"));
         board.ruleStorage()
                 .stateLosses()
                 .forEach((rule, time) -> alerts.add(PipelineTrouble.STATE_LOST
@@ -218,7 +220,8 @@ final class Troubles {
                                 "Redis lost this rule's latest state and returned an older one. Check whether the rule's totals and alarms are still correct")
                         .withStart(time.toString())));
         for (HealthFacts.MissedCycle cycle : board.cycles()) {
-            String reason = cycle.onTime() + " % of its kanban are delivered on time (before the next kanban is due), but the goal is "
+            String reason = cycle.onTime()
+                    + " % of its kanban are delivered on time (before the next kanban is due), but the goal is "
                     + cycle.goal() + " %";
             alerts.add(PipelineTrouble.CYCLE
                     .createAlert(cycle.service(), reason)

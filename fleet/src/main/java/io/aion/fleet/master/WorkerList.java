@@ -67,7 +67,10 @@ final class WorkerList {
         } catch (IOException | JacksonException e) {
             if (!lastError.equals(e.toString())) {
                 lastError = e.toString();
-                log.error("could not read the list of workers in {}; AION will add each worker again when it connects: {}", file, lastError);
+                log.error(
+                        "could not read the list of workers in {}; AION will add each worker again when it connects: {}",
+                        file,
+                        lastError);
             }
         }
     }

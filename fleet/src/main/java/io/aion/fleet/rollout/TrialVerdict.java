@@ -79,7 +79,9 @@ public record TrialVerdict(Outcome outcome, String text) {
         if (!unprovenServices.isEmpty() || isRewired) {
             String untested = isRewired ? "the new routes" : RolloutMessages.formatNames(unprovenServices);
             return new TrialVerdict(
-                    Outcome.OPEN, prefix + "no output differs from the previous version, but the dry run is not enough to verify " + untested);
+                    Outcome.OPEN,
+                    prefix + "no output differs from the previous version, but the dry run is not enough to verify "
+                            + untested);
         }
         return new TrialVerdict(Outcome.SAME, prefix + "no output differs");
     }

@@ -47,7 +47,8 @@ final class LinkCalls implements AutoCloseable {
     LinkAnswer call(LinkCall call, Duration timeout) throws InterruptedException {
         if (call.body().length > LinkCall.MAX_BODY_BYTES) {
             return LinkAnswer.failed(
-                    413, "the body of a request to " + peerName + " must not exceed " + LinkCall.MAX_BODY_BYTES + " bytes");
+                    413,
+                    "the body of a request to " + peerName + " must not exceed " + LinkCall.MAX_BODY_BYTES + " bytes");
         }
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         if (!outgoingPermits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {

@@ -191,6 +191,7 @@ final class ProgramFetch {
 
     private static IOException hashMismatchError(String subject) {
         return new IOException(
-                subject + " arrived with a wrong hash, so the download is corrupt. If this error persists, run 'aionctl apply' on the master again");
+                subject
+                        + " arrived with a wrong hash, so the download is corrupt. If this error persists, run 'aionctl apply' on the master again");
     }
 }

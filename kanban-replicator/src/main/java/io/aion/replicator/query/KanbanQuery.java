@@ -130,7 +130,8 @@ record KanbanQuery(LogSelection selection, KanbanFilter filter, PageCursor curso
         Matcher matcher = CURSOR_PATTERN.matcher(value);
         if (!matcher.matches()) {
             throw ProblemException.badRequest(
-                    "the parameter 'next' must be copied from the field 'next' of the previous response, not \"" + value + "\"");
+                    "the parameter 'next' must be copied from the field 'next' of the previous response, not \"" + value
+                            + "\"");
         }
         return new PageCursor(
                 Long.parseLong(matcher.group(1)),

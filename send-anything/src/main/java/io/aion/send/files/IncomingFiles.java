@@ -267,9 +267,10 @@ public final class IncomingFiles implements AutoCloseable {
     }
 
     private ProtocolViolationException nameCollision(Path target) {
-        return new ProtocolViolationException("two files are called "
-                + abbreviate(stagingFolder.relativize(target).toString())
-                + " on the receiving disk, because its file system treats names that differ only in case or Unicode normalization as equal. Rename one of the files");
+        return new ProtocolViolationException(
+                "two files are called "
+                        + abbreviate(stagingFolder.relativize(target).toString())
+                        + " on the receiving disk, because its file system treats names that differ only in case or Unicode normalization as equal. Rename one of the files");
     }
 
     private void checkNoFileOpen() throws ProtocolViolationException {

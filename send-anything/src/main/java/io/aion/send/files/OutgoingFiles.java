@@ -241,8 +241,8 @@ public final class OutgoingFiles implements AutoCloseable {
                     .resolve(TransferPaths.PAYLOAD_FOLDER)
                     .resolve(reference.key());
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) != reference.bytes()) {
-                throw new UnsendableException("the file " + file + ", which holds the data of the kanban's payload '" + entry.getKey()
-                        + "', is missing or has the wrong size. Send a new kanban with this payload");
+                throw new UnsendableException("the file " + file + ", which holds the data of the kanban's payload '"
+                        + entry.getKey() + "', is missing or has the wrong size. Send a new kanban with this payload");
             }
             add(new OutgoingEntry(
                     name,

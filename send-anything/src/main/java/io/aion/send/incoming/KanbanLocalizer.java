@@ -52,8 +52,8 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
                     properties.getContentType(), message.body(), folder, kanban.fileList(), Map.of());
         }
         if (!TransferPaths.isFolderName(message.fileOwner())) {
-            throw new KanbanRefused(
-                    "'" + message.fileOwner() + "' is not a valid folder name, so the receiving device cannot locate the kanban's files");
+            throw new KanbanRefused("'" + message.fileOwner()
+                    + "' is not a valid folder name, so the receiving device cannot locate the kanban's files");
         }
         String id = properties.getMessageId() == null ? "" : properties.getMessageId();
         Path folder = kanban.fileList().isEmpty()

@@ -45,7 +45,8 @@ public record LocalDevice(
     String checkOwnName(String addressedName) {
         return addressedName.equals(name) || formerNames.contains(addressedName)
                 ? ""
-                : "the sender tried to reach device '" + addressedName + "', but the device at that address is called '" + name
+                : "the sender tried to reach device '" + addressedName + "', but the device at that address is called '"
+                        + name
                         + "'. Correct addr or aionPort of '" + addressedName
                         + "' under 'devices' on the sender, or deviceName on the receiver";
     }

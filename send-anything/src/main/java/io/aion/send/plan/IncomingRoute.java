@@ -116,8 +116,9 @@ public sealed interface IncomingRoute {
                             + "'; add it to that device's services.yml, or correct its name in nextService on the sending device");
         }
         if (!service.hasQueue()) {
-            return new Refused("microservice '" + address.service() + "' of device '" + ownDevice
-                    + "' accepts no kanban, because it has the setting withoutKanban. Remove that setting from that device's services.yml");
+            return new Refused(
+                    "microservice '" + address.service() + "' of device '" + ownDevice
+                            + "' accepts no kanban, because it has the setting withoutKanban. Remove that setting from that device's services.yml");
         }
         int number = localInstanceNumber(address, service);
         return new Direct(PublishTarget.forInstance(service.name(), number), folderName(service, number));

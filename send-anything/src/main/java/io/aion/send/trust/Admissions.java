@@ -110,8 +110,9 @@ public final class Admissions {
                 || applicants().stream()
                         .anyMatch(other ->
                                 !other.equals(applicant) && other.name().equals(name))) {
-            throw new IllegalArgumentException("'" + name
-                    + "' is already in use, or is not a valid device name. Choose another name, using only letters, digits and '-'");
+            throw new IllegalArgumentException(
+                    "'" + name
+                            + "' is already in use, or is not a valid device name. Choose another name, using only letters, digits and '-'");
         }
         entry.setValue(new Applicant(applicant.id(), applicant.host(), applicant.address(), applicant.asked(), name));
     }

@@ -131,7 +131,8 @@ record JoinHandshake(String ownKey, String ownName, TrustedDevices devices) {
      */
     TrustedDevice runAsApplicant(TlsSocket peer, String secret, String masterFingerprint) throws IOException {
         if (!Admissions.fingerprint(peer.peerKey()).equals(masterFingerprint)) {
-            throw new DeviceRefusedException("the device at the invitation's address did not issue the invitation (its key does not match). Check the address in the invitation");
+            throw new DeviceRefusedException(
+                    "the device at the invitation's address did not issue the invitation (its key does not match). Check the address in the invitation");
         }
         DataInputStream in = new DataInputStream(peer.getInputStream());
         DataOutputStream out = new DataOutputStream(peer.getOutputStream());

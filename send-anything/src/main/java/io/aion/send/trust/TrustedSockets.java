@@ -223,7 +223,8 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             return "";
         }
         if (!keyOwner.isEmpty()) {
-            return "expected device '" + device + "', but the device at that address is '" + keyOwner + "'. Correct addr or aionPort of '" + device
+            return "expected device '" + device + "', but the device at that address is '" + keyOwner
+                    + "'. Correct addr or aionPort of '" + device
                     + "' under 'devices' in this device's services.yml. If the device was renamed, pair it again with 'aionctl device invite'";
         }
         return "the device at that address has a different key than '" + device

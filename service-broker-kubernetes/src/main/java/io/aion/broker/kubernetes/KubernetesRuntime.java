@@ -196,7 +196,8 @@ public final class KubernetesRuntime implements InstanceRuntime {
         if (launch instanceof PodLaunch podLaunch) {
             return podLaunch;
         }
-        throw new IllegalArgumentException("internal error: AION runs microservices as Kubernetes pods here, but was asked to start a local process");
+        throw new IllegalArgumentException(
+                "internal error: AION runs microservices as Kubernetes pods here, but was asked to start a local process");
     }
 
     @Override

@@ -174,7 +174,8 @@ final class RequestSender implements AutoCloseable {
                 // A stop request has a pod definition only if its Deployment or Job was just created, and the informer
                 // had not reported it yet. Throw, so that the request is retried until the informer has.
                 if (workload.isEmpty() && request.launch().isPresent()) {
-                    throw new IllegalStateException("AION can't stop the instance's pod yet, because Kubernetes does not list the pod. AION will retry");
+                    throw new IllegalStateException(
+                            "AION can't stop the instance's pod yet, because Kubernetes does not list the pod. AION will retry");
                 }
                 yield request.uid();
             }
@@ -252,7 +253,10 @@ final class RequestSender implements AutoCloseable {
         if (previous.isPresent()) {
             // 'true': the Deployment is known to be managed by AION.
             cluster.apply(previous.get(), true);
-            LOG.warn("rolled back {} to its previous definition, because the new pod did not become ready in time: {}", name, reason);
+            LOG.warn(
+                    "rolled back {} to its previous definition, because the new pod did not become ready in time: {}",
+                    name,
+                    reason);
         } else {
             deploymentsWithoutRollback.put(name, uidAndGeneration);
         }

@@ -187,8 +187,10 @@ public final class FileController {
     @GetMapping("/revisions/{id}/changes")
     public List<Change> changes(@PathVariable String id) throws IOException {
         return RevisionChanges.of(file, id)
-                .orElseThrow(() -> ProblemException.notFound("revision " + id
-                        + " does not exist, or has no valid earlier revision to compare with; GET /api/file/revisions lists the revisions"));
+                .orElseThrow(
+                        () -> ProblemException.notFound(
+                                "revision " + id
+                                        + " does not exist, or has no valid earlier revision to compare with; GET /api/file/revisions lists the revisions"));
     }
 
     private boolean hasToken(@Nullable String authorization) {

@@ -97,7 +97,8 @@ final class HeldQueue {
     void acknowledge(HeldMessage message) throws IOException {
         Channel openChannel = channel;
         if (openChannel == null || !openChannel.isOpen()) {
-            throw new IOException("could not remove the kanban from its queue, because the RabbitMQ channel was closed");
+            throw new IOException(
+                    "could not remove the kanban from its queue, because the RabbitMQ channel was closed");
         }
         openChannel.basicAck(message.message().getEnvelope().getDeliveryTag(), false);
         heldMessages.remove(message.id());

@@ -56,7 +56,7 @@ public record InstanceStall(
     String describe(Instant now) {
         // A rule (a microservice that runs inside AION) reports a complete description, which starts with this prefix.
         if (outage.startsWith(StuckQueue.CANNOT_JUDGE_PREFIX)) {
-            return outage;
+            return "can't evaluate its input: " + outage.substring(StuckQueue.CANNOT_JUDGE_PREFIX.length());
         }
         if (!outage.isEmpty()) {
             return "has waited for its remote system for " + Exit.formatDuration(Duration.between(since, now)) + ": "

@@ -23,8 +23,8 @@ public sealed interface Launchable {
          * program starts. Unlike other missing prerequisites, this one makes AION stop the previous program, because
          * that program still consumes the queue.
          */
-        public static final NotYet UNPACKING =
-                new NotYet("the instance starts after AION has split the batches of readings in its queue into single kanban");
+        public static final NotYet UNPACKING = new NotYet(
+                "the instance starts after AION has split the batches of readings in its queue into single kanban");
 
         /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
         public static final NotYet MOVING_FILES =

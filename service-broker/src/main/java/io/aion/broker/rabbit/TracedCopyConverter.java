@@ -66,7 +66,9 @@ final class TracedCopyConverter implements QueueRelay.RelayRoute {
                 TracedRoute.parse(key).filter(route -> route.virtualHost().isEmpty());
         if (bridge.isEmpty()) {
             log.warn(
-                    "{} accepts only the message copies that the option 'traced' makes, so AION dropped a message with the routing key '{}'", source(), key);
+                    "{} accepts only the message copies that the option 'traced' makes, so AION dropped a message with the routing key '{}'",
+                    source(),
+                    key);
         }
         return bridge.map(route -> new TracedRoute(route.service(), route.number(), route.target(), sourceHost))
                 .map(route -> toLogMessage(route, delivery.getProperties(), delivery.getBody()));

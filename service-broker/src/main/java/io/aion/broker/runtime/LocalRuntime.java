@@ -111,7 +111,8 @@ public final class LocalRuntime implements InstanceRuntime {
     @Override
     public void start(InstanceId id, Launch definition, OptionalInt waitingCount) {
         if (!(definition instanceof ProcessLaunch launch)) {
-            throw new IllegalArgumentException("cannot start " + id + ": it is defined as a Kubernetes pod, but this AION starts only local processes");
+            throw new IllegalArgumentException("cannot start " + id
+                    + ": it is defined as a Kubernetes pod, but this AION starts only local processes");
         }
         LocalRun previousRun = runsByInstance.get(id);
         if (previousRun != null && previousRun.isAlive()) {

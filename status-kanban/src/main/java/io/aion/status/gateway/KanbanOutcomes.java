@@ -35,7 +35,8 @@ final class KanbanOutcomes {
     /** Converts a delivery to its gRPC message. Returns empty if the kanban was dead-lettered instead. */
     Optional<QueuedDelivery> prepareOrDeadLetter(Instance instance, Delivery delivery) {
         if (crashCounts.shouldDeadLetter(instance, delivery)) {
-            delivery.deadLetter("the receiving microservice disconnected " + maxAttempts + " times while it handled this kanban");
+            delivery.deadLetter(
+                    "the receiving microservice disconnected " + maxAttempts + " times while it handled this kanban");
             return Optional.empty();
         }
         try {

@@ -114,7 +114,10 @@ public final class FileLockOwnership implements RuleOwnership {
             return true;
         } catch (IOException e) {
             // A full or read-only disk must not stop the alarms. Redis still rejects the commits of a second owner.
-            LOG.warn("could not lock {}, so AION can't prevent a second status-kanban process from running the same rules: {}", file, e.toString());
+            LOG.warn(
+                    "could not lock {}, so AION can't prevent a second status-kanban process from running the same rules: {}",
+                    file,
+                    e.toString());
             return isWaiting;
         }
     }

@@ -83,7 +83,9 @@ public final class SnapshotScheduler implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             // The health check already reports that Redis is unreachable.
-            LOG.debug("could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}", e.toString());
+            LOG.debug(
+                    "could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}",
+                    e.toString());
         }
     }
 

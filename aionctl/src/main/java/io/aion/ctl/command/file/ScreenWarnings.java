@@ -37,8 +37,10 @@ record ScreenWarnings(Path folder, ServicesFile file) {
                     .distinct()
                     .filter(name -> machineCount(name) > maxMachines)
                     .forEach(name -> warnings.add(prefix + "only " + maxMachines + " of the " + machineCount(name)
-                            + " machines of '" + name + "' get a curve (a live chart), because the maximum number of curves is "
-                            + ShowItem.Repeat.MAX_CURVES + ". To show all machines, write 'value' instead of 'curve'. Then add {tags: " + name
+                            + " machines of '" + name
+                            + "' get a curve (a live chart), because the maximum number of curves is "
+                            + ShowItem.Repeat.MAX_CURVES
+                            + ". To show all machines, write 'value' instead of 'curve'. Then add {tags: " + name
                             + "} to the page to see the history of each value"));
             Stream.concat(
                             page.curveFields().stream().map(ShowItem.FieldPath::service),

@@ -48,12 +48,13 @@ final class AllowOption {
     static void printManagePermission(Env env, Json device) {
         String name = device.text("name");
         if (device.at("manages").isNull()) {
-            throw CommandFailedException.refused("this device's AION version is too old to be a worker. Update AION on this device");
+            throw CommandFailedException.refused(
+                    "this device's AION version is too old to be a worker. Update AION on this device");
         }
         env.println(Table.printable(
                 device.at("manages").isTrue()
-                        ? name
-                                + " manages this device. Once the services.yml on " + name + " lists this device as a targetNode, " + name + " will replace the services.yml here"
+                        ? name + " manages this device. Once the services.yml on " + name
+                                + " lists this device as a targetNode, " + name + " will replace the services.yml here"
                         : name + " does not manage this device; services.yml here stays as it is"));
         // "masterFault" is the reason why this worker is not connected to its master.
         if (device.at("manages").isTrue() && !device.text("masterFault").isEmpty()) {

@@ -25,14 +25,15 @@ public final class DeviceRemoveCommand extends AionCommand {
         if (unconfirmed.isNull()) {
             env().printErr("AION could not check whether workers of this device still trust " + name + ".");
         } else if (!unconfirmed.items().isEmpty()) {
-            env().printErr(
-                            "These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
-                                    + ". An unreachable worker removes " + name + " as soon as the worker reconnects. If a worker was paired directly with "
-                                    + name
-                                    + ", run this command on that worker too. A worker that runs an older AION version or is set to --no-manage trusts " + name + " until the worker gets its new services.yml.");
+            env().printErr("These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
+                    + ". An unreachable worker removes " + name
+                    + " as soon as the worker reconnects. If a worker was paired directly with "
+                    + name
+                    + ", run this command on that worker too. A worker that runs an older AION version or is set to --no-manage trusts "
+                    + name + " until the worker gets its new services.yml.");
         }
-        env().printErr("If " + name
-                + " is still running, also run 'aionctl device remove' on " + name + ", so that it stops trusting this device.");
+        env().printErr("If " + name + " is still running, also run 'aionctl device remove' on " + name
+                + ", so that it stops trusting this device.");
         env().printErr(
                         "Kanban for the removed device stay queued here. To move them to the dead-letter queue, remove the routes to that device"
                                 + " from services.yml, then run 'aionctl drain SERVICE' with the name of their target microservice.");

@@ -173,7 +173,8 @@ public final class GetKanbanCommand extends ShowCommand {
 
     private String olderMatchesNote(Json response) {
         return response.at("complete") instanceof Json.Bool(boolean complete) && !complete
-                ? "older matching kanban are not shown. To see them, use " + (limit < MAX_LIMIT ? "a higher --limit or " : "")
+                ? "older matching kanban are not shown. To see them, use "
+                        + (limit < MAX_LIMIT ? "a higher --limit or " : "")
                         + "an earlier --to. To export all matches, use --save FILE"
                 : "";
     }

@@ -70,7 +70,9 @@ public final class DescribeCommand extends ShowCommand {
         try {
             return new Json.Arr(NamedQueueText.filter(api.get("/api/queues"), name));
         } catch (CommandFailedException e) {
-            env().printErr("aionctl: could not read the status of the queues that the microservice references under 'env': " + e.getMessage());
+            env().printErr(
+                            "aionctl: could not read the status of the queues that the microservice references under 'env': "
+                                    + e.getMessage());
             return Json.NULL;
         }
     }

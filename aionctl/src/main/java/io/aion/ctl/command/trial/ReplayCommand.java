@@ -193,7 +193,8 @@ public final class ReplayCommand extends AionCommand {
                 api.send("POST", path, "application/json", body);
                 count("sent to " + receiver.service());
             } else {
-                count("not sent, because their payloads no longer exist, or their attached files are temporary files that are deleted when the replay ends");
+                count(
+                        "not sent, because their payloads no longer exist, or their attached files are temporary files that are deleted when the replay ends");
             }
         }
 

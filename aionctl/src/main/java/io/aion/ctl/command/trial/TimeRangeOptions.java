@@ -57,8 +57,8 @@ final class TimeRangeOptions {
     /** Prints a note if the first kanban is more than a minute after the start of the range. */
     void warnOfLateStart(Env env, Instant firstKanbanTime) {
         if (since != null && firstKanbanTime.isAfter(from(env).plusSeconds(60))) {
-            env.printErr(
-                    "the first logged kanban in this time range is from " + firstKanbanTime + ". Any older kanban are no longer in the log");
+            env.printErr("the first logged kanban in this time range is from " + firstKanbanTime
+                    + ". Any older kanban are no longer in the log");
         }
     }
 

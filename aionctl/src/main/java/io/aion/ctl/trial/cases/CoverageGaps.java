@@ -82,7 +82,8 @@ final class CoverageGaps {
                         .filter(sender -> idleReceivers.contains(sender) && !senders.contains(sender))
                         .forEach(sender -> (expectedKanban.isEmpty() && !isSource(sender) ? failures : warnings)
                                 .add(sender + " received kanban but does not run in a test, so " + name
-                                        + " gets nothing from it. Define the outputs of " + sender + " under 'answers' in the test")));
+                                        + " gets nothing from it. Define the outputs of " + sender
+                                        + " under 'answers' in the test")));
         // Expected dead letters can be checked fully only for a microservice that really runs. For a connector, the
         // test checks only that each kanban has the fields that its settings use as placeholders.
         for (String name : test.dead().keySet()) {

@@ -8,7 +8,8 @@ public record UntriedService(String name, UntriedReason reason) {
         /** A changed built-in connector. A dry run (trial) does not run it. */
         READY_MADE("this built-in connector has changed, but connectors never run in a dry run"),
         /** A changed source: a microservice that gets its data from outside the pipeline. */
-        SOURCE("this microservice has changed, but it reads its input from outside AION, and that input is not in the kanban log"),
+        SOURCE(
+                "this microservice has changed, but it reads its input from outside AION, and that input is not in the kanban log"),
         /** A changed program that the user did not allow to run. */
         PROGRAM("this program has changed, but you did not allow it to run"),
         NO_KANBAN("no kanban of this time range reached this microservice"),

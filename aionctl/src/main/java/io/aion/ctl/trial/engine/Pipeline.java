@@ -168,7 +168,11 @@ public final class Pipeline {
             public void onOutput(OutputKanban output) {
                 observer.onOutput(output);
                 if (!route(output) && !wiring.endsFlow(output)) {
-                    observer.onParked(service, output, "the microservice has no nextService entry for the connection key '" + output.connectionKey() + "'");
+                    observer.onParked(
+                            service,
+                            output,
+                            "the microservice has no nextService entry for the connection key '"
+                                    + output.connectionKey() + "'");
                 }
             }
 

@@ -57,7 +57,8 @@ public record Placeholders(Map<String, String> requiredFields) {
         return requiredFields.entrySet().stream()
                 .filter(field -> !hasField(kanban.metadata(), field.getKey()))
                 .findFirst()
-                .map(field -> "the metadata has no field '" + field.getKey() + "' (the setting '" + field.getValue() + "' needs that field)");
+                .map(field -> "the metadata has no field '" + field.getKey() + "' (the setting '" + field.getValue()
+                        + "' needs that field)");
     }
 
     /**

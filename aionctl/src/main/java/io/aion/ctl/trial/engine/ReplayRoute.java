@@ -47,9 +47,10 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
         for (String name : intermediates) {
             if (wiring.keepsState(name)
                     && wiring.file().microservice(name).orElseThrow().has(Trait.HANDS_ON_EACH)) {
-                throw CommandFailedException.refused("nothing was sent: AION does not know which field values the rule " + name
-                        + " had stored at the start of the time range. The replay could therefore overwrite correct data with wrong results. Use a later"
-                        + " --since");
+                throw CommandFailedException.refused(
+                        "nothing was sent: AION does not know which field values the rule " + name
+                                + " had stored at the start of the time range. The replay could therefore overwrite correct data with wrong results. Use a later"
+                                + " --since");
             }
         }
     }
@@ -66,11 +67,14 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
             return target.name() + " will process these kanban a second time, and repeat any side effects.";
         }
         if (!settings.containsKey("key")) {
-            return target.name() + " has no 'key' setting, so rows that are already in the table " + settings.get("table")
-                    + " will be duplicated. Delete the rows of this time range first.";
+            return target.name() + " has no 'key' setting, so rows that are already in the table "
+                    + settings.get("table") + " will be duplicated. Delete the rows of this time range first.";
         }
-        return target.name() + " replaces existing table rows that have the same key (" + settings.get("key") + "). If a newer kanban "
-                + (endsNow ? "updates one of these rows during the replay" : "(after --until) has updated one of these rows")
+        return target.name() + " replaces existing table rows that have the same key (" + settings.get("key")
+                + "). If a newer kanban "
+                + (endsNow
+                        ? "updates one of these rows during the replay"
+                        : "(after --until) has updated one of these rows")
                 + ", the replay overwrites the row with the older value.";
     }
 
@@ -94,10 +98,11 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
                     + " must process the kanban too, also list every microservice downstream of it");
         }
         if (target.isRule() || wiring.senders(name).isEmpty()) {
-            throw CommandFailedException.refused(name
-                    + (target.isRule()
-                            ? " is a rule, so it can't be the target of a replay. In --to, list the microservice that stores or uses the results"
-                            : " receives no kanban from any microservice on this device, so there is nothing to replay to it"));
+            throw CommandFailedException.refused(
+                    name
+                            + (target.isRule()
+                                    ? " is a rule, so it can't be the target of a replay. In --to, list the microservice that stores or uses the results"
+                                    : " receives no kanban from any microservice on this device, so there is nothing to replay to it"));
         }
     }
 }

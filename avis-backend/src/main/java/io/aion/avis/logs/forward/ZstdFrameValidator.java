@@ -84,7 +84,8 @@ final class ZstdFrameValidator extends InputStream {
         boolean singleSegment = (descriptor & 0x20) != 0;
         int windowDescriptor = singleSegment ? 0 : (int) readLittleEndian(1);
         if ((descriptor & 0x3) != 0) {
-            throw new ZipException("the zstd data needs a dictionary, which AION does not support. Compress the logs without a dictionary.");
+            throw new ZipException(
+                    "the zstd data needs a dictionary, which AION does not support. Compress the logs without a dictionary.");
         }
         int sizeFlag = descriptor >> 6;
         // The flags 1 to 3 mean 2, 4 or 8 bytes. Flag 0 means one byte in a single-segment frame, and otherwise none.

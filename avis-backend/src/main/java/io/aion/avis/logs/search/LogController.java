@@ -97,8 +97,8 @@ public final class LogController {
                 : contextSearch
                         .nextPage(hit, page, lines, all)
                         .orElseThrow(() -> ProblemException.badRequest(
-                                "the parameter 'page' must be copied from the field 'older' or 'newer' of the previous response, not \"" + page
-                                        + "\"")));
+                                "the parameter 'page' must be copied from the field 'older' or 'newer' of the previous response, not \""
+                                        + page + "\"")));
     }
 
     private static ProblemException notFound(String id) {

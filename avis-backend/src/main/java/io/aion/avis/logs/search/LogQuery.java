@@ -107,7 +107,8 @@ record LogQuery(
             if (number < min || number > max) {
                 throw ProblemException.badRequest(
                         name.equals("page")
-                                ? "the parameter 'page' must be copied from the field 'next' of the previous response, not \"" + value + "\""
+                                ? "the parameter 'page' must be copied from the field 'next' of the previous response, not \""
+                                        + value + "\""
                                 : name + " must be a number from " + min + " to " + max + ", not \"" + value + "\"");
             }
             return number;

@@ -274,7 +274,9 @@ public final class LogWriter implements AutoCloseable {
                     throw new InterruptedException();
                 }
                 if (problem.isEmpty()) {
-                    LOG.warn("could not write logs to MongoDB. Log senders are blocked until a retry succeeds: {}", e.getMessage());
+                    LOG.warn(
+                            "could not write logs to MongoDB. Log senders are blocked until a retry succeeds: {}",
+                            e.getMessage());
                 }
                 problem = "could not write logs to MongoDB: " + e.getMessage();
             }

@@ -78,9 +78,11 @@ public final class PickRulesFile {
                     "the address of a webhook",
                     "https://example.com/hooks/${secret:hook}")
             .withReason(PickRulesFile::credentialsError));
-    private static final Text TOKEN_FORMAT = new Text(TextRule.of(
-                    SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
-            .withReason(text -> "is a secret and must not be in this file. Store the value in the file AION_HOME/secrets/hook, and write '${secret:hook}' here"));
+    private static final Text TOKEN_FORMAT = new Text(
+            TextRule.of(SECRET_REF_REGEX, 120, "the name of a secret", "'${secret:hook}'")
+                    .withReason(
+                            text ->
+                                    "is a secret and must not be in this file. Store the value in the file AION_HOME/secrets/hook, and write '${secret:hook}' here"));
 
     /**
      * The keys of a rule. {@code Key.of} takes the name, the format, the default and a description. Any further

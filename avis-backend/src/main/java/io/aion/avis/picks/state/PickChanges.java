@@ -106,7 +106,8 @@ public final class PickChanges {
         }
         ServicePicks service = refs.getFirst().service();
         if (refs.stream().anyMatch(candidate -> candidate.service() != service)) {
-            throw new InvalidPickChangeException("groups of log lines can be merged only if they belong to the same microservice");
+            throw new InvalidPickChangeException(
+                    "groups of log lines can be merged only if they belong to the same microservice");
         }
         checkPinnedLimit(service);
         service.groups().merge(refs.stream().map(GroupRef::group).toList());

@@ -313,7 +313,10 @@ public final class FollowedKanban {
                     JsonMapper.shared().writeValueAsString(latestData.toStored(logPosition))));
             hasUnsavedChanges = false;
         } catch (IOException e) {
-            LOG.warn("could not save the web pages' latest values and charts to {} or other files in that folder: {}", file, e.toString());
+            LOG.warn(
+                    "could not save the web pages' latest values and charts to {} or other files in that folder: {}",
+                    file,
+                    e.toString());
         }
     }
 

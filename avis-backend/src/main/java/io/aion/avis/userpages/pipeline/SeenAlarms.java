@@ -37,7 +37,10 @@ final class SeenAlarms {
                         JsonMapper.shared().readValue(text, new TypeReference<Map<String, StoredAck>>() {}));
             }
         } catch (IOException | JacksonException e) {
-            LOG.warn("could not read the alarm acknowledgements from {}, so all alarms are shown as unacknowledged: {}", file, e.getClass());
+            LOG.warn(
+                    "could not read the alarm acknowledgements from {}, so all alarms are shown as unacknowledged: {}",
+                    file,
+                    e.getClass());
         }
     }
 

@@ -88,7 +88,7 @@ public final class PageMetadata {
     public static ErrorResponseException notListedError(UserPage page, String settingName, String name) {
         return ProblemResponses.of(
                 HttpStatus.FORBIDDEN,
-                "'" + name + "' is not in '" + settingName + "' of the page " + page.name()
-                        + ". To let the page use '" + name + "', add it to the page's '" + settingName + "' list in services.yml.");
+                "'" + name + "' is not in '" + settingName + "' of the page " + page.name() + ". To let the page use '"
+                        + name + "', add it to the page's '" + settingName + "' list in services.yml.");
     }
 }

@@ -99,7 +99,8 @@ public final class PageSending {
         if (!sendPermits.tryAcquire(PERMIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw ProblemResponses.of(
                     HttpStatus.TOO_MANY_REQUESTS,
-                    "this page is already sending " + MAX_CONCURRENT_SENDS + " kanban at once, which is the maximum. Try again later.");
+                    "this page is already sending " + MAX_CONCURRENT_SENDS
+                            + " kanban at once, which is the maximum. Try again later.");
         }
         try {
             InputStream body = new BufferedInputStream(request.getInputStream());
@@ -137,7 +138,8 @@ public final class PageSending {
                 .orElse(0);
         int instanceNumber = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
         if (instanceNumber < 1 || instanceNumber > scale) {
-            throw ProblemException.badRequest("invalid instance number: the instances of '" + service + "' are numbered 1 to " + scale);
+            throw ProblemException.badRequest(
+                    "invalid instance number: the instances of '" + service + "' are numbered 1 to " + scale);
         }
         return instanceNumber;
     }

@@ -100,7 +100,8 @@ public final class PageServer implements AutoCloseable {
             return bundle;
         } catch (RuntimeException e) {
             throw new IOException(
-                    "the secret " + page.certificate() + " must hold the TLS certificate chain and its unencrypted private key in PEM format."
+                    "the secret " + page.certificate()
+                            + " must hold the TLS certificate chain and its unencrypted private key in PEM format."
                             + " To create the file, run: cat fullchain.pem privkey.pem > " + page.certificate(),
                     e);
         }

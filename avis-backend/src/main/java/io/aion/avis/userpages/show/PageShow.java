@@ -133,8 +133,8 @@ public final class PageShow {
         if (!by.isEmpty() || !page.curveFields().contains(path)) {
             throw ProblemResponses.of(
                     HttpStatus.FORBIDDEN,
-                    "this chart is not available, because the 'show' list of the page " + page.name() + " in services.yml has no entry {curve: " + path
-                            + "}");
+                    "this chart is not available, because the 'show' list of the page " + page.name()
+                            + " in services.yml has no entry {curve: " + path + "}");
         }
         return pipeline.series().curve(path, span);
     }

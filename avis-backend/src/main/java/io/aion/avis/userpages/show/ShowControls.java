@@ -122,8 +122,9 @@ final class ShowControls {
                 .map(PictureKanban::new)
                 .filter(candidate -> candidate.id().equals(kanbanId))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(
-                        "the button press was not sent, because the kanban with the displayed picture is no longer available"));
+                .orElseThrow(
+                        () -> ProblemException.notFound(
+                                "the button press was not sent, because the kanban with the displayed picture is no longer available"));
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         button.metadata().forEach(metadata::putPOJO);
         String subject =

@@ -97,9 +97,13 @@ final class SendAfterCommit implements TransactionSynchronization {
             CompletableFuture.allOf(confirms).get(CONFIRM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("the transaction was committed, but the thread was interrupted while sending its kanban. They may not have been delivered", e);
+            throw new IllegalStateException(
+                    "the transaction was committed, but the thread was interrupted while sending its kanban. They may not have been delivered",
+                    e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the transaction was committed, but RabbitMQ did not confirm the kanban sent in it. They may not have been delivered", e);
+            throw new IllegalStateException(
+                    "the transaction was committed, but RabbitMQ did not confirm the kanban sent in it. They may not have been delivered",
+                    e);
         }
     }
 }

@@ -67,8 +67,10 @@ public final class ObjectNames {
         if (!service.always() || service.multiple()) {
             int maxLength = MAX_NAME_LENGTH - INSTANCE_SUFFIX_LENGTH - RUN_SUFFIX_LENGTH;
             if (name.length() > maxLength) {
-                return Optional.of(
-                        tooLongMessage(name, maxLength, "AION adds a suffix to name its Jobs, as in " + name + "-001-" + MAX_RUN_NUMBER));
+                return Optional.of(tooLongMessage(
+                        name,
+                        maxLength,
+                        "AION adds a suffix to name its Jobs, as in " + name + "-001-" + MAX_RUN_NUMBER));
             }
         }
         if (!service.ports().isEmpty()) {
@@ -77,7 +79,8 @@ public final class ObjectNames {
                 return Optional.of(tooLongMessage(
                         name,
                         maxLength,
-                        "AION adds a suffix to name the Service for its ports, as in " + name + "-001" + SERVICE_SUFFIX));
+                        "AION adds a suffix to name the Service for its ports, as in " + name + "-001"
+                                + SERVICE_SUFFIX));
             }
             if (Character.isDigit(name.charAt(0))) {
                 return Optional.of(

@@ -43,7 +43,10 @@ final class LogRetries implements AutoCloseable {
             var _ = buffers.computeIfAbsent(rule, _ -> newBuffer())
                     .add(bytes, message)
                     .exceptionally(failure -> {
-                        LOG.warn("could not write kanban of the rule {} to the kanban log: {}", rule.service(), failure.getMessage());
+                        LOG.warn(
+                                "could not write kanban of the rule {} to the kanban log: {}",
+                                rule.service(),
+                                failure.getMessage());
                         return null;
                     });
         }
