@@ -51,7 +51,7 @@ class UntriedTest extends CommandTest {
         answers("bar > 180", "bar > 190", 0, "too-high +finished 1, and would produce the same outputs");
         answers("bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
         answers("bar > 1}", "bar > 2}", 8, "unused +not tried: no kanban");
-        answers("INT * 0.1", "INT * 10", 8, "press +not tried: this microservice has changed");
+        answers("INT * 0.1", "INT * 10", 8, "press +not tried: this built-in connector has changed");
         answers("Hello", "Goodbye", 8, "notice +not tried: .* never run in a dry run");
         answers("{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .the setting 'columns.bar'");
         answers("600", "601", 8, "checker +not tried: .* did not allow it to run");

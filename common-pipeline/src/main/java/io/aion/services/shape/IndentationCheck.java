@@ -163,7 +163,7 @@ public final class IndentationCheck {
                             keyPosition(entry),
                             "unknown key " + quotedKey(entry) + " in " + current.label(),
                             "the valid keys are " + knownKeys + ". If this key belongs in " + owner.label()
-                                    + ", indent it further");
+                                    + ", it needs more indentation");
                 } else {
                     faults.error(keyPosition(entry), misplacedMessage(entry, current, owner), "indent it further");
                 }

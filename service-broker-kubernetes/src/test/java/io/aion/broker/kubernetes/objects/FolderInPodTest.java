@@ -124,7 +124,7 @@ class FolderInPodTest {
 
     @Test
     void aPodHasNoPriorityForAShortCycle() {
-        assertThat(warnings("cycle: 1ms")).contains("real-time priority", "package");
+        assertThat(warnings("cycle: 1ms")).contains("real-time CPU priority", "package");
         assertThat(warnings("cycle: 10ms")).isEmpty();
         assertThat(warnings("command: [chrt, --rr, '10', /run]")).contains("'chrt'");
     }
