@@ -29,7 +29,7 @@ pipeline_status() (
   token=$("$kubectl" -n "$1" exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token </dev/null 2>/dev/null) || true
   api_get() { http_ask GET "$port" "$1" "${token:+Authorization: Bearer $token}"; }
   api_get /api/facts/service-broker | format_instances || true
-  health=$(api_get '/api/health?readDead=false') || { echo "  send-anything did not respond, so the health alerts are unknown"; exit 1; }
+  health=$(api_get '/api/health?readDead=false') || { echo "  send-anything does not answer, so the health alerts are unknown"; exit 1; }
   troubles_in "$health"
 )
 
