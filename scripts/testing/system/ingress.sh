@@ -15,7 +15,7 @@ people_sign_in_behind_an_ingress() {
     -d '{"role": "viewer", "password": "correct horse"}' "http://127.0.0.1:$forwarded/api/users/anna" >/dev/null
   no_forwards
   address=$(k get pod -l app.kubernetes.io/name=aion-avis -o 'jsonpath={.items[0].status.podIP}')
-  has "$(curl -sS "http://$address:11085/")" "does not use a name of this host"
+  has "$(curl -sS "http://$address:11085/")" "is not a known name of this host"
   has "$(at_page "$address" /)" '<div id="page">'
   has "$(at_page "$address" /api/session)" '"obstacle":""'
   lacks "$(at_page "$address" /api/logs)" '"lines"'
