@@ -109,7 +109,7 @@ class TrialTest {
 
         assertThat(lower.out())
                 .contains(
-                        "60 kanban of",
+                        "60 kanban covering",
                         "finished 0, would finish 2: 1 more cleared, 1 more raised",
                         "would get 2 kanban instead of 0 (did not run)")
                 .doesNotContain("to-bar");
