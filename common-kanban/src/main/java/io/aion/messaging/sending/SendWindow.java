@@ -187,8 +187,7 @@ final class SendWindow {
                 } else if (unconfirmed.pace() instanceof SendPace.OneAtATime oneAtATime
                         && oneAtATime.pause().compareTo(Duration.ZERO) > 0) {
                     awaitPause(oneAtATime.pause().toNanos());
-                    // After a leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is
-                    // full.
+                    // After a leader election, RabbitMQ 3.10 may nack everything on a channel, with no queue full.
                     if (isCluster && channel != null && oneAtATime.isLongestPause() && !hasReplacedChannel) {
                         hasReplacedChannel = true;
                         abandonChannel("RabbitMQ keeps rejecting a kanban");

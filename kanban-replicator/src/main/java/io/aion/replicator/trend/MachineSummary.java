@@ -40,6 +40,9 @@ final class MachineSummary {
         private int tags = 10_000;
 
         private int bytes = 12 << 20;
+
+        /** For the history that a tag needs if it appears later. Most tags appear within a period's first minute. */
+        private int historyBytes = 4 << 20;
     }
 
     /**
@@ -57,6 +60,9 @@ final class MachineSummary {
     private final List<Sample> omittedSamples = new ArrayList<>();
     /** The top-level fields of the readings so far. */
     private final Set<Object> seenFields = new HashSet<>();
+
+    /** Whether those two cover all readings so far. If not, a new tag gets no summary. */
+    private boolean hasWholeHistory = true;
 
     private boolean sendsOnlyChanges;
 
@@ -79,15 +85,15 @@ final class MachineSummary {
                 addSample(tag, sample);
             }
         }
-        // Once the budget is spent, no new tag gets a summary, so nothing needs to be remembered.
-        if (budget.bytes >= 0) {
+        hasWholeHistory &= budget.historyBytes >= 0;
+        if (hasWholeHistory) {
             for (Object field : reading.fields()) {
-                budget.bytes -=
+                budget.historyBytes -=
                         seenFields.add(field) ? ENTRY_BYTES + field.toString().length() : 0;
             }
             if (reading.omitted() instanceof Sample sample) {
                 omittedSamples.add(sample);
-                budget.bytes -= ENTRY_BYTES;
+                budget.historyBytes -= ENTRY_BYTES;
             }
         }
     }
@@ -106,7 +112,7 @@ final class MachineSummary {
             Tag tag = new Tag(new TagReader(name, true), new TagSummary());
             tags.put(name, tag);
             // An earlier reading with the tag's parent or alias may say more about the tag than the omitted samples do.
-            if (budget.bytes < 0 || tag.reader().rootFields.stream().anyMatch(seenFields::contains)) {
+            if (!hasWholeHistory || tag.reader().rootFields.stream().anyMatch(seenFields::contains)) {
                 tag.summary().abandon();
             }
             for (Sample sample : omittedSamples) {

@@ -20,6 +20,7 @@ import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
 import io.aion.testing.Seeds;
 import io.aion.testing.TestMongo;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,6 +114,23 @@ class SummariesTest {
         assertThat(trend(new Question("faults.2", 0, 13 * HOUR, 0, MINUTE)).points())
                 .map(Trend.Point::state)
                 .containsExactly("false", "false", "true", "true");
+    }
+
+    @Test
+    void aTagThatAppearsLaterGetsASummaryUnlessTheHistoryIsSpent() throws IOException {
+        MachineSummary summary = new MachineSummary(new MachineSummary.Budget());
+        for (int millis = 0; millis < 100_000; millis++) {
+            String tag = millis == 1_000 ? "soon" : millis == 99_000 ? "late" : "first";
+            summary.add(TagReader.Reading.of(millis, Map.of(tag, 1, "machine", Map.of("partial", true))));
+        }
+        byte[] stored = summary.finish();
+        for (String tag : List.of("first", "soon")) {
+            assertThat(MachineSummary.read(stored, new TagReader(tag, true)).samples().stream()
+                            .mapToInt(TrendLine.Sample::count)
+                            .sum())
+                    .isEqualTo(100_000);
+        }
+        assertThat(MachineSummary.read(stored, new TagReader("late", true))).isNull();
     }
 
     @Test
