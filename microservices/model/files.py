@@ -40,9 +40,7 @@ def config_of(folder: Path) -> dict[str, Any]:
     try:
         return dict(json.loads((folder / "config.json").read_bytes()))
     except (OSError, ValueError, TypeError) as error:
-        raise UnusableModelError(
-            f"has no readable config.json: {one_line(error)}; use a folder written by microservices/model/export"
-        ) from None
+        raise UnusableModelError(f"has no readable config.json: {one_line(error)}; use a folder written by microservices/model/export") from None
 
 
 def task_of(config: dict[str, Any]) -> str:

@@ -70,9 +70,7 @@ def _find_existing(session: Session, name: str, unique_values: dict[str, object]
     expected, first, all_alike = normalized(unique_values), None, True
     for count, candidate in enumerate(session.entities(name, {"$filter": condition})):
         if count == MAX_CANDIDATES:
-            raise TryLater(
-                f"{session.host} ignores $filter for {', '.join(unique_values)} of {name}; list only filterable properties in 'unique'"
-            )
+            raise TryLater(f"{session.host} ignores $filter for {', '.join(unique_values)} of {name}; list only filterable properties in 'unique'")
         entity = values.from_json(schema, structure, candidate)
         if normalized(entity) == expected:
             return entity
