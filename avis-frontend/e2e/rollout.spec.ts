@@ -40,7 +40,7 @@ test("shows how far a change has come and how it compares, without buttons for w
   const panel = page.getByRole("region", { name: "What changes" });
   await expect(panel).toContainText("env.MODEL: die-7.onnx → die-8.onnx");
   await expect(panel).not.toContainText("part:");
-  await expect(panel).toContainText("Away: shop-03.");
+  await expect(panel).toContainText("Unreachable: shop-03.");
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
 
