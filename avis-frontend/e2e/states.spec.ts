@@ -74,7 +74,7 @@ test("each page says that it asks, and then that nobody answers", async ({ page 
     await page.route("**/api/**", () => {});
     await page.goto("about:blank");
     await page.goto(`./${address}`);
-    await expect(answer(page)).toContainText(/^(Asking|Searching|Loading|Checking)/);
+    await expect(answer(page)).toContainText(/^(Connecting|Searching|Loading|Checking)/);
     await page.unrouteAll();
     await page.route("**/api/**", (route) => route.abort());
     await page.reload();
@@ -94,10 +94,10 @@ test("each page says since when there is no news", async ({ browser }) => {
         const context = await browser.newContext();
         const page = await context.newPage();
         await Promise.all([page.waitForResponse(/api\/services$/), page.waitForResponse(/api\/board/), page.goto(`./${address}`)]);
-        await expect(answer(page), address).not.toContainText(/^(Asking|Searching|Loading|Checking|AION is not responding)/);
+        await expect(answer(page), address).not.toContainText(/^(Connecting|Searching|Loading|Checking|AION is not responding)/);
         await page.route("**/api/**", (route) => route.abort());
         await context.setOffline(true);
-        await expect(answer(page), address).toContainText(/No (news|new lines) since \d\d:\d\d:\d\d/, { timeout: 60_000 });
+        await expect(answer(page), address).toContainText(/No (updates|new lines) since \d\d:\d\d:\d\d/, { timeout: 60_000 });
         await context.close();
       }),
     );
@@ -124,7 +124,7 @@ test("text of others is text on each page", async ({ page }) => {
   for (const address of Object.keys(PAGES)) {
     await page.goto("about:blank");
     await page.goto(`./${address}`);
-    await expect(answer(page)).not.toContainText(/^(Asking|Searching|Loading|Checking)/);
+    await expect(answer(page)).not.toContainText(/^(Connecting|Searching|Loading|Checking)/);
     if (["#", "#kanban", "#logs", "#logs/all"].includes(address)) await expect(page.locator("main").getByText("<b>bold</b>").first()).toBeAttached();
     await expect(page.locator('#page img[src="x"], #page b:text-is("bold")')).toHaveCount(0);
     expect(await page.title()).not.toBe("hurt");
