@@ -138,7 +138,7 @@ def test_a_warning_comes_once_a_minute(caplog: pytest.LogCaptureFixture) -> None
     seldom = Seldom(lambda: now)
     for now in (5.0, 6.0, 5.0 + SELDOM, 6.0 + SELDOM):
         seldom.warning("at %s", now)
-    assert [record.getMessage() for record in caplog.records] == ["at 5.0", f"at {5.0 + SELDOM}"]
+    assert [record.getMessage() for record in caplog.records if record.name == "aion"] == ["at 5.0", f"at {5.0 + SELDOM}"]
 
 
 def test_what_is_small_goes_into_the_cache(tmp_path: Path, redis: Redis) -> None:
