@@ -130,7 +130,7 @@ final class WindowSettings {
                 && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.addWarning(
                     "aligns the windows to midnight in UTC, not in " + zone,
-                    "for local days or shifts, use 'cron', as in cron: \"0 0 * * *\"",
+                    "for local days or shifts, use a cron expression, as in cron: \"0 0 * * *\"",
                     "every");
         }
     }
