@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 import socket
 from contextlib import closing, suppress
 from urllib.parse import urlsplit
@@ -100,16 +101,23 @@ def test_in_a_cluster_a_message_whose_confirm_never_comes_is_sent_again(rabbit: 
     assert "has not confirmed a kanban within 10 s" in caplog.text
 
 
-def test_in_a_cluster_lasting_nacks_lead_to_a_new_channel(rabbit: Rabbit, caplog: pytest.LogCaptureFixture) -> None:
+def test_in_a_cluster_lasting_nacks_lead_to_a_new_channel(rabbit: Rabbit, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch) -> None:
     rabbit.channel.queue_declare("full", durable=True, arguments={"x-max-length": 0, "x-overflow": "reject-publish"})
     rabbit.channel.queue_bind("full", "after.a", "#")
 
     async def main() -> None:
+        replaced = asyncio.Event()
+
+        def notice(record: logging.LogRecord) -> bool:
+            if "keeps rejecting a kanban" in record.getMessage():
+                replaced.set()
+            return True
+
+        monkeypatch.setattr(caplog.handler, "filters", [notice])
         sender = Sender(rabbit.url, "test", False, lambda: 0, cluster=True)
         sender.start()
         message = await sender.send(Message("after.a", "default.1", b"1", Trail(id="a")))
-        while "keeps rejecting a kanban" not in caplog.text:
-            await asyncio.sleep(0.05)
+        await replaced.wait()
         rabbit.channel.queue_delete("full")
         await message.confirmed
         await sender.close(PATIENCE)
