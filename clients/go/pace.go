@@ -85,8 +85,8 @@ func (p *pace) drained() {
 // singly: one at a time from now on, without a pause.
 func (p *pace) singly() { *p = pace{full: p.full, state: narrow} }
 
-// paused ends the pause, and reports whether it was the first of the longest. A cluster then needs a new channel: after a
-// leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
+// paused ends the pause, and reports whether it was the first pause of maximum length. The sender then needs a new
+// channel on a cluster: after a leader election, RabbitMQ 3.10 may nack everything on a channel, although no queue is full.
 func (p *pace) paused() bool {
 	first := p.pause == longestRefusedPause && !p.stalled
 	p.pause, p.stalled = 0, p.stalled || first

@@ -138,7 +138,7 @@ func (s *sender) use() error {
 		seconds = ticker.C
 	}
 	unanswered := 0 // seconds for which the oldest message has waited; the library delivers answers in order
-	// The pause outlasts a turn of the loop, or each tick would start it again.
+	// Declared outside the loop, because each tick would otherwise restart the pause.
 	var pause <-chan time.Time
 	for {
 		var requests chan *outstanding
