@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -125,9 +126,8 @@ class SummariesTest {
         }
         byte[] stored = summary.finish();
         for (String tag : List.of("first", "soon")) {
-            assertThat(MachineSummary.read(stored, new TagReader(tag, true)).samples().stream()
-                            .mapToInt(TrendLine.Sample::count)
-                            .sum())
+            var line = Objects.requireNonNull(MachineSummary.read(stored, new TagReader(tag, true)), tag);
+            assertThat(line.samples().stream().mapToInt(TrendLine.Sample::count).sum())
                     .isEqualTo(100_000);
         }
         assertThat(MachineSummary.read(stored, new TagReader("late", true))).isNull();
