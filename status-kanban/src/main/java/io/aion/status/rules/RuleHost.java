@@ -59,11 +59,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
  * computes, such as an alarm. Rules that send to each other form a group, which runs on one thread. The host connects
  * to RabbitMQ only if there are rules. A rule adopts a change only when RabbitMQ has its routes: see {@link RouteWatch}.
  *
- * <p>A revision is one version of services.yml. A new revision can leave kanban behind in two kinds of queues, together
- * called leftovers. One is the queue of a removed rule, which keeps running until it has drained that queue. The other
- * is a detour: a temporary queue in which kanban wait until the service broker moves them. A spill, the disk buffer of
- * a stalled receiver, counts as a detour too. The host tracks the detours so that a rule's timers don't fire before the
- * waiting kanban arrive.
+ * <p>A revision is one version of services.yml. A new revision can leave kanban behind in the queues of removed rules
+ * and in detours; see {@link LeftoverWatch}. A spill, the disk buffer of a stalled receiver, counts as a detour too.
+ * The host tracks the detours so that a rule's timers don't fire before the waiting kanban arrive.
  */
 public final class RuleHost implements AutoCloseable {
 
