@@ -80,7 +80,7 @@ func TestClusterSendsAgainWhenAConfirmNeverComes(t *testing.T) {
 			break
 		}
 	}
-	if !strings.Contains(log.String(), "has not confirmed a kanban within 10 s") {
+	if !strings.Contains(log.String(), "has not confirmed a kanban within 8 s") {
 		t.Error(log.String())
 	}
 }

@@ -14,7 +14,7 @@ import (
 var ErrNotConfirmed = errors.New("the client is closed, and RabbitMQ had not confirmed it; it may have arrived or not")
 
 // When a node of a cluster dies, RabbitMQ may never confirm a message. The sender reconnects after this many seconds.
-const confirmLimitSeconds = 10
+const confirmLimitSeconds = 8
 
 // sender publishes, each message confirmed, on a connection of its own. One goroutine owns the unconfirmed messages and the channel.
 // Whoever sends waits while RabbitMQ is slow, full or away; what a full queue refuses or a lost connection leaves in

@@ -134,7 +134,7 @@ class Servers:
             "RABBITMQ_LOG_BASE": str(home),
             "RABBITMQ_DIST_PORT": str(ERLANG + node),
             # Without busy waiting, because all nodes share this machine's cores.
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-setcookie test +S 1 +sbwt none +sbwtdcpu none +sbwtdio none",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-setcookie test +S 1 +sbwt none +sbwtdcpu none +sbwtdio none -kernel net_setuptime 2",
         }
         (home / "mongodb").mkdir()
         mongod = ["mongod", "--replSet", "plant", "--port", str(MONGODB + node), "--dbpath", "mongodb", "--nounixsocket"]

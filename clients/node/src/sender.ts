@@ -10,7 +10,7 @@ const IN_FLIGHT = 32;
 /** Most that waits for its turn; they are held in memory. Whoever awaits what it sends never meets it. */
 const MAX_WAITING = 10_000;
 /** When a node of a cluster dies, RabbitMQ may never confirm a message. The sender reconnects after this many seconds. */
-const CONFIRM_SECONDS = 10;
+const CONFIRM_SECONDS = 8;
 
 /** A message that was not confirmed before its sender was closed: it may have arrived or not. */
 export class NotConfirmed extends Error {

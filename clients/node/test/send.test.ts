@@ -52,7 +52,7 @@ broker('in a cluster, a kanban whose confirm never comes is sent again', async (
   url.host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   const id = await scene.client({ AION_AMQP_URL: url.href, AION_AMQP_CLUSTER: 'true' }).send({});
   assert.deepEqual([(await scene.next()).id, (await scene.next()).id], [id, id]);
-  assert.ok(scene.lines.some(({ message }) => message.includes('has not confirmed a kanban within 10 s')));
+  assert.ok(scene.lines.some(({ message }) => message.includes('has not confirmed a kanban within 8 s')));
 });
 
 broker('in a cluster, lasting nacks lead to a new channel', async (scene) => {

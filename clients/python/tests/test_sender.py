@@ -98,7 +98,7 @@ def test_in_a_cluster_a_message_whose_confirm_never_comes_is_sent_again(rabbit: 
 
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
     assert [message[1].message_id for message in (rabbit.take(), rabbit.take()) if message] == ["a", "a"]
-    assert "has not confirmed a kanban within 10 s" in caplog.text
+    assert "has not confirmed a kanban within 8 s" in caplog.text
 
 
 def test_in_a_cluster_lasting_nacks_lead_to_a_new_channel(rabbit: Rabbit, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch) -> None:

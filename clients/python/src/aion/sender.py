@@ -20,7 +20,7 @@ from aion.wire import CLOSE_LIMIT, Channel, Lost, Wire
 log = logging.getLogger("aion")
 TRANSIENT, PERSISTENT = 1, 2
 JSON = "application/json"
-CONFIRM_LIMIT = 10  # seconds. When a node of a cluster dies, RabbitMQ may never confirm a message
+CONFIRM_LIMIT = 8  # seconds. When a node of a cluster dies, RabbitMQ may never confirm a message
 
 
 class NotConfirmed(Exception):

@@ -32,8 +32,11 @@ final class SendWindow {
     /** A timeout value that means waiting indefinitely. */
     static final long NO_TIMEOUT = Long.MAX_VALUE;
 
-    /** When a node of a cluster dies, RabbitMQ may never answer a message. The sender then needs a new channel. */
-    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(10);
+    /**
+     * When a node of a cluster dies, RabbitMQ may never answer a message. The sender should have a new channel before
+     * RabbitMQ drops that node, after about 10 s. The first confirm of a later channel can take 7 s.
+     */
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration CONFIRM_CHECK_INTERVAL = Duration.ofSeconds(1);
 
