@@ -52,7 +52,7 @@ final class UsageAdvice {
     private static final String ADD_HINT =
             "add the microservice" + APPLY_HINT_SUFFIX + ". 'aionctl new service' generates a new microservice";
     private static final String EXEC_HINT =
-            "'aionctl describe NAME' shows whether a microservice runs as a local process or a Kubernetes pod";
+            "use 'kubectl exec' for a microservice in a Kubernetes pod, or a normal shell for a local process. 'aionctl describe NAME' shows where the microservice runs";
     private static final String RELOAD_HINT = "AION reloads services.yml automatically when the file changes";
     private static final String EDIT_HINT =
             "use the editor of the web page (aionctl web), or change your services.yml and apply it";

@@ -18,7 +18,7 @@ public final class UnreportedText {
                 : List.of(
                         "received " + row.text("unreported")
                                 + " kanban, but reported none as finished. To check for handler failures: aionctl dead list",
-                        "A program without AION's client library never reports finished kanban. If yours is one, check that it reads its input fields from \"metadata\",",
+                        "A program without AION's client library never reports finished kanban. If your program does not use the library, check that it reads its input fields from \"metadata\",",
                         "as in {\"metadata\": {\"id\": 7}}. See docs/clients/amqp.md#without-a-client.");
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "check",
         description =
-                "Checks a services.yml as 'apply' does, without a running AION. Lists the checks that need a real device.",
+                "Checks a services.yml as 'apply' does, without a running AION. Lists skipped checks that need a device.",
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class)
 public final class CheckCommand extends Subcommand {
@@ -59,7 +59,7 @@ public final class CheckCommand extends Subcommand {
         List<String> alarmBlockers = new Backpressure(services).alarmBlockers();
         if (!alarmBlockers.isEmpty()) {
             env().println(
-                            "if one of these microservices is down until its disk buffer is full, its sender is blocked and alarms stop: "
+                            "if one of these microservices stays down and its disk buffer fills up, its sender is blocked, so the alarm rules get no kanban and alarms stop: "
                                     + Table.printable(String.join(", ", alarmBlockers))
                                     + ". If alarms matter more than the buffered kanban, give that microservice 'whenFull: dropOldest'");
         }

@@ -84,8 +84,8 @@ public final class FileResponse {
                 ? Optional.empty()
                 : Optional.of(Table.printable("AION looks for " + joinNames(localOnly) + " in " + servicesDir
                         + " (AION_SERVICES_DIR), not in " + localFolder
-                        + " (copy them to AION_SERVICES_DIR, write absolute paths, or start AION"
-                        + " with this file: make run SERVICES=FILE, or aion run FILE)"));
+                        + " (to use your files, copy them to AION_SERVICES_DIR, use absolute paths, or start AION"
+                        + " with this services.yml: make run SERVICES=FILE, or aion run FILE)"));
     }
 
     static boolean isSameFile(Path first, Path second) {

@@ -26,7 +26,7 @@ public final class DeviceRemoveCommand extends AionCommand {
             env().printErr("AION could not check whether workers of this device still trust " + name + ".");
         } else if (!unconfirmed.items().isEmpty()) {
             env().printErr("These workers may still trust " + name + ": " + String.join(", ", unconfirmed.texts())
-                    + ". An unreachable worker removes " + name
+                    + ". An unreachable worker stops trusting " + name
                     + " as soon as the worker reconnects. If a worker was paired directly with "
                     + name
                     + ", run this command on that worker too. A worker that runs an older AION version or is set to --no-manage trusts "

@@ -194,7 +194,7 @@ public final class ReplayCommand extends AionCommand {
                 count("sent to " + receiver.service());
             } else {
                 count(
-                        "not sent, because their payloads no longer exist, or their attached files are temporary files that are deleted when the replay ends");
+                        "not sent, because their binary payloads no longer exist, or their attached files are temporary and will be deleted when the replay ends");
             }
         }
 

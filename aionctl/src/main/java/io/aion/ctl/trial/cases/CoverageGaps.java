@@ -66,7 +66,7 @@ final class CoverageGaps {
                     Spelling.nearest(name, wiring.services().keySet());
             // A name that resembles a known one is probably a typo, and fails the test.
             (suggestion.isPresent() ? failures : warnings)
-                    .add("the recording has kanban of '" + name + "', but services.yml has no such microservice"
+                    .add("the recording has kanban from '" + name + "', but services.yml has no such microservice"
                             + suggestion
                                     .map(knownName -> " (did you mean " + knownName + "?)")
                                     .orElse(""));
@@ -90,7 +90,7 @@ final class CoverageGaps {
             if (!Placeholders.of(wiring, name).requiredFields().isEmpty()) {
                 warnings.add(
                         name
-                                + " does not run in a test, so its expected dead letters ('dead') were only partly checked. The test detects only kanban that lack a field used as a {placeholder} in the connector's settings");
+                                + " is a built-in connector and does not run in a test, so its expected dead letters ('dead') were only partly checked. The test finds only one kind of failure: a kanban lacks a field that the connector's settings need");
             } else if (!servicesToRun.contains(name) || test.answers().containsKey(name)) {
                 failures.add(
                         name + " does not run in this test, so its expected dead letters ('dead') can't be checked");

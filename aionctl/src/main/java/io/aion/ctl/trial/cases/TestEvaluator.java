@@ -126,8 +126,8 @@ public final class TestEvaluator implements Pipeline.Observer {
         Map<String, List<KanbanSpec>> specs = new LinkedHashMap<>();
         arrivalsByService.forEach((name, arrivals) -> {
             if (arrivals.totalCount > arrivals.actual.size()) {
-                throw CommandFailedException.refused("too many kanban to generate a test: it would have to list "
-                        + arrivals.totalCount + " kanban of " + name + ". Write a shorter test manually");
+                throw CommandFailedException.refused("too many kanban to generate a test: the test would have to list "
+                        + arrivals.totalCount + " expected kanban for " + name + ". Write a shorter test manually");
             }
             specs.put(
                     name,

@@ -32,7 +32,7 @@ final class CsvWriter {
             usedColumns.addAll(CsvColumns.toColumns(entry).keySet());
             if (usedColumns.size() > MAX_COLUMNS) {
                 throw CommandFailedException.refused("the metadata has more than " + MAX_COLUMNS
-                        + " fields; choose one --service, or save as .jsonl");
+                        + " fields, too many for a CSV file. Select one microservice with --service, or save as .jsonl");
             }
         });
         List<String> columns = Stream.concat(
