@@ -1,5 +1,5 @@
 # warning 14:7 'maxInstances' has an effect only with 'multiple: yes'
-# warning 14:34 'interval: 50' is in milliseconds, and is shorter than a program takes to start
+# warning 14:34 'interval: 50' is in milliseconds, so the program probably cannot start and finish within one interval
 # warning 15:30 'interval' has no effect with 'always: yes'
 # warning 16:27 'c' has 'withoutKanban: yes', so 'nextService' has no effect
 # warning 17:7 'traced' has no effect without a QUEUE_TO in 'env'

@@ -58,7 +58,7 @@ record SharedMachines(SourceGraph graph, Microservice rule) {
                 .findFirst()
                 .map(conflict -> Fault.warning(
                         rule.line(),
-                        "'%s' mixes two machines, because the connectors '%s' and '%s' read the same tag under the name '%s', which both use for their machine"
+                        "'%s' mixes two machines, because the connectors '%s' and '%s' read the same tag and both call their machine '%s'"
                                 .formatted(
                                         rule.name(), conflict.reader.name(), conflict.other.name(), conflict.machine),
                         "give the machines different names"));

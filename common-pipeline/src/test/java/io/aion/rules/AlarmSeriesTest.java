@@ -198,7 +198,7 @@ class AlarmSeriesTest {
 
         assertThat(machines.sharedMachineWarnings(_ -> List.of(), _ -> List.of("heat"))
                         .toString())
-                .contains("'m1' and 'm2' read the same tag under the name 'p1'");
+                .contains("'m1' and 'm2' read the same tag and both call their machine 'p1'");
         assertThat(machines.sharedMachineWarnings(_ -> List.of(), reader -> List.of(reader.name())))
                 .isEmpty();
     }

@@ -81,7 +81,7 @@ public final class OptionChecks implements ServicesCheck {
                 faults.warning(
                         position,
                         "'interval: " + interval.toMillis()
-                                + "' is in milliseconds, and is shorter than a program takes to start",
+                                + "' is in milliseconds, so the program probably cannot start and finish within one interval",
                         "AION skips a start if the previous run has not finished");
             }
             if (service.always()) {
@@ -180,7 +180,7 @@ public final class OptionChecks implements ServicesCheck {
                     draft.positionOf(service, "minInstances"),
                     "'minInstances: " + service.minInstances() + "' is more than 'maxInstances: "
                             + service.maxInstances() + "'",
-                    "for a fixed number of copies, give both the same value");
+                    "for a fixed number of processes, give both keys the same value");
         } else if (!(service.multiple() && service.always())
                 && draft.isValid(service, "multiple")
                 && draft.isValid(service, "always")) {

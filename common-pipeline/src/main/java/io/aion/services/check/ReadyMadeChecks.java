@@ -114,7 +114,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
                     "'" + service.name() + "' may mix the readings of several machines",
                     (writesColumns
                                     ? "add this entry to 'columns' (and list it in 'key', if set): machine"
-                                    : "write device")
+                                    : "to keep them apart, set device")
                             + ": \"{machine.name}\"");
         }
         if (service.withoutKanban()) {

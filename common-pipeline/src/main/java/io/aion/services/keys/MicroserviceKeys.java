@@ -204,19 +204,19 @@ public final class MicroserviceKeys {
                             "multiple",
                             BOOL,
                             "no",
-                            "runs several copies of an instance that share its queue; kanban may then be processed out of order",
+                            "runs several processes per instance, which share its queue; kanban may then be processed out of order",
                             "parallel"),
                     Key.of(
                             "minInstances",
                             new WholeNumber(1, MAX_SCALE, "a device cannot run more processes"),
                             "1",
-                            "number of copies of one instance that AION keeps running, with `multiple: yes` and `always: yes`",
+                            "number of processes per instance that AION keeps running. Requires `multiple: yes` and `always: yes`",
                             "minReplicas"),
                     Key.of(
                             "maxInstances",
                             new WholeNumber(1, MAX_SCALE, "a device cannot run more processes"),
                             "4, or `minInstances` if that is more",
-                            "maximum number of copies of one instance, with `multiple: yes`",
+                            "maximum number of processes per instance. Requires `multiple: yes`",
                             "maxReplicas"),
                     Key.of(
                             "interval",

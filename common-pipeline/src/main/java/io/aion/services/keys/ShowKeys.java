@@ -108,7 +108,7 @@ public final class ShowKeys {
                             "name",
                             "title"),
                     Key.of("unit", LABEL, "none", "the unit, shown after the number"),
-                    Key.of("limit", NUMBER, "none", "upper limit of a `value` or `curve`. It raises no alarm", "max"),
+                    Key.of("limit", NUMBER, "none", "upper limit of a `value` or `curve`; display only, no alarm", "max"),
                     Key.of(
                             "decimals",
                             new WholeNumber(0, 15, "a number has about 15 digits"),
@@ -135,7 +135,7 @@ public final class ShowKeys {
                     "picture",
                     new Text(TextRules.SERVICE_NAME),
                     "none",
-                    "shows the picture of this microservice's newest kanban. It may have a `button`",
+                    "shows the picture in this microservice's newest kanban, optionally with a `button`",
                     "image"),
             Key.of(
                     "caption",

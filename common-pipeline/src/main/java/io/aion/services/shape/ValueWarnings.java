@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class ValueWarnings {
 
-    private static final String QUOTE_HINT = "put quotes around the value if this is intended";
+    private static final String QUOTE_HINT = "put quotes around the value to keep it unchanged";
     /**
      * Matches a '#' followed directly by a single word, as in the color {@code #ff0000}. A real comment has a space
      * after the '#', or several words.
@@ -85,13 +85,13 @@ final class ValueWarnings {
                 .filter(ForeignSyntax::isComment)
                 .ifPresent(syntax -> faults.warning(
                         position,
-                        "the value of '" + key + "' includes " + syntax.description() + ": " + syntax.remedy(),
-                        QUOTE_HINT));
+                        "the value of '" + key + "' includes " + syntax.description() + ", which does not start a YAML comment",
+                        "use '#' for a comment, or " + QUOTE_HINT));
         Lookalikes.findOuterBlank(value)
                 .ifPresent(blank -> faults.warning(
                         position,
                         "the value of '" + key + "' begins or ends with the character " + Lookalikes.describe(blank),
-                        QUOTE_HINT));
+                        "remove the character, or " + QUOTE_HINT));
         Lookalikes.findOpeningQuote(value)
                 .ifPresent(quote -> faults.warning(
                         position,

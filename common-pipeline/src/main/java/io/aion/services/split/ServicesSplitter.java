@@ -243,7 +243,7 @@ public final class ServicesSplitter {
         if (text.getBytes(StandardCharsets.UTF_8).length > YamlText.MAX_BYTES) {
             String message =
                     "the configuration of '" + file.deviceName() + "' has more than " + YamlText.MAX_BYTES + " bytes";
-            faults.add(new Fault(Severity.ERROR, fileName, 1, 1, message, "give it fewer microservices"));
+            faults.add(new Fault(Severity.ERROR, fileName, 1, 1, message, "run fewer microservices on that device"));
         }
         faults.stream().filter(fault -> !isError(fault)).forEach(allFaults::add);
         List<Fault> errors = faults.stream().filter(ServicesSplitter::isError).toList();
