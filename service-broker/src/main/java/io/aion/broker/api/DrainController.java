@@ -44,7 +44,7 @@ public final class DrainController {
                     ? ProblemException.conflict(name
                             + " is still in services.yml, so its instances handle their kanban themselves. To drain its queue, first remove the microservice from"
                             + " services.yml and apply the file")
-                    : ProblemException.notFound("there is no queue of " + name
+                    : ProblemException.notFound("there is no queue for " + name
                             + " to drain; GET /api/topology lists the queues that can be drained");
         }
         Microservice target = to.isEmpty() ? null : requireTarget(to);

@@ -166,7 +166,7 @@ public final class ServiceController {
             request.get(RECONCILER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             request.cancel(false);
-            throw ProblemException.unavailable("the service broker is busy with other instances; check the state with"
+            throw ProblemException.unavailable("the request failed or timed out in the service broker. Check the instance's state with"
                     + " 'aionctl get services', then try again");
         }
     }
@@ -199,11 +199,11 @@ public final class ServiceController {
         if (isRule(name)) {
             throw ProblemException.notFound(
                     name
-                            + " is a rule that runs inside AION, and has no log output; 'aionctl dead list' shows the kanban that it rejected");
+                            + " is a rule that runs inside AION, and has no log output; 'aionctl dead list' shows the kanban that the rule rejected");
         }
         Optional<? extends InstanceLog> log = reconciler.log(InstanceId.firstCopy(name, number));
         if (log.isEmpty() && !(follow && instanceExists(name, number))) {
-            throw ProblemException.notFound("there is no output of " + name + " instance " + number
+            throw ProblemException.notFound("there is no log output for " + name + " instance " + number
                     + (instanceExists(name, number) ? ": it has not run yet" : ""));
         }
         response.setContentType("text/plain;charset=UTF-8");

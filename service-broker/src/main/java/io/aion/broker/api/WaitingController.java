@@ -48,7 +48,7 @@ public final class WaitingController {
     private void startEmptying(String name, boolean setAside) {
         if (emptier.inputQueues(name).isEmpty()) {
             throw ProblemException.notFound(
-                    "there is no queue of " + name + "; GET /api/services lists the microservices");
+                    "there is no queue for " + name + "; GET /api/services lists the microservices");
         }
         if (!emptier.start(name, setAside)) {
             throw ProblemException.conflict(

@@ -202,7 +202,7 @@ final class InstanceStatusBuilder {
                 desired.startsImmediately() || plannerState.everStarted
                         ? new InstanceState.Starting("it is about to start")
                         : awaitingKanbanState(
-                                "no kanban has arrived yet; the first one starts it, and then it keeps running");
+                                "no kanban has arrived yet; the first one starts the instance, which then keeps running");
             case ON_DEMAND -> awaitingKanbanState("no kanban is waiting" + lastFailureClause());
             case INTERVAL ->
                 new InstanceState.Waiting(

@@ -24,7 +24,7 @@ public sealed interface Launchable {
          * that program still consumes the queue.
          */
         public static final NotYet UNPACKING = new NotYet(
-                "the instance starts after AION has split the batches of readings in its queue into single kanban");
+                "the instance's queue contains batches of machine readings. AION splits them into single kanban, and then starts the instance");
 
         /** Its files must first follow a rename. A program that shares the database stops meanwhile. */
         public static final NotYet MOVING_FILES =

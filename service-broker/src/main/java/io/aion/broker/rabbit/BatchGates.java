@@ -94,7 +94,7 @@ public final class BatchGates {
         List<String> faults = executor.execute(actions, () -> mayAct.getAsBoolean() && desired == state.desired())
                 .faults();
         if (!faults.isEmpty() && !closeActions.isEmpty()) {
-            throw new IOException("could not remove a RabbitMQ route for batches of readings: " + faults);
+            throw new IOException("could not remove a RabbitMQ binding that delivers batches of machine readings: " + faults);
         }
         warnings.warn(faults);
         return !actions.isEmpty() && faults.isEmpty();

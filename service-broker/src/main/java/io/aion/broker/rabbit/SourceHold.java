@@ -153,7 +153,7 @@ final class SourceHold {
             }
             bypassedBacklogs.raiseAlert(
                     movedEdges.senders(),
-                    "A route change waited for free space in a queue downstream of this microservice, but that queue stayed at least half full");
+                    "A queue downstream of this microservice stayed at least half full while AION waited to change a route");
         }
         if (movedEdges.sources().isEmpty()) {
             return true;
@@ -164,7 +164,7 @@ final class SourceHold {
                 return false;
             }
             bypassedBacklogs.raiseAlert(
-                    movedEdges.sources(), "AION could not pause new kanban from this microservice for a route change");
+                    movedEdges.sources(), "AION could not pause the delivery of this microservice's output before a route change");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.

@@ -59,7 +59,7 @@ final class HintConsumer {
             }
         } catch (IOException | TimeoutException | RuntimeException e) {
             LOG.warn(
-                    "could not subscribe to notifications of waiting kanban ({}). AION still polls the queues, so on-demand microservices may start late",
+                    "could not subscribe to the RabbitMQ queues that trigger the start of on-demand microservices ({}). AION polls instead, so those microservices may start late",
                     e.toString());
         }
     }
@@ -102,7 +102,7 @@ final class HintConsumer {
             currentChannel.basicAck(tag, false);
         } catch (IOException | RuntimeException e) {
             LOG.debug(
-                    "could not acknowledge the notification that kanban are waiting for {}: {}", service, e.toString());
+                    "could not acknowledge the RabbitMQ message that triggers the start of the microservice {}: {}", service, e.toString());
         }
     }
 
@@ -114,7 +114,7 @@ final class HintConsumer {
             try {
                 currentChannel.abort();
             } catch (IOException | RuntimeException e) {
-                LOG.debug("could not requeue the notifications of waiting kanban: {}", e.toString());
+                LOG.debug("could not close a RabbitMQ channel while this service broker switched to standby: {}", e.toString());
             }
         }
     }

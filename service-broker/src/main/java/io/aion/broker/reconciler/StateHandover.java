@@ -59,7 +59,7 @@ public final class StateHandover {
                                     + formerName + "_" + number + ": "
                                     + String.join(", ", names.subList(0, Math.min(names.size(), 8)))
                                     + (names.size() > 8 ? " and " + (names.size() - 8) + " more" : ""),
-                            "A file can stay in the old folder if only queued kanban need it. If '" + service.name()
+                            "Files that only queued kanban refer to can stay in the old folder. If '" + service.name()
                                     + "' needs any other files, move them to Data/" + service.name() + "_"
                                     + number));
                 }

@@ -257,7 +257,7 @@ public final class LocalRuntime implements InstanceRuntime {
         try {
             lock.close();
         } catch (IOException e) {
-            LOG.warn("could not release the lock of {}: {}", settings.home(), e.getMessage());
+            LOG.warn("could not release the lock on the AION home folder {}: {}", settings.home(), e.getMessage());
         }
     }
 

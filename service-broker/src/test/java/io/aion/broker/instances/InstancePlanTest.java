@@ -18,7 +18,7 @@ class InstancePlanTest extends PlannedInstance {
     void alwaysIsStartedByTheFirstKanbanAndThenKept() {
         wanted = wanted(StartMode.ALWAYS, false, 1);
         assertThat(plan().actions()).isEmpty();
-        assertThat(reason()).contains("the first one starts it, and then it keeps running");
+        assertThat(reason()).contains("the first one starts the instance, which then keeps running");
         backlog = backlog(1, 0);
         assertThat(plan().actions()).hasSize(1);
         live(ID, 1);
