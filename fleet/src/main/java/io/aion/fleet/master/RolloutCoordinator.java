@@ -178,7 +178,7 @@ final class RolloutCoordinator {
                             : "the roll-out is done; 'aionctl rollback' returns all devices to the previous file");
         } else if (!desiredFile.inEffect().isSourceRolledBack()) {
             throw ProblemException.conflict(
-                    "services.yml no longer contains the rolled-back change; apply the change again");
+                    "the roll-out cannot continue, because services.yml no longer contains the rolled-back change; apply the change again");
         } else if (requestedState == State.PROMOTED) {
             // Overrule the rollback: all workers get the change.
             transition(state.with(RolloutPlan.promote(rollout, List.of(), verdict, now)

@@ -77,10 +77,13 @@ public record TrialVerdict(Outcome outcome, String text) {
                     Outcome.OPEN, prefix + firstUntried.name() + " was not tested: " + firstUntried.text());
         }
         if (!unprovenServices.isEmpty() || isRewired) {
-            String untested = isRewired ? "the new routes" : RolloutMessages.formatNames(unprovenServices);
+            String untested = isRewired
+                    ? "the new routes, because equal outputs may now go to other microservices"
+                    : RolloutMessages.formatNames(unprovenServices) + ", which processed fewer than "
+                            + Activity.MIN_SAMPLE_SIZE + " of these kanban";
             return new TrialVerdict(
                     Outcome.OPEN,
-                    prefix + "no output differs from the previous version, but the dry run is not enough to verify "
+                    prefix + "no output differs from the previous version, but that is not enough to verify "
                             + untested);
         }
         return new TrialVerdict(Outcome.SAME, prefix + "no output differs");

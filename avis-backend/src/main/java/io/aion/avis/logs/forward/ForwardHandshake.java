@@ -52,7 +52,7 @@ final class ForwardHandshake {
             packer.packString("keepalive").packBoolean(true);
         });
         if (in.getNextFormat().getValueType() != ValueType.ARRAY || in.unpackArrayHeader() != PING_PART_COUNT) {
-            return "the sender did not send the handshake's PING message. Configure the shared key on the sender.";
+            return "the log sender did not send the handshake's PING message. Configure the shared key on the sender.";
         }
         // The parts: 0 "PING", 1 the sender's host name, 2 its salt, 3 the key's digest, 4 the user name, 5 the
         // password's digest.

@@ -153,7 +153,7 @@ public final class PageServlet extends HttpServlet {
                 && dependencies.allowedHosts().stream().noneMatch(host::equalsIgnoreCase)) {
             throw ProblemResponses.of(
                     HttpStatus.MISDIRECTED_REQUEST,
-                    "the request is not a known name of this host in its Host header. To allow the host name in that header, add it to aion.api.allowed-hosts");
+                    "the host name in the request's URL is not a known name of this host. To allow that name, add it to aion.api.allowed-hosts");
         }
     }
 
