@@ -165,7 +165,7 @@ final class ErasureAttempt {
             if (needsOldFilesNote && logStart != null) {
                 unerasable.add(
                         OLD_FILES_NOTE_PREFIX + logStart.truncatedTo(ChronoUnit.SECONDS)
-                                + " used have not been erased. AION finds a person's files through the kanban log, and the log has no kanban from before that time. Erase the older files with 'aionctl erase service'");
+                                + " refer to were not erased. AION finds a person's files through the kanban log, and the log has no kanban from before that time. Erase the older files with 'aionctl erase service'");
             }
             for (List<Item> batch : ErasureCriteria.batches(page.kanban())) {
                 eraseBatch(batch);

@@ -242,7 +242,7 @@ public final class RulesFile {
                 faults.error(
                         rule.position(),
                         "the rule has both 'unusedFor' and '" + String.join("', '", conflicts) + "'",
-                        "move 'unusedFor' to a separate rule. 'unusedFor' counts from a file's last use, but the other limits are based on its last write");
+                        "move 'unusedFor' to a separate rule. 'unusedFor' is measured from the time a file was last used, but the other limits use the time it was last modified");
             }
             if (!has(rule, "folder") && !has(rule, "service") && !has(rule, "pattern")) {
                 faults.error(

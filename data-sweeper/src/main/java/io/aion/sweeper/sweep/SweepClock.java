@@ -30,7 +30,7 @@ final class SweepClock {
 
     /** The note that the sweep plan shows after a clock jump. */
     static final String JUMP_NOTE =
-            "the clock has jumped forward. In case the new date is wrong, AION calculates the age of existing files as if the clock had not jumped, so that none is deleted too early."
+            "the clock has jumped forward. The new date may be wrong, so AION ignores the jump when it calculates the age of existing files. This keeps files from being deleted too early."
                     + " AION accepts the new date after " + TrustedClock.JUMP_GRACE_PERIOD.toHours()
                     + " h of running time";
 

@@ -22,7 +22,7 @@ public final class PlainTextPolicy {
     public static String refusalToListen(InetAddress address, boolean plainTextAllowed) {
         return plainTextAllowed || address.isLoopbackAddress()
                 ? ""
-                : "AION refuses to open its port, because it would accept unencrypted kanban from anybody who can connect to "
+                : "AION refuses to open its port for other devices, because it would accept unencrypted kanban from anybody who can connect to "
                         + address.getHostAddress() + ". " + hint();
     }
 

@@ -133,7 +133,7 @@ public final class Admissions {
                         hasValidInvitation() && knowsSecret.test(stored.letters()) && TrustedDevice.isValidName(host))
                 .orElseThrow(
                         () -> new DeviceRefusedException(
-                                "the invitation is wrong, replaced, used up or expired; create a new invitation on the master"));
+                                "the invitation to join the master is wrong, replaced, used up or expired; create a new invitation on the master"));
         // An applicant has a name once an operator has admitted it. The applicant joins if that name is still free.
         if (applicantsByKey.remove(publicKey) instanceof Applicant applicant
                 && !applicant.name().isEmpty()

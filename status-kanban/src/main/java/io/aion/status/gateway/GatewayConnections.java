@@ -145,7 +145,7 @@ public final class GatewayConnections implements AutoCloseable {
         Future<?> timeout = scheduler.schedule(
                 () -> confirm.completeExceptionally(new KanbanRejectedException("RabbitMQ did not confirm in time ("
                         + connectionErrorOr("a queue bound to " + target.exchange() + " is full, or RabbitMQ is slow")
-                        + "); send the kanban again. AION gives the retry the same id")),
+                        + "); send the kanban again. AION gives the retry the same id, so that a duplicate can be detected")),
                 deadlineNanos - System.nanoTime(),
                 TimeUnit.NANOSECONDS);
         confirm.whenComplete((_, _) -> timeout.cancel(false));

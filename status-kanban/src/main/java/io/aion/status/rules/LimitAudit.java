@@ -67,7 +67,7 @@ final class LimitAudit {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "the audit log may miss or duplicate changes of {}, because {} can't be read or written: {}",
+                    "the audit log may miss or duplicate changes to the limits file {}, because {} can't be read or written: {}",
                     fileName,
                     savedCopy,
                     e.toString());

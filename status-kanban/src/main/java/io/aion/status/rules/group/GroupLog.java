@@ -107,7 +107,7 @@ final class GroupLog implements AutoCloseable {
             try {
                 confirms.remove().get();
             } catch (ExecutionException e) {
-                LOG.warn("could not record the rules' kanban in the kanban log: {}", e.getMessage());
+                LOG.warn("could not record a kanban processed by a rule in the kanban log: {}", e.getMessage());
             }
         }
         retries.awaitConfirms();

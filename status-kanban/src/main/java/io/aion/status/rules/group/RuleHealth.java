@@ -110,7 +110,7 @@ final class RuleHealth {
         if (outbox.toDeadLetters.oldestAgeMillis() > REPORT_AFTER_MILLIS) {
             return troubleOf(
                     RuleTrouble.Cause.DEAD_FULL,
-                    "the dead-letter queue is full, and refuses the kanban that this rule rejects; empty it"
+                    "the dead-letter queue is full, so this rule cannot move failed kanban there. Empty that queue"
                             + " with: aionctl dead drop --all");
         }
         if (outbox.toNext.oldestAgeMillis() > REPORT_AFTER_MILLIS) {
