@@ -128,7 +128,7 @@ public final class Cache implements AutoCloseable {
         }
         if (key.startsWith(RESERVED_PREFIX)) {
             throw new IllegalArgumentException("the key '" + key + "' begins with " + RESERVED_PREFIX
-                    + ", which is reserved for AION; start it with the name of your service");
+                    + ", which is reserved for AION; use the name of your service as the prefix instead");
         }
     }
 }

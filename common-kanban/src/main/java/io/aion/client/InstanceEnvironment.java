@@ -249,6 +249,6 @@ public record InstanceEnvironment(
             // Reported below, like a number that is too small.
         }
         throw new IllegalArgumentException(
-                "the environment variable " + name + " is '" + value + "'; it must be a whole number from " + min);
+                "the environment variable " + name + " is '" + value + "'; it must be a whole number of at least " + min);
     }
 }

@@ -52,7 +52,7 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
         }
         if ("amqp".equals(scheme) && BrokerTls.caFile(parsed).isPresent()) {
             throw new IllegalArgumentException(
-                    "RabbitMQ's address " + redact(uri) + " has a cacertfile, which needs amqps:// instead of amqp://");
+                    "RabbitMQ's address " + redact(uri) + " has the TLS parameter cacertfile, so it must begin with amqps:// instead of amqp://");
         }
     }
 

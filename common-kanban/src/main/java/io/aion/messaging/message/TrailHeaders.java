@@ -49,16 +49,16 @@ public final class TrailHeaders {
 
     /** Throws {@link KanbanRefused} if an id or name is too long for AMQP's properties. */
     public static void checkLengths(Trail trail) {
-        checkLength("id", trail.id());
-        checkLength("flow", trail.flow());
-        checkLength("service", trail.service());
+        checkLength("ID", trail.id());
+        checkLength("flow ID", trail.flow());
+        checkLength("service name", trail.service());
     }
 
     private static void checkLength(String subject, String text) {
         // A char takes at most three bytes in UTF-8, so a short text need not be encoded.
         if (text.length() > MAX_ID_LENGTH / 3 && text.getBytes(StandardCharsets.UTF_8).length > MAX_ID_LENGTH) {
             throw new KanbanRefused(
-                    "the " + subject + " of the kanban has more than " + MAX_ID_LENGTH + " bytes, AMQP's limit");
+                    "the kanban's " + subject + " is longer than AMQP's limit of " + MAX_ID_LENGTH + " bytes");
         }
     }
 

@@ -88,7 +88,7 @@ public final class StateChanges implements State {
         }
         if (!firedTimerName.isEmpty() && dueTime.toEpochMilli() <= eventTime.toEpochMilli()) {
             throw new KanbanRefused("a timer handler can set only later timers, but '" + name
-                    + "' is not due after the timer that just fired");
+                    + "' has a due time at or before that of the timer that just fired");
         }
         // The timer's ID is a UUIDv7. A clock that is fixed at the due time puts that time into the ID.
         changedTimers.put(checkName(name), KanbanId.newFlowId(Clock.fixed(dueTime, ZoneOffset.UTC)));

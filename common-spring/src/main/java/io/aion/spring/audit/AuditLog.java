@@ -83,7 +83,7 @@ public final class AuditLog {
                     "",
                     "AION",
                     "",
-                    "daily limit reached: the audit log records no more entries of the previous entry's kind today"));
+                    "daily limit reached: further entries like the previous one are not recorded in the audit log today"));
         }
     }
 

@@ -148,7 +148,7 @@ public final class ProgramStore {
     public void requireSpace(long bytes) throws IOException {
         long free = Files.getFileStore(root).getUsableSpace();
         if (bytes > 0 && free - bytes < MIN_FREE_BYTES) {
-            throw new IOException("the disk of " + root + " is too full: the files need "
+            throw new IOException("the disk that holds " + root + " is too full: the files need "
                     + Math.ceilDiv(bytes, 1_000_000) + " MB, " + free / 1_000_000 + " MB are free, and "
                     + MIN_FREE_BYTES / 1_000_000 + " MB must stay free");
         }
