@@ -159,7 +159,7 @@ final class QueueHeadInspector {
         channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
         KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
-                        "moved kanban {} (correlation id {}) from {} to the dead-letter queue: {}",
+                        "moved kanban {} of flow {} from {} to the dead-letter queue: {}",
                         properties.getMessageId(),
                         properties.getCorrelationId(),
                         request.queue(),
