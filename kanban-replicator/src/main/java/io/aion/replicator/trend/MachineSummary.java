@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,10 +53,12 @@ final class MachineSummary {
      */
     record Content(List<Sample> samples, boolean sendsOnlyChanges) {}
 
-    private record Tag(TagReader reader, TagSummary summary) {}
+    private record Tag(int index, TagReader reader, TagSummary summary) {}
 
     private final Budget budget;
     private final Map<String, Tag> tags = new LinkedHashMap<>();
+    /** The tags that each top-level field of a reading may contain. */
+    private final Map<Object, List<Tag>> tagsByField = new HashMap<>();
     /** The samples that the readings so far imply for a tag that none of them contains. */
     private final List<Sample> omittedSamples = new ArrayList<>();
     /** The top-level fields of the readings so far. */
@@ -80,8 +83,15 @@ final class MachineSummary {
         for (var field : reading.metadata().entrySet()) {
             addTag(field.getKey(), field.getKey().equals("machine") ? reading.minor() : field.getValue());
         }
+        // A partial reading has few fields, so look up their tags instead of searching it for each tag.
+        boolean[] isMentioned = new boolean[tags.size()];
+        for (Object field : reading.fields()) {
+            for (Tag tag : tagsByField.getOrDefault(field, List.of())) {
+                isMentioned[tag.index()] = true;
+            }
+        }
         for (Tag tag : tags.values()) {
-            if (tag.reader().read(reading) instanceof Sample sample) {
+            if ((isMentioned[tag.index()] ? tag.reader().read(reading) : reading.omitted()) instanceof Sample sample) {
                 addSample(tag, sample);
             }
         }
@@ -109,8 +119,11 @@ final class MachineSummary {
                 && name.length() <= MAX_NAME_LENGTH
                 && TagValues.isTag(name)) {
             budget.tags--;
-            Tag tag = new Tag(new TagReader(name, true), new TagSummary());
+            Tag tag = new Tag(tags.size(), new TagReader(name, true), new TagSummary());
             tags.put(name, tag);
+            for (String field : tag.reader().rootFields) {
+                tagsByField.computeIfAbsent(field, _ -> new ArrayList<>()).add(tag);
+            }
             // An earlier reading with the tag's parent or alias may say more about the tag than the omitted samples do.
             if (!hasWholeHistory || tag.reader().rootFields.stream().anyMatch(seenFields::contains)) {
                 tag.summary().abandon();
@@ -137,9 +150,8 @@ final class MachineSummary {
         for (String name : tags.keySet()) {
             out.writeUTF(name);
         }
-        int index = 0;
         for (Tag tag : tags.values()) {
-            if (index++ % TAGS_PER_BLOCK == 0) {
+            if (tag.index() % TAGS_PER_BLOCK == 0) {
                 moveBlock(block, summary);
             }
             tag.summary().finish(out);

@@ -3,6 +3,7 @@ package io.aion.replicator.trend;
 import io.aion.rules.Limit;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.TagValues;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,10 +76,13 @@ final class TagReader {
 
     /** Returns the tag's sample, or null if the reading says nothing about the tag. */
     TrendLine.@Nullable Sample read(Reading reading) {
-        if (!mayContainTag(reading)) {
+        Map<String, @Nullable Object> metadata = reading.metadata();
+        if (metadata.get(field) instanceof Object value) {
+            return sampleOf(reading.at(), value);
+        }
+        if (Collections.disjoint(reading.fields(), rootFields)) {
             return reading.omitted();
         }
-        Map<String, @Nullable Object> metadata = reading.metadata();
         for (String path : valuePaths) {
             if ((!reading.minor().isEmpty() || !path.startsWith("machine.minor.")) && TagValues.has(metadata, path)) {
                 return sampleOf(reading.at(), TagValues.valueAt(metadata, path));
@@ -100,15 +104,5 @@ final class TagReader {
             case null, default -> state == null ? Double.NaN : 0;
         };
         return TrendLine.Sample.of(at, value, false, state);
-    }
-
-    /** Rules out most readings cheaply. A summary asks for each tag of each reading, and a partial one has few. */
-    private boolean mayContainTag(Reading reading) {
-        for (int i = 0; i < rootFields.size(); i++) {
-            if (reading.fields().contains(rootFields.get(i))) {
-                return true;
-            }
-        }
-        return false;
     }
 }

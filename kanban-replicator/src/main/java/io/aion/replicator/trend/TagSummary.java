@@ -38,8 +38,18 @@ final class TagSummary {
     private int writtenCount;
     private long writtenAt;
 
+    /** The value of the latest sample, whose time is {@link #lastAt}. */
     private @Nullable Sample last;
-    private @Nullable Sample middle;
+
+    private long lastAt;
+
+    // The samples between a run's first and last. They are plain fields, because a plant adds millions in a period.
+    private long middleAt;
+    private long middleUntil;
+    private double mean;
+    private double min;
+    private double max;
+
     private int runLength;
     private long minuteEnd;
     private long shortestPause;
@@ -51,47 +61,62 @@ final class TagSummary {
         int sizeBefore = times.size() + values.size();
         Sample previous = last;
         Sample sample = received;
-        long pause = previous == null ? -1 : sample.at() - previous.at();
+        long at = received.at();
+        long pause = previous == null ? -1 : at - lastAt;
         // Resolve an unchanged sample only if its predecessor is certain. Otherwise the trend does so, after sorting.
         if (previous != null
                 && sample.unchanged()
-                && previous.at() == newestAt
+                && lastAt == newestAt
                 && pause >= 0
                 && pause <= TrendLine.MIN_GAP_MILLIS) {
-            sample = Sample.of(sample.at(), previous.value(), previous.unchanged(), previous.state());
+            sample = previous;
         }
         shortestPause = Math.min(shortestPause, pause);
         longestPause = Math.max(longestPause, pause);
-        if (previous == null || !continuesRun(previous, sample)) {
+        if (previous == null || at >= minuteEnd || !continuesRun(previous, sample)) {
             endRun();
-            write(sample);
-            minuteEnd = (sample.at() / MINUTE_MILLIS + 1) * MINUTE_MILLIS;
+            write(Sample.of(at, sample.value(), sample.unchanged(), sample.state()));
+            minuteEnd = (at / MINUTE_MILLIS + 1) * MINUTE_MILLIS;
         } else if (runLength > 1) {
-            middle = middle == null ? previous : middle.plus(previous);
+            addToMiddle(previous.value(), runLength - 1);
         }
         runLength++;
         last = sample;
-        newestAt = Math.max(newestAt, sample.at());
+        lastAt = at;
+        newestAt = Math.max(newestAt, at);
         return times.size() + values.size() - sizeBefore;
+    }
+
+    private void addToMiddle(double value, int count) {
+        if (count == 1) {
+            middleAt = lastAt;
+            mean = value;
+            min = value;
+            max = value;
+        } else {
+            // Divide first, because the difference of very large values overflows.
+            mean += value / count - mean / count;
+            min = Math.min(min, value);
+            max = Math.max(max, value);
+        }
+        middleUntil = lastAt;
     }
 
     private boolean continuesRun(Sample previous, Sample sample) {
         return shortestPause >= 0
                 && (longestPause <= TrendLine.MIN_GAP_MILLIS || longestPause <= MAX_PAUSE_RATIO * shortestPause)
-                && sample.at() < minuteEnd
                 && previous.unchanged() == sample.unchanged()
                 && Double.isFinite(previous.value()) == Double.isFinite(sample.value())
                 && Objects.equals(previous.state(), sample.state());
     }
 
     private void endRun() throws IOException {
-        if (middle != null) {
-            write(middle);
+        if (last != null && runLength > 2) {
+            write(new Sample(middleAt, mean, last.unchanged(), last.state(), runLength - 2, middleUntil, min, max));
         }
         if (last != null && runLength > 1) {
-            write(last);
+            write(Sample.of(lastAt, last.value(), last.unchanged(), last.state()));
         }
-        middle = null;
         runLength = 0;
         shortestPause = Long.MAX_VALUE;
         longestPause = 0;

@@ -48,21 +48,6 @@ final class TrendLine {
             return new Sample(at, other.value, false, other.state, count, until, other.value, other.value);
         }
 
-        /** Adds the next reading. */
-        Sample plus(Sample next) {
-            // Divide first, because the difference of very large values overflows.
-            double mean = value + (next.value / (count + 1) - value / (count + 1));
-            return new Sample(
-                    at,
-                    mean,
-                    unchanged,
-                    state,
-                    count + 1,
-                    next.at,
-                    Math.min(min, next.value),
-                    Math.max(max, next.value));
-        }
-
         Trend.Point toPoint(boolean gap) {
             return new Trend.Point(at, min, value, max, gap, count, state);
         }
