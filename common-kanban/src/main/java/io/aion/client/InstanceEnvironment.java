@@ -248,7 +248,7 @@ public record InstanceEnvironment(
         } catch (NumberFormatException e) {
             // Reported below, like a number that is too small.
         }
-        throw new IllegalArgumentException(
-                "the environment variable " + name + " is '" + value + "'; it must be a whole number of at least " + min);
+        throw new IllegalArgumentException("the environment variable " + name + " is '" + value
+                + "'; it must be a whole number of at least " + min);
     }
 }

@@ -51,8 +51,8 @@ public record BrokerAddress(String uri, BooleanSupplier isCluster) {
             throw new IllegalArgumentException("RabbitMQ's address " + redact(uri) + " has no host" + ENCODING_HINT);
         }
         if ("amqp".equals(scheme) && BrokerTls.caFile(parsed).isPresent()) {
-            throw new IllegalArgumentException(
-                    "RabbitMQ's address " + redact(uri) + " has the TLS parameter cacertfile, so it must begin with amqps:// instead of amqp://");
+            throw new IllegalArgumentException("RabbitMQ's address " + redact(uri)
+                    + " has the TLS parameter cacertfile, so it must begin with amqps:// instead of amqp://");
         }
     }
 

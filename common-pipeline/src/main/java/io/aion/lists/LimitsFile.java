@@ -298,7 +298,10 @@ public final class LimitsFile extends ListFile {
             disabledRows.add(row);
         } else if (hadLimit || (isAlarmList && cells.containsKey("tag"))) {
             if (!ENABLED_BY_WORD.containsKey(enabled)) {
-                warning(row.line(), "the 'enabled' value '" + enabled + "' is neither yes nor no, so AION treats this row as enabled");
+                warning(
+                        row.line(),
+                        "the 'enabled' value '" + enabled
+                                + "' is neither yes nor no, so AION treats this row as enabled");
             }
             addRow(row);
         } else {

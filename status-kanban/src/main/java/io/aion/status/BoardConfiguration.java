@@ -92,7 +92,8 @@ class BoardConfiguration {
     HealthIndicator statusKanbanHealthIndicator(LogWatch log, RuleOwnership ruleOwnership) {
         return () -> (log.isReading()
                         ? ruleOwnership.notReadyReason()
-                        : Optional.of("AION can't update the live status, because it can't read the stream of finished kanban from RabbitMQ"))
+                        : Optional.of(
+                                "AION can't update the live status, because it can't read the stream of finished kanban from RabbitMQ"))
                 .map(reason -> Health.down().withDetail("reason", reason).build())
                 .orElseGet(() -> Health.up().build());
     }

@@ -280,7 +280,9 @@ public final class KanbanReader implements AutoCloseable {
             Spool.SpooledBody body,
             int batchIndex) {
         // A message is still a batch here only if it could not be unpacked.
-        String errorReason = ReadingBatch.isBatch(properties) ? "the message is a damaged batch of sensor readings and could not be unpacked" : "";
+        String errorReason = ReadingBatch.isBatch(properties)
+                ? "the message is a damaged batch of sensor readings and could not be unpacked"
+                : "";
         KanbanCodec.DecodedBody decoded = null;
         try {
             if (!(consumer instanceof DeferringConsumer) || body.size() < DeferringConsumer.LARGE_BODY_BYTES) {

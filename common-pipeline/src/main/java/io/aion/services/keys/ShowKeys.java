@@ -108,7 +108,12 @@ public final class ShowKeys {
                             "name",
                             "title"),
                     Key.of("unit", LABEL, "none", "the unit, shown after the number"),
-                    Key.of("limit", NUMBER, "none", "upper limit of a `value` or `curve`; display only, no alarm", "max"),
+                    Key.of(
+                            "limit",
+                            NUMBER,
+                            "none",
+                            "upper limit of a `value` or `curve`; display only, no alarm",
+                            "max"),
                     Key.of(
                             "decimals",
                             new WholeNumber(0, 15, "a number has about 15 digits"),

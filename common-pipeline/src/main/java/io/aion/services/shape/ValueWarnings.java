@@ -85,7 +85,8 @@ final class ValueWarnings {
                 .filter(ForeignSyntax::isComment)
                 .ifPresent(syntax -> faults.warning(
                         position,
-                        "the value of '" + key + "' includes " + syntax.description() + ", which does not start a YAML comment",
+                        "the value of '" + key + "' includes " + syntax.description()
+                                + ", which does not start a YAML comment",
                         "use '#' for a comment, or " + QUOTE_HINT));
         Lookalikes.findOuterBlank(value)
                 .ifPresent(blank -> faults.warning(

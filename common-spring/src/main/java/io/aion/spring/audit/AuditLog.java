@@ -77,13 +77,14 @@ public final class AuditLog {
             append(new AuditEntry(now, action, person, source, subject, result));
         }
         if (count == MAX_PER_DAY) {
-            append(new AuditEntry(
-                    now,
-                    action,
-                    "",
-                    "AION",
-                    "",
-                    "daily limit reached: further entries like the previous one are not recorded in the audit log today"));
+            append(
+                    new AuditEntry(
+                            now,
+                            action,
+                            "",
+                            "AION",
+                            "",
+                            "daily limit reached: further entries like the previous one are not recorded in the audit log today"));
         }
     }
 

@@ -141,7 +141,8 @@ public final class WorkerCallController {
                 .substring(request.getContextPath().length())
                 .replaceFirst("^(/[^/]*){3}", "");
         if (URLDecoder.decode(path, StandardCharsets.UTF_8).matches("(?s)/+api/+workers/.+")) {
-            throw ProblemException.badRequest("a request to a worker cannot be forwarded to another worker; use /api/workers/ only once in the path");
+            throw ProblemException.badRequest(
+                    "a request to a worker cannot be forwarded to another worker; use /api/workers/ only once in the path");
         }
         return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
     }

@@ -120,7 +120,10 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             if (failure.isEmpty()) {
                 backoff.reset();
             } else {
-                waitReasons.put(queue.queue(), "waiting before the next send, because the previous kanban was moved to the dead-letter queue: " + failure);
+                waitReasons.put(
+                        queue.queue(),
+                        "waiting before the next send, because the previous kanban was moved to the dead-letter queue: "
+                                + failure);
                 ended.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
                 waitReasons.remove(queue.queue());
             }

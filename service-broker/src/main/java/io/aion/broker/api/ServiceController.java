@@ -166,8 +166,9 @@ public final class ServiceController {
             request.get(RECONCILER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             request.cancel(false);
-            throw ProblemException.unavailable("the request failed or timed out in the service broker. Check the instance's state with"
-                    + " 'aionctl get services', then try again");
+            throw ProblemException.unavailable(
+                    "the request failed or timed out in the service broker. Check the instance's state with"
+                            + " 'aionctl get services', then try again");
         }
     }
 

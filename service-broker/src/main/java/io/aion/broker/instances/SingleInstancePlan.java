@@ -240,7 +240,8 @@ final class SingleInstancePlan {
                 state.lastFingerprint = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), "its definition has changed"));
             } else if (run.id().copy() > desired.maxCopies()) {
-                actions.add(new Action.Stop(run.id(), run.runId(), "the instance has more parallel runs than maxInstances allows"));
+                actions.add(new Action.Stop(
+                        run.id(), run.runId(), "the instance has more parallel runs than maxInstances allows"));
             } else if (desired.launch() instanceof Launchable.Ready ready
                     && !ready.fingerprint().equals(run.fingerprint())) {
                 // Ensures a new start even if services.yml is reverted before this run has exited.

@@ -94,7 +94,8 @@ public final class BatchGates {
         List<String> faults = executor.execute(actions, () -> mayAct.getAsBoolean() && desired == state.desired())
                 .faults();
         if (!faults.isEmpty() && !closeActions.isEmpty()) {
-            throw new IOException("could not remove a RabbitMQ binding that delivers batches of machine readings: " + faults);
+            throw new IOException(
+                    "could not remove a RabbitMQ binding that delivers batches of machine readings: " + faults);
         }
         warnings.warn(faults);
         return !actions.isEmpty() && faults.isEmpty();

@@ -164,7 +164,8 @@ final class SourceHold {
                 return false;
             }
             bypassedBacklogs.raiseAlert(
-                    movedEdges.sources(), "AION could not pause the delivery of this microservice's output before a route change");
+                    movedEdges.sources(),
+                    "AION could not pause the delivery of this microservice's output before a route change");
             return true;
         }
         // The hold is in place. Wait until the microservices on the old path have finished their backlogs.

@@ -102,7 +102,9 @@ final class HintConsumer {
             currentChannel.basicAck(tag, false);
         } catch (IOException | RuntimeException e) {
             LOG.debug(
-                    "could not acknowledge the RabbitMQ message that triggers the start of the microservice {}: {}", service, e.toString());
+                    "could not acknowledge the RabbitMQ message that triggers the start of the microservice {}: {}",
+                    service,
+                    e.toString());
         }
     }
 
@@ -114,7 +116,9 @@ final class HintConsumer {
             try {
                 currentChannel.abort();
             } catch (IOException | RuntimeException e) {
-                LOG.debug("could not close a RabbitMQ channel while this service broker switched to standby: {}", e.toString());
+                LOG.debug(
+                        "could not close a RabbitMQ channel while this service broker switched to standby: {}",
+                        e.toString());
             }
         }
     }

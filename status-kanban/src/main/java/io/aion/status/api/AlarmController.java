@@ -337,8 +337,9 @@ public final class AlarmController {
         if (duration.isZero()
                 || duration.compareTo(OperatorAction.MAX_SHELVE_DURATION) > 0
                 || checkedText("reason", request.reason()).isBlank()) {
-            throw ProblemException.badRequest("shelving (temporarily suppressing) an alarm needs a 'reason', and a 'duration' such as 30m or 8h, up to "
-                    + TimeSpans.format(OperatorAction.MAX_SHELVE_DURATION));
+            throw ProblemException.badRequest(
+                    "shelving (temporarily suppressing) an alarm needs a 'reason', and a 'duration' such as 30m or 8h, up to "
+                            + TimeSpans.format(OperatorAction.MAX_SHELVE_DURATION));
         }
         return duration.toMillis();
     }

@@ -143,9 +143,12 @@ public final class GatewayConnections implements AutoCloseable {
         // Scheduling this timeout is cheap. While the periodic tick of GatewayInstances runs on the same scheduler,
         // that tick is normally due first, so the scheduler's thread need not be woken.
         Future<?> timeout = scheduler.schedule(
-                () -> confirm.completeExceptionally(new KanbanRejectedException("RabbitMQ did not confirm in time ("
-                        + connectionErrorOr("a queue bound to " + target.exchange() + " is full, or RabbitMQ is slow")
-                        + "); send the kanban again. AION gives the retry the same id, so that a duplicate can be detected")),
+                () -> confirm.completeExceptionally(
+                        new KanbanRejectedException(
+                                "RabbitMQ did not confirm in time ("
+                                        + connectionErrorOr("a queue bound to " + target.exchange()
+                                                + " is full, or RabbitMQ is slow")
+                                        + "); send the kanban again. AION gives the retry the same id, so that a duplicate can be detected")),
                 deadlineNanos - System.nanoTime(),
                 TimeUnit.NANOSECONDS);
         confirm.whenComplete((_, _) -> timeout.cancel(false));

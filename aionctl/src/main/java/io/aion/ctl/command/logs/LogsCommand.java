@@ -117,7 +117,8 @@ public final class LogsCommand extends AionCommand {
             // The user may have meant -n as the number of lines, as in docker, journalctl and tail. Add a hint.
             throw e.exitCode() == ExitCode.REFUSED && !e.isDenied() && hasNumberOption
                     ? new CommandFailedException(
-                            e.exitCode(), e.getMessage() + " (-n is the instance number; --tail is the number of lines)")
+                            e.exitCode(),
+                            e.getMessage() + " (-n is the instance number; --tail is the number of lines)")
                     : e;
         } finally {
             output.endLine();

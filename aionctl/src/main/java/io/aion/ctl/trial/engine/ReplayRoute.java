@@ -89,7 +89,8 @@ public record ReplayRoute(List<String> sources, List<String> intermediates) {
                 .filter(connector ->
                         connector.has(Trait.REACHES_MACHINE) || connector.name().equals("lines"))
                 .isPresent()) {
-            throw CommandFailedException.refused(name + " writes to a machine (such as a PLC), so it can't be the target of a replay");
+            throw CommandFailedException.refused(
+                    name + " writes to a machine (such as a PLC), so it can't be the target of a replay");
         }
         if (!receivers.isEmpty()) {
             throw CommandFailedException.refused(name + " would forward the kanban to " + String.join(", ", receivers)

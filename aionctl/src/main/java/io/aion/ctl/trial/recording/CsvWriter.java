@@ -31,8 +31,9 @@ final class CsvWriter {
         recording.read(entry -> {
             usedColumns.addAll(CsvColumns.toColumns(entry).keySet());
             if (usedColumns.size() > MAX_COLUMNS) {
-                throw CommandFailedException.refused("the metadata has more than " + MAX_COLUMNS
-                        + " fields, too many for a CSV file. Select one microservice with --service, or save as .jsonl");
+                throw CommandFailedException.refused(
+                        "the metadata has more than " + MAX_COLUMNS
+                                + " fields, too many for a CSV file. Select one microservice with --service, or save as .jsonl");
             }
         });
         List<String> columns = Stream.concat(

@@ -29,7 +29,10 @@ public final class ForwardServer implements AutoCloseable {
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
     /** The argument {@code true} makes the runner log a warning when listening fails. */
     private final LogSourceRunner runner = new LogSourceRunner(
-            "AION cannot receive logs from senders such as Fluent Bit", true, Thread.ofVirtual().name("forward"), this::listen);
+            "AION cannot receive logs from senders such as Fluent Bit",
+            true,
+            Thread.ofVirtual().name("forward"),
+            this::listen);
 
     private volatile @Nullable ServerSocket serverSocket;
 
