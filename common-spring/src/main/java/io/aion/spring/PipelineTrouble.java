@@ -59,7 +59,7 @@ public enum PipelineTrouble {
             "note",
             "its disk will be full within a day",
             "'aionctl sweep plan' shows which files the cleanup will not delete."),
-    LOG_BEHIND("note", "the log is behind", "Check MongoDB, which stores the kanban log, and its disk."),
+    LOG_BEHIND("note", "the log is behind", "Check RabbitMQ and MongoDB, which store the kanban log, and their disks."),
     DEAD("note", "has dead or unrouted kanban", "Resend or drop these undelivered kanban with 'aionctl dead'."),
     BACKUP_FAILED("note", "the backup has failed", "Fix the cause of the failure before the next backup."),
     /** A finding about a microservice that works. It never stops the heartbeat, so a new check may report it. */
