@@ -23,6 +23,9 @@ final class AlarmTrigger {
     /** Whether no cell says when the row rings. The author may have said it in a text, or in an ignored column. */
     boolean isUnstated;
 
+    /** The cell under a header such as "Type" that is not a condition, and has no effect. Empty if there is none. */
+    final String ignoredType;
+
     private final Map<String, String> cells;
     private final Consumer<String> errors;
     private final Consumer<String> warnings;
@@ -30,16 +33,24 @@ final class AlarmTrigger {
     private final String modeCell;
     private final ConditionPhrase mode;
 
-    /** Creates the decision for a row, given as its cells by column key. */
-    AlarmTrigger(Map<String, String> cells, Consumer<String> errors, Consumer<String> warnings) {
+    /**
+     * Creates the decision for a row, given as its cells by column key.
+     *
+     * @param mayBeCategory whether the column of the condition may also hold a data type or a category
+     */
+    AlarmTrigger(Map<String, String> cells, boolean mayBeCategory, Consumer<String> errors, Consumer<String> warnings) {
         this.cells = cells;
         this.errors = errors;
         this.warnings = warnings;
         tag = cells.getOrDefault("tag", "");
         modeCell = cells.getOrDefault("mode", "");
         // Only capitals mean a normally open or closed contact. "No" may be an answer.
-        mode = ConditionPhrase.of(
+        ConditionPhrase phrase = ConditionPhrase.of(
                 modeCell.replaceFirst("^N[./]?O\\.?$", "true").replaceFirst("^N[./]?C\\.?$", "false"), tag);
+        boolean isUnclear = phrase.isUnknown()
+                || (phrase.meaning() == Meaning.LOW && !cells.containsKey("limit") && !cells.containsKey("value"));
+        ignoredType = mayBeCategory && isUnclear ? modeCell : "";
+        mode = ignoredType.isEmpty() ? phrase : new ConditionPhrase(Meaning.NONE, "");
     }
 
     /**
@@ -64,9 +75,7 @@ final class AlarmTrigger {
                     ? contradiction(cell)
                     : compare(mode.meaning(), mode);
         }
-        boolean isModeUnknown =
-                mode.meaning() == Meaning.UNKNOWN || !mode.operand().isEmpty();
-        if (isModeUnknown && !hasOperator) {
+        if (mode.isUnknown() && !hasOperator) {
             return unknownCondition();
         }
         if (cell.isEmpty()) {
@@ -86,7 +95,7 @@ final class AlarmTrigger {
                     ? compare(mode.meaning(), limit)
                     : withoutDirection(limit);
         }
-        if (isModeUnknown) {
+        if (mode.isUnknown()) {
             warnings.accept("AION does not understand the condition '" + modeCell
                     + "', so the alarm uses only the limit '" + cell + "'");
         }

@@ -100,6 +100,11 @@ record ConditionPhrase(Meaning meaning, String operand) {
                 : new ConditionPhrase(Meaning.UNKNOWN, "");
     }
 
+    /** Returns whether the cell has an unknown word, or a number without an operator. */
+    boolean isUnknown() {
+        return meaning == Meaning.UNKNOWN || (!meaning.isOperator() && !operand.isEmpty());
+    }
+
     /**
      * Returns the meaning of some words, or null if they are unknown. Words before an operand keep their end, because
      * the 5 in {@code > setpoint +5} is not the limit.

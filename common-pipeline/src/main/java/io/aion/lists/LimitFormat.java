@@ -24,6 +24,9 @@ final class LimitFormat {
     /** The keys of the low and high columns that state a tag's range rather than its alarm limits. */
     Set<String> rangeColumns = Set.of();
 
+    /** The header of the condition if it may also stand for a data type or a category, as "Type" does. Else empty. */
+    String categoryHeader = "";
+
     boolean isAlarmList;
     /** Whether the file is TIA Portal's sheet of analog alarms, whose limits are exported on another sheet. */
     boolean isAnalogSheet;
@@ -50,6 +53,10 @@ final class LimitFormat {
         AlarmRows.resolvePrefixedColumns(indexes, isAlarmList);
         indexes.forEach((key, index) -> unitByColumn.put(key, LimitColumns.unitOf(header.get(index))));
         rangeColumns = LimitColumns.rangeColumns(indexes, headerKeys);
+        if (indexes.get("mode") instanceof Integer index
+                && headerKeys.get(index).matches("(alarm)?(type|mode)")) {
+            categoryHeader = header.get(index);
+        }
         isAnalogSheet = headerKeys.contains("fieldinfo") && !indexes.containsKey("bit");
         priorityScale.detectDirection(
                 indexes.get("priority") instanceof Integer index ? headerKeys.get(index) : "", headerKeys);

@@ -41,6 +41,8 @@ final class LimitRow {
     final List<Limit> levels = new ArrayList<>();
     /** Whether the row has neither a condition nor a limit. */
     final boolean lacksTrigger;
+    /** See {@link AlarmTrigger#ignoredType}. */
+    final String ignoredType;
 
     private final Map<String, String> cells;
     private final LimitFormat format;
@@ -55,9 +57,12 @@ final class LimitRow {
                 "the row needs a tag name of at most 256 characters, without line breaks");
         String bit = cells.getOrDefault("bit", "0");
         check(bit.matches("[0-9]{1,5}"), "the bit '" + bit + "' is not a decimal number");
-        AlarmTrigger trigger = format.isAlarmList ? new AlarmTrigger(cells, errors::add, warnings::add) : null;
+        AlarmTrigger trigger = format.isAlarmList
+                ? new AlarmTrigger(cells, !format.categoryHeader.isEmpty(), errors::add, warnings::add)
+                : null;
         addLevels(tag, trigger == null ? Comparison.BEYOND : trigger.copyLimitToColumn(format.isAnalogSheet));
         lacksTrigger = trigger != null && trigger.isUnstated;
+        ignoredType = trigger == null ? "" : trigger.ignoredType;
         if (levels.size() > 1 && tripsBeforeWarning(levels.getFirst(), levels.getLast())) {
             warnings.add("'" + tag
                     + "' would reach its trip (shutdown) limit before its warning limit (swap the two limits)");

@@ -47,6 +47,9 @@ public final class LimitsFile extends ListFile {
             "these lines have no condition or limit, so they raise an alarm while their"
                     + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column named 'Condition')";
 
+    private static final String UNKNOWN_TYPE_WARNING =
+            "AION ignores the words under '%s' that are not conditions. Without a limit, these lines raise an alarm while their tag is true or not 0";
+
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
     private final Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
     /** Interns equal limits, which are common among machines of the same type. */
@@ -318,8 +321,10 @@ public final class LimitsFile extends ListFile {
         }
         parsed.warnings.forEach(message -> warning(row.line(), message));
         parsed.levels.forEach(limit -> storeLimit(row, source, limit));
-        if (parsed.lacksTrigger) {
-            groupedWarning(row, NO_TRIGGER_WARNING);
+        if (!parsed.ignoredType.isEmpty()) {
+            groupedWarning(row.line(), UNKNOWN_TYPE_WARNING.formatted(format.categoryHeader), parsed.ignoredType);
+        } else if (parsed.lacksTrigger) {
+            groupedWarning(row.line(), NO_TRIGGER_WARNING, "");
         }
         if (extremePriorityLine == 0 && row.cells().getOrDefault("priority", "").matches("[04]([.,]00?)?")) {
             extremePriorityLine = row.line();

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +46,8 @@ public abstract class ListFile {
 
     private final List<String> errors = new ArrayList<>();
     private final Map<Integer, String> ignoredColumns = new TreeMap<>();
-    /** The ranges of lines (first to last) for each warning that may concern many rows. */
-    private final Map<String, TreeMap<Integer, Integer>> rangesByWarning = new LinkedHashMap<>();
+    /** The rows of each warning that may concern many of them. */
+    private final Map<String, RowGroup> rowsByWarning = new LinkedHashMap<>();
 
     /**
      * A data row with content in at least one known column.
@@ -80,12 +79,10 @@ public abstract class ListFile {
 
     /** Returns the warnings that may concern many rows, such as ignored ones. Each warning lists its line numbers. */
     public List<String> groupedWarnings() {
-        List<String> warnings = new ArrayList<>();
-        rangesByWarning.forEach((message, ranges) -> warnings.add(ranges.entrySet().stream()
-                .map(range -> range.getKey() + (range.getValue() > range.getKey() ? "-" + range.getValue() : ""))
-                .collect(Collectors.joining(
-                        ", ", name + ":" + ranges.firstKey() + ": warning: " + message + ": ", ""))));
-        return warnings;
+        return rowsByWarning.entrySet().stream()
+                .map(group ->
+                        name + ":" + group.getValue().firstLine() + ": warning: " + group.getKey() + group.getValue())
+                .toList();
     }
 
     /** Returns all cells of a CSV file without interpreting its columns. */
@@ -154,14 +151,16 @@ public abstract class ListFile {
      * @param reason completes the phrase "the lines with"
      */
     protected void ignoreRow(Row row, String reason) {
-        groupedWarning(row, "AION ignores the lines with " + reason);
+        groupedWarning(row.line(), "AION ignores the lines with " + reason, "");
     }
 
-    /** Adds the row's line to one of the {@link #groupedWarnings}. */
-    protected void groupedWarning(Row row, String message) {
-        TreeMap<Integer, Integer> ranges = rangesByWarning.computeIfAbsent(message, _ -> new TreeMap<>());
-        boolean extendsLastRange = !ranges.isEmpty() && ranges.lastEntry().getValue() == row.line() - 1;
-        ranges.put(extendsLastRange ? ranges.lastKey() : row.line(), row.line());
+    /**
+     * Adds a line to one of the {@link #groupedWarnings}.
+     *
+     * @param cell the cell that causes the warning, or empty to quote none
+     */
+    protected void groupedWarning(int line, String message, String cell) {
+        rowsByWarning.computeIfAbsent(message, _ -> new RowGroup()).add(line, cell);
     }
 
     /**

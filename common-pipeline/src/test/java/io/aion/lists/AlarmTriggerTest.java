@@ -9,6 +9,7 @@ import io.aion.services.parser.ServicesParser;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The cells of an alarm list that decide when a row rings. */
@@ -42,6 +43,41 @@ class AlarmTriggerTest {
         for (String cell : List.of("> 2 and < 5", "< 2 for 5 s", "> 10³", "< .5", ">", "Analog", "if".repeat(50_000))) {
             assertThat(read("Tag,Text,Condition\nREADY,," + cell)).as(cell).isEqualTo("error");
         }
+    }
+
+    @Test
+    void anUnknownWordUnderTypeOrModeWarnsAndTheRowRings() {
+        for (String header : List.of("Type", "Mode", "Alarm type", "ALARM_MODE")) {
+            LimitsFile file = file("Tag,Bit," + header + ",Description,Limit,Value\n"
+                    + "FAULTS,0,WORD\noverload,,Motor\nestop,,E-Stop\nlevel,,Low\ndoor,,3\nheat,,INT,,> 80\ncode,,INT,,,5\n"
+                    + "ready,,Active low\noil,,Low,,2");
+
+            assertThat(file.faults()).as(header).isEmpty();
+            assertThat(file.limits().limitsOf(""))
+                    .extracting(Limit::triggerText)
+                    .containsExactly("!= 0", "!= 0", "!= 0", "!= 0", "!= 0", "high 80", "= 5", "= 0", "low 2");
+            assertThat(file.groupedWarnings())
+                    .singleElement()
+                    .asString()
+                    .contains("a.csv:2: warning", header, "('WORD', 'Motor', 'E-Stop', 'Low', '3', 'INT'): 2-8");
+        }
+        assertThat(read("Tag,Type,Limit\nheat,Sensor,80")).isEqualTo("error");
+        for (String header : List.of("Condition", "Trigger mode", "Limit mode", "Operator")) {
+            assertThat(read("Tag,Text," + header + "\nestop,,E-Stop")).isEqualTo("error");
+        }
+    }
+
+    @Test
+    void aWarningListsAtMostTwentyLinesAndWords() {
+        String rows = IntStream.range(0, 50)
+                .mapToObj(i -> "a%1$d,,kind%1$dx\nb%1$d,,true\n".formatted(i))
+                .collect(Collectors.joining());
+
+        assertThat(file("Tag,Text,Type\n" + rows).groupedWarnings())
+                .singleElement()
+                .asString()
+                .contains("'kind19x' and 30 more")
+                .endsWith("38, 40 and 30 more");
     }
 
     @Test
