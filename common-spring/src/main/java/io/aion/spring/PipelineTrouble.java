@@ -103,6 +103,11 @@ public enum PipelineTrouble {
         return severity.equals("event");
     }
 
+    /** Returns whether this is a past event or a warning. External monitors see the device as healthy despite those. */
+    public boolean isInformational() {
+        return isEvent() || this == WARNING;
+    }
+
     /** Returns whether the severity is {@code bad} or {@code warn}. */
     public boolean harmsPipeline() {
         return severity.equals("bad") || severity.equals("warn");

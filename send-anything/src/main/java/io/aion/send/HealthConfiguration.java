@@ -56,15 +56,16 @@ class HealthConfiguration {
     }
 
     /**
-     * Reports the status TROUBLE while a health alert is ongoing. Alerts about past events leave the status UP. Only
-     * the health group {@code pipeline} takes TROUBLE into account.
+     * Reports the status TROUBLE while a health alert is ongoing. Past events leave the status UP. So do warnings,
+     * because a new release may add a warning about a file that works. Only the health group {@code pipeline} takes
+     * TROUBLE into account.
      */
     @Bean
     HealthIndicator troublesHealthIndicator(HealthWatch watch) {
         return () -> watch.currentWithTimeout()
                 .map(WorkerHealth::troubles)
                 .map(alerts -> Health.status(
-                                alerts.stream().allMatch(alert -> alert.kind().isEvent()) ? "UP" : "TROUBLE")
+                                alerts.stream().allMatch(alert -> alert.kind().isInformational()) ? "UP" : "TROUBLE")
                         .withDetail("troubles", alerts))
                 .orElseGet(Health::unknown)
                 .build();

@@ -61,8 +61,7 @@ record NotificationRoute(Set<String> services) {
     boolean stopsHeartbeat(DeviceTrouble trouble) {
         PipelineTrouble kind = trouble.kind();
         return trouble.worker().isEmpty()
-                && !kind.isEvent()
-                && kind != PipelineTrouble.WARNING
+                && !kind.isInformational()
                 && (isAffectedBy(trouble) || !TOLERATED_KINDS.contains(kind));
     }
 
