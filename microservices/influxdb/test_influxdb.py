@@ -103,9 +103,10 @@ def test_machines_stay_apart_behind_a_rule(device, influx):
     for n, origin in enumerate(origins):
         device.put({"n": n} | machine(None, 1, **origin))
     device.start("influxdb", influx.settings)
+    device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}}})  # of a compute
     device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # of a window
     found = {point["n"]: [value for name, value in point.items() if name.startswith("machine")] for point in influx.points()}
-    assert found == {0: ["press"], 1: ["saw"], 2: ["1", "ovens"], 3: ["1", "meters"], 4: ["press"]}
+    assert found == {0: ["press"], 1: ["saw"], 2: ["1", "ovens"], 3: ["1", "meters"], 4: ["press"], 5: []}
 
 
 def test_flows_of_one_millisecond_all_stay_and_repeats_and_a_partial_write_add_nothing(device, influx):

@@ -30,9 +30,8 @@ def split_reading(work: aion.Work) -> tuple[Mapping[str, Any], Mapping[str, Any]
         return values, {}
     if "time" in machine:
         return values, values.pop("machine")
-    # Otherwise `machine` stays among the values. Drop its members `source` and `faults`, which the aggregating rule `window` copies from
-    # readings.
-    return values | {"machine": {name: member for name, member in machine.items() if name not in ("source", "faults")}}, {}
+    # Otherwise `machine` stays among the values. Drop the members that rules add: the reader, and the reasons why values are bad.
+    return values | {"machine": {name: member for name, member in machine.items() if name not in ("source", "faults", "derivedFaults")}}, {}
 
 
 def parse_time(name: str, value: object) -> datetime:
