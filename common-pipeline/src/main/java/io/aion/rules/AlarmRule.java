@@ -38,8 +38,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
         settings = new AlarmSettings(ruleSettings);
         series = settings.series;
         sources = ruleSettings.context.sources();
-        origins = new OriginResolver(sources, settings.comparedPaths());
-        mixingDetector = ruleSettings.createMixingDetector(settings.comparedPaths());
+        origins = new OriginResolver(sources, settings.comparedPaths.data());
+        mixingDetector = ruleSettings.createMixingDetector(settings.comparedPaths.data());
         allSeries = new AlarmSeries(
                 settings,
                 origins,

@@ -130,8 +130,10 @@ record AlarmSeries(AlarmSettings settings, OriginResolver origins, boolean isPer
     private Optional<Match> newSeries(RuleState state, String name, AlarmEntry alarm) {
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(alarm.kanban.metadata());
         String formerName = origins.formerNameOf(metadata);
-        boolean hasFormerName =
-                !alarm.isWatched && !formerName.isEmpty() && formerName.equals(MachineId.of(metadata, ""));
+        String storedName = MachineId.of(metadata, "");
+        boolean hasFormerName = !storedName.isEmpty()
+                && ((!alarm.isWatched && formerName.equals(storedName))
+                        || (isPerOrigin && storedName.equals(nameWithoutComparedPaths(metadata, alarm.sender))));
         if (hasFormerName) {
             Metadata.remove(metadata, MACHINE_FIELD);
             metadata.remove("machine", Map.of());
@@ -147,6 +149,14 @@ record AlarmSeries(AlarmSettings settings, OriginResolver origins, boolean isPer
         } catch (RuleRefusalException e) {
             return Optional.empty(); // Without its former name, the kanban has no value for 'by'.
         }
+    }
+
+    /** Returns the name from the release in which no compared path was an origin, or empty if it is today's name. */
+    private String nameWithoutComparedPaths(Map<String, @Nullable Object> metadata, String sender) {
+        Map<String, @Nullable Object> unnamed = new LinkedHashMap<>(metadata);
+        Metadata.remove(unnamed, MACHINE_FIELD);
+        String name = new OriginResolver(origins.sources(), settings.comparedPaths.all()).machineOf(unnamed, sender);
+        return name.equals(origins.machineOf(unnamed, sender)) ? "" : name;
     }
 
     /**

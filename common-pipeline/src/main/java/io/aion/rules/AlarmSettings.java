@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +48,8 @@ final class AlarmSettings {
     /** The top-level fields that {@code when} reads. */
     final Set<String> whenFields;
 
+    final ComparedPaths comparedPaths;
+
     private final Optional<Expression> when;
     private final Optional<Expression> until;
     /** The fields that the alarm compares with numbers. */
@@ -67,6 +67,7 @@ final class AlarmSettings {
         when = settings.parseExpression("when");
         until = settings.parseExpression("until");
         whenFields = when.map(Expression::fields).orElse(Set.of());
+        comparedPaths = ComparedPaths.of(settings.text("when"), settings.text("until"));
         untilFields = until.map(Expression::fields).orElse(Set.of());
         thresholdFields = TagValues.limitsInCondition(settings.text("until")).stream()
                 .map(limit -> PartialReadings.rootField(limit.tag()))
@@ -142,13 +143,6 @@ final class AlarmSettings {
 
     boolean hasUntil() {
         return until.isPresent();
-    }
-
-    /** Returns the paths that {@code when} and {@code until} compare. */
-    Set<String> comparedPaths() {
-        return Stream.concat(when.stream(), until.stream())
-                .flatMap(condition -> condition.comparedPaths().stream())
-                .collect(Collectors.toSet());
     }
 
     /**

@@ -3,8 +3,10 @@ package io.aion.rules;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,13 @@ final class BadValues {
     private static final String FAULTS = "faults";
     /** Replaces {@link #FAULTS} in a kanban that lacks it, which would otherwise count as a connector's reading. */
     private static final String DERIVED_FAULTS = "derivedFaults";
+
+    /**
+     * A bad value that an expression has read.
+     *
+     * @param isOnlyTested whether the expression only tested it for null, so that the result does not depend on it
+     */
+    record Read(Object reason, boolean isOnlyTested) {}
 
     private BadValues() {}
 
@@ -50,14 +59,26 @@ final class BadValues {
         }
     }
 
-    /** Returns metadata for an {@link Expression} that passes the reason to the listener when a bad value is read. */
-    static Map<String, @Nullable Object> watch(Map<String, @Nullable Object> metadata, Consumer<Object> listener) {
+    /** Marks a field as good again, in a map that the caller owns. */
+    static void clear(Map<String, @Nullable Object> target, String field) {
+        Stream.of(FAULTS, DERIVED_FAULTS).forEach(key -> Metadata.remove(target, "machine." + key + "." + field));
+    }
+
+    /**
+     * Returns metadata for an {@link Expression} that tells the listener when a bad value is read.
+     *
+     * @param isInNullTest returns whether the expression is just testing a value for null
+     */
+    static Map<String, @Nullable Object> watch(
+            Map<String, @Nullable Object> metadata, BooleanSupplier isInNullTest, Consumer<Read> listener) {
         Map<String, @Nullable Object> reasons = all(metadata);
         Map<String, @Nullable Object> watched = reasons.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
         reasons.forEach((path, reason) -> {
             if (reason != null && Metadata.has(metadata, path)) {
                 Metadata.put(watched, path, (Supplier<@Nullable Object>) () -> {
-                    listener.accept(reason);
+                    // Nobody knows whether the value of an absent machine is null.
+                    boolean isAbsent = reason.equals("") && hasUnmarkedNulls(metadata);
+                    listener.accept(new Read(reason, !isAbsent && isInNullTest.getAsBoolean()));
                     return Metadata.get(metadata, path);
                 });
             }
@@ -67,13 +88,17 @@ final class BadValues {
 
     /** Also returns the nulls without a reason: those of an unreachable machine, and of a machine's window without values. */
     static Map<String, @Nullable Object> all(Map<String, @Nullable Object> metadata) {
-        Map<String, @Nullable Object> machine = MachineId.machineInfo(metadata);
-        if (!machine.containsKey("offline") && (machine.isEmpty() || !metadata.containsKey("window"))) {
+        if (!hasUnmarkedNulls(metadata)) {
             return recorded(metadata);
         }
         Map<String, @Nullable Object> reasons = new HashMap<>(recorded(metadata));
         addNulls("", metadata, reasons);
         return reasons;
+    }
+
+    private static boolean hasUnmarkedNulls(Map<String, @Nullable Object> metadata) {
+        Map<String, @Nullable Object> machine = MachineId.machineInfo(metadata);
+        return machine.containsKey("offline") || (!machine.isEmpty() && metadata.containsKey("window"));
     }
 
     private static void addNulls(

@@ -85,6 +85,11 @@ final class EvaluationGuard {
         return frame;
     }
 
+    /** Returns whether one of the nodes is being evaluated. */
+    boolean isInside(Set<Symbol> nodes) {
+        return openNodes.stream().anyMatch(nodes::contains);
+    }
+
     /** Explains to the user why the evaluation threw the given exception. */
     String explainFailure(Throwable thrown) {
         if (!failureReason.isEmpty()) {

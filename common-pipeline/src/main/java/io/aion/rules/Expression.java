@@ -7,6 +7,7 @@ import io.aion.rules.jsonata.CallContext;
 import io.aion.rules.jsonata.ExpressionLinter;
 import io.aion.rules.jsonata.FieldsRead;
 import io.aion.rules.jsonata.JsonataCorrections;
+import io.aion.rules.jsonata.NullTests;
 import io.aion.rules.jsonata.SyntaxTree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,8 @@ final class Expression {
     /** The nodes that may refer to a missing field. */
     private final Set<Symbol> optionalNodes;
 
+    private final Set<Symbol> nullTests;
+
     /**
      * Parses an expression.
      *
@@ -47,6 +51,7 @@ final class Expression {
         List<Symbol> nodes = new ArrayList<>(SyntaxTree.nodes(jsonata));
         nodes.sort(Comparator.comparingInt(SyntaxTree::position));
         checkCalls(nodes);
+        nullTests = NullTests.find(SyntaxTree.nodes(jsonata));
         optionalNodes = JsonataCorrections.apply(jsonata);
     }
 
@@ -63,17 +68,19 @@ final class Expression {
         return FieldsRead.analyze(text).all();
     }
 
-    Set<String> comparedPaths() {
-        return FieldsRead.comparedPaths(text);
-    }
-
     /** Evaluates the expression as a condition, using JSONata's {@code $boolean}. An undefined result is false. */
     boolean isTrue(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        return isTrue(jsonata, metadata, scope);
+        return isTrue(jsonata, metadata, scope, new ArrayList<>(0));
     }
 
-    private boolean isTrue(Jsonata expression, Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        Object result = evaluate(expression, metadata, scope);
+    /** Also collects the reasons of the bad values on which the result depends. */
+    private boolean isTrue(
+            Jsonata expression, Map<String, @Nullable Object> metadata, ExpressionScope scope, List<Object> reasons) {
+        Object result = evaluate(expression, metadata, scope, read -> {
+            if (!read.isOnlyTested()) {
+                reasons.add(read.reason());
+            }
+        });
         return result != null && Jsonata.boolize(result);
     }
 
@@ -86,7 +93,7 @@ final class Expression {
     Verdict judge(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         List<Object> reasons = new ArrayList<>(0);
         try {
-            boolean isTrue = isTrue(BadValues.watch(metadata, reasons::add), scope);
+            boolean isTrue = isTrue(jsonata, metadata, scope, reasons);
             if (reasons.isEmpty()) {
                 return isTrue ? Verdict.TRUE : Verdict.FALSE;
             }
@@ -121,7 +128,7 @@ final class Expression {
         SyntaxTree.root(operand, node);
         List<Object> reasons = new ArrayList<>(0);
         try {
-            boolean isTrue = isTrue(operand, BadValues.watch(metadata, reasons::add), scope);
+            boolean isTrue = isTrue(operand, metadata, scope, reasons);
             Verdict ifTrue = reasons.isEmpty() ? Verdict.TRUE : Verdict.DOUBTFUL_TRUE;
             return isTrue ? ifTrue : ifTrue.negate();
         } catch (RuleRefusalException e) {
@@ -132,7 +139,14 @@ final class Expression {
     /** Evaluates the expression to a JSON value. */
     @Nullable
     Object evaluateToJson(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        Object result = evaluate(jsonata, metadata, scope);
+        return evaluateToJson(metadata, scope, _ -> {});
+    }
+
+    /** Also tells the listener of each bad value that the expression reads. */
+    @Nullable
+    Object evaluateToJson(
+            Map<String, @Nullable Object> metadata, ExpressionScope scope, Consumer<BadValues.Read> listener) {
+        Object result = evaluate(jsonata, metadata, scope, listener);
         if (result == null) {
             throw new RuleRefusalException(
                     "'" + settingName + "' has no value for this kanban; add a default with ??, as in: a[0] ?? null");
@@ -141,12 +155,16 @@ final class Expression {
     }
 
     private @Nullable Object evaluate(
-            Jsonata expression, Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+            Jsonata expression,
+            Map<String, @Nullable Object> metadata,
+            ExpressionScope scope,
+            Consumer<BadValues.Read> listener) {
         EvaluationGuard guard = new EvaluationGuard(optionalNodes, metadata.keySet(), scope.budget());
+        Map<String, @Nullable Object> watched = BadValues.watch(metadata, () -> guard.isInside(nullTests), listener);
         try {
             return new CallContext(scope.time(), scope.zone())
                     .run(() -> expression.evaluate(
-                            JsonataCorrections.toLibraryValue(metadata), guard.newFrame(scope.sender())));
+                            JsonataCorrections.toLibraryValue(watched), guard.newFrame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
             throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");
         }

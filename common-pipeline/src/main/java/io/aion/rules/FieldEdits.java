@@ -26,9 +26,14 @@ final class FieldEdits {
     Map<String, @Nullable Object> setFields(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         Map<String, @Nullable Object> copy = expressionByField.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
         expressionByField.forEach((field, expression) -> {
-            List<Object> reasons = new ArrayList<>(0);
-            Metadata.put(copy, field, expression.evaluateToJson(BadValues.watch(copy, reasons::add), scope));
-            reasons.forEach(reason -> BadValues.record(copy, field, reason));
+            List<BadValues.Read> reads = new ArrayList<>(0);
+            Object value = expression.evaluateToJson(copy, scope, reads::add);
+            Metadata.put(copy, field, value);
+            if (value != null && !reads.isEmpty() && reads.stream().allMatch(BadValues.Read::isOnlyTested)) {
+                BadValues.clear(copy, field); // A spare value may replace the broken one under the same name.
+            } else {
+                reads.forEach(read -> BadValues.record(copy, field, read.reason()));
+            }
         });
         return copy;
     }

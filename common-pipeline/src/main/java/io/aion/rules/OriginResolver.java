@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which origin a kanban belongs to, for every rule. An origin is a {@linkplain MachineId machine}, a camera or
  * an MQTT device. An alarm without {@code by} also keeps apart whatever the rules before it keep apart.
  *
- * @param comparedPaths the paths that the rule's conditions compare. They are data, and never an origin: the kanban
- *     that ends the alarm has another value there
+ * @param comparedPaths the {@linkplain ComparedPaths#data paths that are data}, and never an origin: the kanban that ends
+ *     the alarm has another value there
  */
 public record OriginResolver(RuleSources sources, Set<String> comparedPaths) {
 

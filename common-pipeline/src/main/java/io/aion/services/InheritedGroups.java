@@ -7,11 +7,11 @@ import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.isCombined;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.ComparedPaths;
 import io.aion.rules.LimitTable;
 import io.aion.rules.RuleSources;
 import io.aion.rules.TopicLevel;
 import io.aion.rules.TopicLevel.Role;
-import io.aion.rules.jsonata.FieldsRead;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -56,15 +56,8 @@ record InheritedGroups(SourceGraph graph, Microservice rule) {
                         .map(level -> TopicLevel.PATH_PREFIX + level.value()));
     }
 
-    /** Returns whether {@code when} or {@code until} compares the path. */
-    boolean isCompared(String path) {
-        try {
-            return Stream.of(rule.setting("when"), rule.setting("until"))
-                    .anyMatch(text ->
-                            !text.isEmpty() && FieldsRead.comparedPaths(text).contains(path));
-        } catch (RuntimeException | StackOverflowError e) {
-            return false; // The rule's own validation reports this error.
-        }
+    ComparedPaths compared() {
+        return ComparedPaths.of(rule.setting("when"), rule.setting("until"));
     }
 
     private boolean inherits(Microservice node) {
@@ -83,7 +76,7 @@ record InheritedGroups(SourceGraph graph, Microservice rule) {
         return node.has(Trait.RAISES_ALARMS)
                 || (Role.of(by.substring(by.lastIndexOf('.') + 1), false) != Role.CONTEXT
                         && node.setting("forgetAfter").isEmpty()
-                        && !isCompared(by));
+                        && !compared().all().contains(by));
     }
 
     /** Returns whether several alarms send to the rule, and all of them directly, so that the sender tells them apart. */
@@ -91,7 +84,7 @@ record InheritedGroups(SourceGraph graph, Microservice rule) {
         return hasCondition(rule)
                 && nearestAlarms(rule).count() > 1
                 && separatesOrigins()
-                && !isCompared("$sender")
+                && !compared().all().contains("$sender")
                 && graph.senders(rule).stream()
                         .allMatch(sender -> sender.has(Trait.RAISES_ALARMS)
                                 ? sender.targetNode().equals(rule.targetNode())

@@ -1,7 +1,6 @@
 package io.aion.services;
 
 import static io.aion.services.OriginSettings.countCameras;
-import static io.aion.services.OriginSettings.fieldsReadBy;
 import static io.aion.services.OriginSettings.hasCondition;
 import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.isCombined;
@@ -47,8 +46,6 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
 
     /** Returns a warning if the rule mixes origins, or anything else that is kept apart before it. */
     Optional<MixingWarning> first() {
-        // A condition on nothing but a topic level is what such a level is for.
-        boolean readsValues = !Set.of("mqtt", "camera").containsAll(fieldsReadBy(rule.setting("when")));
         return suggestGroupingField()
                 .map(field -> mixes(
                         "the readings of "
@@ -56,13 +53,22 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         "write by: " + field))
                 .or(this::groupWarning)
                 .or(this::dropWarning)
-                .or(() -> inherited
-                        .originFields()
-                        .filter(field -> readsValues && inherited.isCompared(field))
-                        .findFirst()
-                        .map(field -> mixes(
-                                "kanban with different values of '" + field + "', a field in its condition",
-                                "write by: " + field)));
+                .or(this::inheritanceWarning);
+    }
+
+    /** Returns a warning if an alarm inherits a {@code by}. No name tells a machine from a batch, whose values end. */
+    private Optional<MixingWarning> inheritanceWarning() {
+        // An earlier alarm clears each of its groups, or has this warning itself.
+        boolean followsAlarm = inherited.nearestAlarms(rule).findAny().isPresent();
+        return inherited.fields().stream()
+                .filter(_ -> !followsAlarm)
+                .findFirst()
+                .map(by -> new MixingWarning(
+                        "'" + rule.name() + "' has a separate alarm for each value of '" + by
+                                + "', the 'by' of an earlier rule. If a value ends, as a batch does, its alarm stays raised",
+                        "to keep the values apart, write 'by: " + by
+                                + (hasLimits(rule) ? "'" : "', with 'forgetAfter: 1h' if they end")
+                                + ". For one alarm that the next value clears, write 'combine: yes'"));
     }
 
     /** Returns a warning if the rule mixes the groups of an earlier {@code by}, or the alarms of other rules. */
@@ -84,8 +90,9 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
         // A window behind an alarm counts its outputs, and hides none.
         return inherited
                 .groupingRules()
-                .filter(node ->
-                        !fields.contains(node.setting("by")) && !(rule.isWindow() && node.has(Trait.RAISES_ALARMS)))
+                .filter(node -> !fields.contains(node.setting("by"))
+                        && !isSelectedOrigin(node.setting("by"))
+                        && !(rule.isWindow() && node.has(Trait.RAISES_ALARMS)))
                 .findFirst()
                 .map(node -> mixes(
                         "kanban with different values of '" + node.setting("by") + "', which the earlier rule '"
@@ -93,6 +100,11 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                         "write by: " + node.setting("by")))
                 .or(() -> Optional.of(mixes("the alarms of several rules", "use a separate rule for each"))
                         .filter(_ -> alarms.size() > 1 && !inherited.separatesAlarms()));
+    }
+
+    private boolean isSelectedOrigin(String field) {
+        return inherited.compared().all().contains(field)
+                && !inherited.compared().data().contains(field);
     }
 
     /** Returns a warning if a rule before an alarm drops a field by which the alarm would tell origins apart. */

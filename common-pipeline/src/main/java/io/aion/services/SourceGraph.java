@@ -75,7 +75,9 @@ public record SourceGraph(ServicesFile file) {
         return Stream.concat(
                         inherited
                                 .originFields()
-                                .filter(field -> !field.equals("camera") && !inherited.isCompared(field)),
+                                .filter(field -> !inherited.compared().data().contains(field))
+                                .filter(field -> !field.equals("camera")
+                                        || inherited.compared().all().contains(field)),
                         inherited.fields().stream().filter(field -> !field.equals(RuleSources.SENDING_ALARM)))
                 .distinct()
                 .toList();

@@ -81,8 +81,7 @@ class AlarmSeriesTest {
                 .containsExactly("mqtt.levels.line", "mqtt.levels.press");
         assertThat(warnings(WHEN + plant)).isEqualTo("[]");
         assertThat(warnings(WHEN.replace("80", "80 and mqtt.levels.press = 'p1'") + plant))
-                .contains("write by: mqtt.levels.press");
-        assertThat(warnings(WHEN + window("press"))).isEqualTo("[]");
+                .isEqualTo("[]");
         assertThat(warnings(WHEN + window("order"))).contains("write by: order");
         assertThat(warnings("window: {every: 9s, fields: {heat.max: [max]}}" + window("press")))
                 .contains("write by: press");
@@ -265,6 +264,53 @@ class AlarmSeriesTest {
             assertThat(bench.take()).extracting(RuleOutput::key).as(rule).containsExactly("cleared", "cleared");
             assertThat(bench.raised()).isEmpty();
             assertThat(bench.coverage().blind()).noneMatch(Coverage.BlindSpot::trouble);
+        }
+    }
+
+    @Test
+    void aComparedOriginStaysAnOriginIfTheConditionReadsAMeasurement() {
+        for (String condition : List.of(
+                "when: heat > 80 and X != 'rig'",
+                "when: $.heat > 80 and X != 'rig'",
+                "when: heat > 80, until: X != 'rig'")) {
+            RuleBench presses = bench("alarm: {for: 2s, " + condition.replace("X", "mqtt.levels.press") + "}")
+                    .live(0, message("heat: 200", "press", "p1", "values"))
+                    .live(1_000, message("heat: 20", "press", "p2", "values"));
+            RuleBench cameras = bench("alarm: {for: 2s, " + condition.replace("X", "camera") + "}")
+                    .live(0, "{heat: 200, camera: p1}")
+                    .live(1_000, "{heat: 20, camera: p2}");
+
+            assertThat(presses.until(5_000).take("machine.name")).as(condition).containsExactly("p1");
+            assertThat(cameras.until(5_000).take("machine.name")).as(condition).containsExactly("p1");
+        }
+    }
+
+    @Test
+    void anAlarmThatWasNamedWithoutItsComparedLevelClears() {
+        String reading = "{heat: %d, mqtt: {topic: l1/p1/values, levels: {line: l1, press: p1}}}";
+        RuleBench bench = bench("alarm: {when: mqtt.levels.press != 'rig'}").live(0, reading.formatted(200));
+
+        bench.change("alarm: {when: heat > 80 and mqtt.levels.press != 'rig'}").live(1, reading.formatted(20));
+
+        assertThat(bench.take("machine.name")).containsExactly("l1", "l1/p1");
+        assertThat(bench.raised()).isEmpty();
+    }
+
+    @Test
+    void checkWarnsOfAnInheritedGroupUntilTheFileSettlesIt() {
+        assertThat(warnings(WHEN + window("batch"))).contains("forgetAfter");
+        assertThat(warnings(LIMITS + window("batch"))).doesNotContain("forgetAfter");
+        for (String rule : List.of(WHEN, LIMITS)) {
+            assertThat(warnings(rule + window("batch"))).contains("stays raised", "by: batch", "combine: yes");
+            for (String line : List.of("by: batch", "combine: yes")) {
+                assertThat(warnings(rule.replace("{", "{" + line + ", ") + window("batch")))
+                        .isEqualTo("[]");
+            }
+            assertThat(bench(rule.replace("{", "{combine: yes, ") + window("batch"))
+                            .live(0, "{heat: 90, batch: b1, window: {}}")
+                            .live(1, "{heat: 20, batch: b2, window: {}}")
+                            .takeKeys())
+                    .containsExactly("raised 0", "cleared 1");
         }
     }
 }

@@ -121,4 +121,49 @@ class BadValuesTest {
         }
         assertThat(outputs.getLast().metadata()).doesNotContainKey("machine");
     }
+
+    @Test
+    void aSpareSensorIsAsGoodAsTheMainOne() {
+        for (String pick : List.of(
+                "a != null ? a : b",
+                "null = a ? b : a",
+                "$exists(a) and a != null ? a * 2 : b",
+                "$type(a) = 'number' ? a : b",
+                "a ?: b",
+                "a != null ? a : b != null ? b : 0")) {
+            RuleBench direct = alarm("when: \"(" + pick + ") > 80\"")
+                    .live(0, "{a: null, b: 90" + BAD_A)
+                    .live(1, "{a: null, b: 20" + BAD_A);
+
+            assertThat(direct.takeKeys()).as(pick).containsExactly("raised 0", "cleared 1");
+            assertThat(isBad("heat", pick, "null")).as(pick).isFalse();
+            assertThat(isBad("a", pick, "null")).as(pick).isFalse();
+            assertThat(isBad("heat", pick, "7"))
+                    .as(pick + " with a doubtful value")
+                    .isTrue();
+        }
+        assertThat(isBad("broken", "a = null", "null")).isFalse();
+    }
+
+    @Test
+    void aGuardOrAConstantDoesNotRepairASensor() {
+        for (String expression : List.of(
+                "a != null and a > 80",
+                "a != null ? a : 0",
+                "a != null ? b : null",
+                "a ? b : -b",
+                "a != null ? b : [a]")) {
+            assertThat(isBad("heat", expression, "null")).as(expression).isTrue();
+        }
+        RuleBench bench = alarm("when: a != null")
+                .live(0, "{a: 1" + GOOD)
+                .live(1, "{a: null, machine: {source: m1, faults: {}, offline: no answer}}");
+        assertThat(bench.takeKeys()).containsExactly("raised 0");
+    }
+
+    private static boolean isBad(String field, String expression, String a) {
+        RuleBench bench = new RuleBench("compute: {set: {" + field + ": \"" + expression + "\"}}")
+                .live(0, "{b: 20, a: " + a + BAD_A);
+        return BadValues.reasonOf(bench.take().getFirst().metadata(), field) != null;
+    }
 }

@@ -48,9 +48,7 @@ public record FieldsRead(Set<String> all, Set<String> optional) {
         Set<Symbol> nodes = SyntaxTree.nodes(Jsonata.jsonata(text));
         nodes.removeAll(SyntaxTree.subtree(nodes.stream()
                 .filter(node -> Set.of("exists", "lookup").contains(SyntaxTree.calledName(node))
-                        || SyntaxTree.children(node, "rhs").stream()
-                                .anyMatch(right -> SyntaxTree.type(right).equals("value")
-                                        && SyntaxTree.value(right).equals("null")))
+                        || SyntaxTree.children(node, "rhs").stream().anyMatch(NullTests::isNull))
                 .toList()));
         return nodes.stream()
                 .map(node -> SyntaxTree.type(node).equals("variable")

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ final class InputView extends AbstractMap<Object, Object> {
 
     @Override
     public @Nullable Object get(Object key) {
+        // A watched value is not cached, because its listener must see each read.
+        if (source.get(key) instanceof Supplier<?> watched) {
+            return JsonataCorrections.toLibraryValue(watched);
+        }
         return containsKey(key)
                 ? converted.computeIfAbsent(key, _ -> JsonataCorrections.toLibraryValue(source.get(key)))
                 : null;

@@ -1,0 +1,61 @@
+package io.aion.rules.jsonata;
+
+import static io.aion.rules.jsonata.SyntaxTree.children;
+import static io.aion.rules.jsonata.SyntaxTree.fieldPath;
+
+import com.dashjoin.jsonata.Parser.Symbol;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the places at which an expression only asks whether a field has a value. */
+public final class NullTests {
+
+    private NullTests() {}
+
+    /**
+     * Returns the paths whose test for null leaves the result trustworthy. Either the expression does nothing else with
+     * the field, or the test chooses between fields, as in {@code main != null ? main : spare}. A mere guard does not
+     * count: {@code a != null and a > 80} and {@code a != null ? a : 0} would make a broken sensor look normal.
+     *
+     * @param nodes all nodes of the expression
+     */
+    public static Set<Symbol> find(Set<Symbol> nodes) {
+        List<Symbol> tested = nodes.stream().flatMap(NullTests::testedPath).toList();
+        List<String> used = nodes.stream()
+                .filter(node -> !tested.contains(node))
+                .map(SyntaxTree::fieldPath)
+                .toList();
+        Set<Symbol> harmless = SyntaxTree.subtree(
+                tested.stream().filter(path -> !used.contains(fieldPath(path))).toList());
+        for (Symbol node : nodes) {
+            List<Symbol> branches = children(node, "then", "_else");
+            if (branches.size() == 2 && branches.stream().allMatch(NullTests::readsData)) {
+                Symbol condition = children(node, "condition").getFirst();
+                // The parser expands `main ?: spare` to `main ? main : spare`.
+                if (!fieldPath(condition).isEmpty() && fieldPath(condition).equals(fieldPath(branches.getFirst()))) {
+                    harmless.add(condition);
+                }
+                SyntaxTree.subtree(condition).stream().filter(tested::contains).forEach(harmless::add);
+            }
+        }
+        return harmless;
+    }
+
+    /** Returns the {@code a} of {@code a = null}, {@code null != a}, {@code $exists(a)} or {@code $type(a)}. */
+    private static Stream<Symbol> testedPath(Symbol node) {
+        List<Symbol> operands = children(node, "lhs", "rhs", "arguments");
+        boolean isTest = Set.of("exists", "type").contains(SyntaxTree.calledName(node))
+                || (Set.of("=", "!=").contains(SyntaxTree.operator(node))
+                        && operands.stream().anyMatch(NullTests::isNull));
+        return operands.stream().filter(operand -> isTest && !fieldPath(operand).isEmpty());
+    }
+
+    static boolean isNull(Symbol node) {
+        return SyntaxTree.type(node).equals("value") && SyntaxTree.value(node).equals("null");
+    }
+
+    private static boolean readsData(Symbol branch) {
+        return SyntaxTree.subtree(branch).stream().map(SyntaxTree::type).anyMatch(Set.of("name", "variable")::contains);
+    }
+}
