@@ -121,6 +121,9 @@ final class Probe {
                 limits.put(service.name(), list.limits());
             }
         }
+        if (file.microservices().values().stream().noneMatch(Microservice::isRule)) {
+            return wiring(file);
+        }
         List<Map<String, Object>> all = List.copyOf(((Map<String, Map<String, Object>>) tests).values());
         for (int i = 0; i < all.size(); i++) {
             String prefix = all.size() == 1 ? "" : "test " + (i + 1) + ": ";
@@ -128,6 +131,23 @@ final class Probe {
             new Probe(file, limits, start)
                     .play((List<Map<String, Object>>) all.get(i).get("given"), folder)
                     .forEach(fact -> facts.add(prefix + fact));
+        }
+        return facts;
+    }
+
+    /** Returns the results of a file without rules: the settings that each service gets, and its receivers. */
+    private static List<String> wiring(ServicesFile file) {
+        InstanceRoutes routes = InstanceRoutes.of(file);
+        List<String> facts = new ArrayList<>();
+        for (Microservice service : file.microservices().values()) {
+            StringBuilder fact = new StringBuilder(service.name() + " runs");
+            service.readyMade().ifPresent(readyMade -> appendField(fact, "settings", readyMade.settings()));
+            appendField(fact, "env", service.env());
+            for (String key : service.nextService().keySet()) {
+                var receivers = routes.destinations(service.name(), key, 1).stream();
+                appendField(fact, "receivers." + key, receivers.map(to -> to.service()).toList());
+            }
+            facts.add(fact.toString());
         }
         return facts;
     }

@@ -2,12 +2,11 @@
 
 import re
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from cases import WORD
 
 REFUSED = ["refused"]
-ANY_WORD = "*"
 UNEXPLAINED = "## unexplained"
 
 Fact = tuple[str, frozenset[tuple[str, str]]]
@@ -21,10 +20,15 @@ class Difference:
     case: str
     release: str
     word: str
+    reason: str = field(default="", compare=False)
+
+    def needs_reason(self) -> bool:
+        """Returns whether a file is refused, or a `raised` or `cleared` is lost or added."""
+        return any(re.match(r"[-+] (refused|(test \d+: )?\S+ (raised|cleared) at )", line) for line in self.lines)
 
     def applied_to(self, word: str) -> "Difference":
         """Returns this difference with the word in place of the placeholder."""
-        return Difference(tuple(line.replace(WORD, word) for line in self.lines), self.case, self.release, word)
+        return replace(self, lines=tuple(line.replace(WORD, word) for line in self.lines), word=word)
 
 
 @dataclass
@@ -54,7 +58,7 @@ def describe(before: list[str], today: list[str], new_fields: set[str]) -> tuple
         old = dict(fields)
         candidates = [fact for fact in gained if fact[0] == heading]
         if not candidates:
-            lines.append(f"- {heading}{show({name: old[name] for name in ('tag', 'level', 'cause') if name in old})}")
+            lines.append(f"- {heading}{identify(old)}")
             continue
         nearest = candidates[min(range(len(candidates)), key=[len(fields ^ fact[1]) for fact in candidates].__getitem__)]
         gained.remove(nearest)
@@ -62,8 +66,13 @@ def describe(before: list[str], today: list[str], new_fields: set[str]) -> tuple
         changes = {name: f"{old.get(name, '(none)')} -> {new.get(name, '(none)')}" for name in old | new if old.get(name) != new.get(name)}
         if changes:
             lines.append(f"~ {heading}{show(changes)}")
-    lines += [f"+ {heading}{show(dict(fields))}" for heading, fields in gained]
+    lines += [f"+ {heading}{identify(dict(fields))}" for heading, fields in gained]
     return tuple(sorted(lines))
+
+
+def identify(fields: dict[str, str]) -> str:
+    """Formats the fields that tell a fact from the others with its heading."""
+    return show({name: fields[name] for name in ("machine.name", "tag", "level", "cause") if name in fields})
 
 
 def show(fields: dict[str, str]) -> str:
@@ -77,18 +86,21 @@ def parse(text: str) -> list[Kind]:
     for paragraph in re.split(r"\n\n+", text.strip()):
         rows = paragraph.splitlines()
         lines = tuple(row for row in rows if row[:2] in {"+ ", "- ", "~ "})
+        reason = " ".join(row.removeprefix("why: ") for row in rows if row.startswith("why: "))
         for row in rows:
+            if row.startswith("why: "):
+                continue
             if row.startswith("## "):
                 kinds.append(Kind(row))
             elif row.startswith("#"):
                 kinds[-1].comments.append(row)
             elif match := re.fullmatch(r"new field since (\w+): (\S+)", row):
                 kinds[-1].new_fields.append((match[1], match[2]))
-            elif match := re.fullmatch(r"(\S+) in ([\w ]+)(?:: (.+))?", row):
+            elif match := re.fullmatch(r"([^\s*]+) in ([\w ]+)(?:: ([^*]+))?", row):
                 words = (match[3] or "").split(" ")
-                kinds[-1].differences += [Difference(lines, match[1], release, word) for release in match[2].split() for word in words]
+                kinds[-1].differences += [Difference(lines, match[1], release, word, reason) for release in match[2].split() for word in words]
             elif row not in lines:
-                message = f"cannot read this line of the reviewed differences: {row}"
+                message = f"Cannot read this line of the reviewed differences. Name each case and word, without wildcards: {row}"
                 raise SystemExit(message)
     return kinds
 
@@ -103,7 +115,8 @@ def render(kinds: list[Kind]) -> str:
         paragraphs.append("\n".join([kind.heading, *kind.comments, *fields]).strip())
         words: dict[tuple[tuple[str, ...], str, str], list[str]] = {}
         for one in sorted(set(kind.differences), key=lambda one: (one.case, one)):
-            words.setdefault((one.lines, one.case, one.release), []).append(one.word)
+            lines = (*one.lines, f"why: {one.reason}") if one.reason else one.lines
+            words.setdefault((lines, one.case, one.release), []).append(one.word)
         releases: dict[tuple[str, ...], dict[tuple[str, str], list[str]]] = {}
         for (lines, case, release), its_words in words.items():
             releases.setdefault(lines, {}).setdefault((case, " ".join(its_words)), []).append(release)
@@ -120,7 +133,4 @@ def generalize(differences: list[Difference]) -> list[Difference]:
         return tuple(re.sub(rf"(?<=[._\" ]){re.escape(one.word)}(?=[=\" ])", WORD, line) if one.word else line for line in one.lines)
 
     counts = Counter((with_placeholder(one), one.case, one.release) for one in differences)
-    return [
-        Difference(with_placeholder(one), one.case, one.release, one.word) if counts[with_placeholder(one), one.case, one.release] > 1 else one
-        for one in differences
-    ]
+    return [replace(one, lines=with_placeholder(one)) if counts[with_placeholder(one), one.case, one.release] > 1 else one for one in differences]
