@@ -80,10 +80,10 @@ class KanbanGatewayConfiguration {
         };
         var instances = new GatewayInstances(connections, settings, deviceName, board::recordHandledWithoutOutput);
         StreamMarks marks = new StreamMarks(home);
-        instances.setStreamListener(instance -> file.current()
+        instances.setStreamListener((instance, isOpen) -> file.current()
                 .microservice(instance.service())
                 .filter(service -> instance.number() <= service.scale())
-                .ifPresent(service -> marks.mark(service.name(), instance.number())));
+                .ifPresent(service -> marks.mark(service.name(), instance.number(), isOpen)));
         return instances;
     }
 

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the instances that had a gRPC stream, and have not reopened it although kanban wait. The Python client of
- * aion-core stops trying after 11 s without exiting, so only a restart helps after a restart of AION.
+ * Finds the instances whose gRPC stream broke, and that have not reopened it although kanban wait. The Python client of
+ * aion-core stops trying after 11 s without exiting, so only a restart helps after a restart of AION. An instance that
+ * closed its stream itself may be busy with a long job, and keeps running.
  */
 public final class LostStreams {
 

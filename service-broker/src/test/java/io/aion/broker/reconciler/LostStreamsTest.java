@@ -47,7 +47,7 @@ class LostStreamsTest {
 
     @Test
     void anInstanceThatHadAStreamIsRestartedWithANotice() {
-        new StreamMarks(home).mark("reader", 1);
+        new StreamMarks(home).mark("reader", 1, true);
         assertThat(isRestarted(anHourAgo, 0)).isTrue();
         assertThat(new Notices(home).readAll()).singleElement().satisfies(notice -> {
             assertThat(notice.name()).isEqualTo("restarted.reader-001");
@@ -57,14 +57,23 @@ class LostStreamsTest {
 
     @Test
     void aSlowHandlerWithAnOpenStreamKeepsRunning() {
-        new StreamMarks(home).mark("reader", 1);
+        new StreamMarks(home).mark("reader", 1, true);
         assertThat(isRestarted(anHourAgo, 1)).isFalse();
+    }
+
+    @Test
+    void anInstanceThatClosedItsStreamKeepsRunningUntilALaterStreamBreaks() {
+        new StreamMarks(home).mark("reader", 1, false);
+        assertThat(isRestarted(anHourAgo, 0)).isFalse();
+        assertThat(isRestarted(upgradedAt.minusSeconds(60), 0)).isFalse();
+        new StreamMarks(home).mark("reader", 1, true);
+        assertThat(isRestarted(anHourAgo, 0)).isTrue();
     }
 
     @Test
     void aRunThatNeverHadAStreamKeepsRunning() {
         assertThat(isRestarted(anHourAgo, 0)).isFalse();
-        new StreamMarks(home).mark("reader", 1);
+        new StreamMarks(home).mark("reader", 1, true);
         assertThat(isRestarted(Instant.now().plusSeconds(1), 0))
                 .as("the next run, which starts slowly")
                 .isFalse();

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ public final class GatewayInstances implements AutoCloseable {
     private final Receivers receivers = new Receivers();
     private final AtomicLong lastStreamId = new AtomicLong();
     private volatile @Nullable Future<?> tickTask;
-    private volatile Consumer<Instance> streamListener = _ -> {};
+    private volatile BiConsumer<Instance, Boolean> streamListener = (_, _) -> {};
 
     /**
      * Creates an empty registry.
@@ -56,8 +56,11 @@ public final class GatewayInstances implements AutoCloseable {
         outcomes = new KanbanOutcomes(settings, connections.monotonicClock(), listener);
     }
 
-    /** Sets the listener that learns of each receive stream that an instance opens. */
-    public void setStreamListener(Consumer<Instance> listener) {
+    /**
+     * Sets the listener that learns whether an instance wants to receive: true when it opens a stream, and false when it
+     * ends its last stream itself. A stream that breaks is not reported.
+     */
+    public void setStreamListener(BiConsumer<Instance, Boolean> listener) {
         streamListener = listener;
     }
 
@@ -91,20 +94,35 @@ public final class GatewayInstances implements AutoCloseable {
         }
         try {
             InstanceSession session = getOrCreateSession(instance);
-            observer.setOnCloseHandler(() -> receivers.remove(receiver));
+            CallEndTracer end = CallEndTracer.current();
+            observer.setOnCloseHandler(() -> remove(receiver, end, session));
             // Ending a stream with a null status records that the client has disconnected.
             observer.setOnCancelHandler(() -> {
-                receivers.remove(receiver);
+                remove(receiver, end, session);
                 receiver.whenOpen(stream -> session.endStream(stream, null));
             });
             LOG.info("{} receives", Names.instanceName(instance.service(), instance.number()));
-            streamListener.accept(instance);
+            reportStreams(instance, session);
             receiver.stream()
                     .complete(session.openStream(
                             lastStreamId.incrementAndGet(), observer, deviceName.get(), needsStartKanban));
         } catch (RuntimeException e) {
             receivers.remove(receiver);
             throw e;
+        }
+    }
+
+    private void remove(Receiver receiver, CallEndTracer end, InstanceSession session) {
+        receivers.remove(receiver);
+        if (end.wasEndedByClient()) {
+            reportStreams(receiver.instance(), session);
+        }
+    }
+
+    /** Holds the session's lock, so that an old stream's end is not reported after a new stream's start. */
+    private void reportStreams(Instance instance, InstanceSession session) {
+        synchronized (session) {
+            streamListener.accept(instance, !receivers.receiversOf(instance).isEmpty());
         }
     }
 

@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerStreamTracer;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -81,6 +82,12 @@ public final class GrpcServer implements AutoCloseable {
                             ServerInterceptors.intercept(
                                     ParseErrorInterceptor.wrap(service.bindService()), new ClientAddressInterceptor()),
                             interceptors))
+                    .addStreamTracerFactory(new ServerStreamTracer.Factory() {
+                        @Override
+                        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+                            return new CallEndTracer();
+                        }
+                    })
                     .fallbackHandlerRegistry(new LegacyMethodRegistry())
                     .directExecutor()
                     .callExecutor(new CallExecutorChooser())

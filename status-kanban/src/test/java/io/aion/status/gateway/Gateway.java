@@ -50,7 +50,7 @@ final class Gateway implements AutoCloseable {
     private final StaticStore store;
     private final StaticTopics topics;
     private final GatewayConnections links;
-    private final GatewayInstances instances;
+    final GatewayInstances instances;
     private final UnlistedSenders strangers;
     private final GrpcServer server;
 
