@@ -13,6 +13,9 @@ if command -p mkfifo "$folder/pipe" 2>/dev/null; then
         PATH=/usr/bin:/bin:$PATH
         cd / && exec env -i "PATH=$PATH" sh -c 'until cat; do case $? in 126 | 127) exit ;; esac; done'
     ) <&4 4<&- 5>&- 2>/dev/null &
+    # Node.js does not wait for a full pipe, and drops its backlog at process.exit(). So the pipe gets 1 MiB (1031 is
+    # F_SETPIPE_SZ). Eight temporary pipes come first, so that this never uses up the user's allowance for pipes.
+    command -p env -i perl -e 'pipe($r[$_], $w[$_]) && fcntl $w[$_], 1031, 1 << 20 for 1 .. 8; fcntl STDOUT, 1031, 1 << 20' >&5 2>/dev/null
     exec >&5 2>&5 4<&- 5>&-
     command -p rm -f "$folder/pipe"
 fi

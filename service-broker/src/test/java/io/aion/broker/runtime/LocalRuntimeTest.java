@@ -131,6 +131,18 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
+    void aProgramThatDoesNotWaitForThePipeLosesNoOutput() {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "needs Perl");
+        // One write that never blocks, and then an exit, as with process.exit() in Node.js.
+        start(
+                "exec /usr/bin/perl -e \"$CODE\"",
+                Map.of("CODE", "use Fcntl; fcntl STDOUT, F_SETFL, O_NONBLOCK; syswrite STDOUT, qq(line\\n) x 100_000"));
+        awaitEnd();
+        await().untilAsserted(
+                        () -> assertThat(runtime.log(ID).orElseThrow().size()).isEqualTo(500_000));
+    }
+
+    @Test
     void aProgramOutlivesAFailureOfTheProcessThatCopiesItsOutput() {
         start("while :; do echo $((n += 1)); sleep 0.02; done", Map.of());
         awaitPid();
