@@ -151,7 +151,7 @@ export interface TransferListOneTransfer { bytes: number; direction: string; don
 export interface TransferPauseRequest { paused?: boolean | null }
 export interface Trend { events: TrendEvent[]; from: number; held: boolean; now: number; oldest: number; points: TrendPoint[]; reached: number; step: number; to: number }
 export interface TrendEvent { at: number; state: string }
-export interface TrendPoint { at: number; count: number; gap: boolean; max: number; mean: number; min: number; state: string | null }
+export interface TrendPoint { at: number; count: number; duration: number; gap: boolean; max: number; mean: number; min: number; state: string | null; states: Record<string, number> | null }
 export interface TrustAdmit { name?: string | null }
 export interface TrustAllow { allow?: string[] | null; manage?: boolean | null; only?: boolean | null }
 export interface TrustInvite { address?: string | null; allow?: string[] | null; days?: number | null; devices?: number | null }

@@ -13,7 +13,7 @@ export function columnsOf({ points }: Curve): [number[], Column, Column, Column]
 }
 
 /** Returns the time ranges in which values are missing. */
-export const gapsOf = ({ points, step }: Curve) => points.flatMap(({ at, gap }, index) => (gap ? [{ from: (points[index - 1]?.at ?? at) + step, to: at }] : []));
+export const gapsOf = ({ points, step }: Curve) => points.flatMap(({ at, gap }, index) => (gap ? [{ from: (points[index - 1]?.at ?? at) + Math.max(step, points[index - 1]?.duration ?? 0), to: at }] : []));
 
 /** Returns a curve's minimum and maximum, or null if it is empty. */
 export const extremesOf = ({ points }: Curve) =>

@@ -40,12 +40,20 @@ it("asks for whole minutes above two hours", () => {
 });
 
 it("weighs a mean by readings, or by time if values hold, and shows nothing in a gap", () => {
-  const points = [point(0, 10, { count: 1 }), point(9_000, 20, { count: 2 }), point(9_999, 20), point(50_000, 0, { gap: true, state: "ERR" })];
+  const points = [point(0, 10, { count: 1, duration: 9_000 }), point(9_000, 20, { count: 2, duration: 1_000 }), point(9_999, 20), point(50_000, 0, { gap: true, state: "ERR" })];
   expect(statisticsOf({ ...part, points }, part)).toEqual({ min: 10, mean: 17.5, max: 20 });
   expect(statisticsOf({ ...part, points, held: true }, part)?.mean).toBeCloseTo(11);
   expect(runsOf({ ...part, points })).toHaveLength(1);
   expect([8_000, 30_000].map((at) => pointAt({ ...part, points, held: true }, at, 10)?.mean)).toEqual([10, undefined]);
   expect(statesOf({ ...part, points: ["a", "a", "b", "b"].map((state, at) => point(at, 0, { state })) })).toEqual([{ state: "a", from: 0, to: 2 }, { state: "b", from: 2, to: 3 }]);
+});
+
+it("counts a held value once when a newer part has its rest, and not in a gap or before the range", () => {
+  const range = { from: 10_000, to: 100_000 };
+  const older = withPart(undefined, "kw", { ...part, held: true, to: 70_000, points: [point(0, 100, { duration: 20_000 }), point(40_000, 0, { gap: true, duration: 30_000 })] }, range);
+  const line = withPart(older, "kw", { ...part, held: true, from: 60_000, reached: 60_000, to: 100_000, points: [point(60_000, 0, { count: 0, duration: 20_000 })] }, range);
+  // 10 s at 100 kW and 40 s at 0 kW.
+  expect(statisticsOf(line, range)).toEqual({ min: 0, mean: 20, max: 100 });
 });
 
 it.each([[29.8, 104.6], [0, 0], [-5, -5], [4_294_967_290, 4_294_967_295], [0, 3.4e38], [-1e300, 1e300], [1e-9, 3e-9], [2 ** 63, 2 ** 63 + 2_048], [0.1, 0.7]])("has an axis for %d to %d", (low, high) => {

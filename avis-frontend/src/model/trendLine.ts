@@ -37,12 +37,19 @@ export function nextPart(line: TrendLine | undefined, range: TimeRange, now: num
   return { from: Math.max(range.from, Math.floor((Math.min(line.loadedRange.to, range.to) - LOG_DELAY_MS) / step) * step), to: range.to, step };
 }
 
+export const endOf = ({ at, duration = 0 }: CurvePoint) => at + duration;
+
+/** Returns how long a point lasts within the range. */
+const timeWithin = (point: CurvePoint, { from, to }: TimeRange) => Math.max(0, Math.min(endOf(point), to) - Math.max(point.at, from));
+
 /** Merges a fetched part into the line: replaces the points in the part's time range, and drops those before the visible range. */
 export function withPart(line: TrendLine | undefined, field: string, part: Trend, range: TimeRange): TrendLine {
   const oldPoints = line?.points ?? [];
   const firstVisibleIndex = oldPoints.filter(({ at }) => at < range.from).length;
   // Keep the last point before the range, because its value may still apply within the range.
-  const points = [...oldPoints.slice(Math.max(0, firstVisibleIndex - 1)).filter(({ at }) => at < part.reached), ...part.points, ...oldPoints.filter(({ at }) => at >= part.to && at < range.to)];
+  const earlierPoints = oldPoints.slice(Math.max(0, firstVisibleIndex - 1)).filter(({ at }) => at < part.reached);
+  // The part has the rest of a value that lasts into it, and that time must not count twice.
+  const points = [...earlierPoints.map((point) => (endOf(point) > part.reached ? { ...point, duration: part.reached - point.at } : point)), ...part.points, ...oldPoints.filter(({ at }) => at >= part.to && at < range.to)];
   const loadedRange = { from: Math.min(line?.loadedRange.from ?? Infinity, part.reached), to: Math.max(line?.loadedRange.to ?? 0, part.to) };
   return { ...part, field, points, loadedRange, held: part.held || Boolean(line?.held), lastPassAt: !line || part.from <= range.from ? part.now : line.lastPassAt };
 }
@@ -70,20 +77,21 @@ export const statesOf = (line: Trend) =>
   );
 
 /** Returns minimum, mean and maximum, or null without numbers. If values apply until the next one (`held`), the mean is time-weighted. */
-export function statisticsOf(line: Trend, { from }: TimeRange) {
-  // A point's weight is its duration within the range if values are held, and otherwise its number of readings.
-  const weighted = runsOf(line)
-    .flatMap((run) => run.map((point, index) => ({ ...point, weight: line.held ? (run[index + 1]?.at ?? point.at + 1) - Math.max(point.at, from) || 1 : point.at < from ? 0 : (point.count ?? 1) })))
-    .filter(({ weight }) => weight > 0);
-  if (weighted.length === 0 || hasStates(line)) return null;
-  const total = weighted.reduce((sum, { weight }) => sum + weight, 0);
-  return { min: Math.min(...weighted.map(({ min }) => min)), mean: weighted.reduce((sum, { mean, weight }) => sum + mean * (weight / total), 0), max: Math.max(...weighted.map(({ max }) => max)) };
+export function statisticsOf(line: Trend, range: TimeRange) {
+  const points = line.points.filter((point) => !isState(point) && (point.at >= range.from || (line.held && endOf(point) > range.from)));
+  if (points.length === 0) return null;
+  // Single readings between gaps have no duration. If there are only such readings, each counts once.
+  const isByTime = line.held && points.some((point) => timeWithin(point, range) > 0);
+  const weightOf = (point: CurvePoint) => (isByTime ? timeWithin(point, range) : point.count || 1);
+  const total = points.reduce((sum, point) => sum + weightOf(point), 0);
+  return { min: Math.min(...points.map(({ min }) => min)), mean: points.reduce((sum, point) => sum + point.mean * (weightOf(point) / total), 0), max: Math.max(...points.map(({ max }) => max)) };
 }
 
 /** Returns the point that the cursor shows at a time. In a gap there is none, unless one is within the tolerance. */
 export function pointAt(line: Trend, time: number, tolerance: number) {
   const nextIndex = line.points.filter(({ at }) => at <= time).length;
   const [before, after] = [line.points[nextIndex - 1], line.points[nextIndex]];
+  if (before && (line.held || isState(before)) && time < endOf(before)) return before;
   if (!before || !after || after.gap) return [before, after].find((point) => point && Math.abs(point.at - time) <= tolerance);
   return line.held || isState(before) || time - before.at < after.at - time ? before : after;
 }

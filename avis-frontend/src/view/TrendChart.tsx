@@ -4,7 +4,7 @@ import { gapsOf } from "../model/curve";
 import type { PastAlarm } from "../model/pastAlarms";
 import { escapeHidden } from "../model/safeText";
 import { isBooleanState, labelledLimitsOf, type TimeRange } from "../model/trend";
-import { hasStates, pointAt, runsOf, statesOf, statisticsOf, type TrendLine } from "../model/trendLine";
+import { endOf, hasStates, pointAt, runsOf, statesOf, statisticsOf, type TrendLine } from "../model/trendLine";
 import { useWords, type Words } from "../words";
 import { useGestures, type ZoomHandler } from "./useGestures";
 import { useSize } from "./useSize";
@@ -128,13 +128,16 @@ function NumericLine({ line, x, y }: { line: TrendLine; x: (at: number) => numbe
   // If `line.held` is set, each value applies until the next point. The path then gets an extra corner at that point's time, which forms a
   // step. The corner is skipped if the two points are at most one pixel apart.
   const corners = (run: CurvePoint[], value: "min" | "mean" | "max") =>
-    run.flatMap((point, index) => (line.held && x((run[index + 1] ?? point).at) - x(point.at) > 1 ? [point, run[index + 1] ?? point] : [point]).map(({ at }) => `${x(at).toFixed(1)} ${y(point[value]).toFixed(1)}`));
+    run.flatMap((point, index) => {
+      const end = run[index + 1]?.at ?? endOf(point);
+      return (line.held && x(end) - x(point.at) > 1 ? [point.at, end] : [point.at]).map((at) => `${x(at).toFixed(1)} ${y(point[value]).toFixed(1)}`);
+    });
   // A run is a stretch without gaps. A run of one point is drawn as a small square, since it has no line.
   const runs = runsOf(line);
   return (
     <>
       <path className="band" d={runs.map((run) => `M${[...corners(run, "max"), ...corners(run, "min").reverse()].join("L")}z`).join("")} />
-      <path className="mean" d={runs.map((run) => `M${corners(run, "mean").join("L")}${run.length > 1 ? "h0" : "m-1-1h2v2h-2z"}`).join("")} />
+      <path className="mean" d={runs.map((run) => `M${corners(run, "mean").join("L")}${corners(run, "mean").length > 1 ? "h0" : "m-1-1h2v2h-2z"}`).join("")} />
     </>
   );
 }

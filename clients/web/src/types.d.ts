@@ -68,10 +68,14 @@ export interface CurvePoint {
   max: number;
   /** Whether values are missing before this point, in which case it should not be connected to the previous one. */
   gap: boolean;
-  /** In a trend: the number of readings. */
+  /** In a trend: the number of readings. It is 0 if the point only repeats a value that holds. */
   count?: number;
-  /** In a trend with `step`: the value of a text or boolean tag. */
+  /** In a trend with `step`: the value of a text or boolean tag. Of several, it is the first. */
   state?: string | null;
+  /** In a trend: the milliseconds that the point lasts, without its gaps. If values are `held`, this is the weight of its mean. */
+  duration?: number;
+  /** In a trend with `step`: the milliseconds of each state if the point has several, for up to 32 states. */
+  states?: Record<string, number> | null;
 }
 
 /** Identifies one machine among those that a microservice reports on. */
@@ -143,7 +147,7 @@ export interface TagFacts {
 
 /** The logged values of a tag. Times are on AION's clock, and `step` is 0 if each point is one reading. */
 export interface Trend extends Curve, TagFacts {
-  /** Whether a value holds until the next one, because the source reports only changes. */
+  /** Whether a value holds until the next one, because the source reports only changes. Each `mean` is then weighted by time. */
   held: boolean;
   /**
    * The start of the range that was read. It is later than `from` if the query stopped at its limit. For the rest, ask again with this time

@@ -119,6 +119,19 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
+     * Returns a microservice and those that decide when it sends. A rule sends when its senders do, unless it is a
+     * window. Beyond its direct senders, that applies only along rules that neither filter nor route.
+     */
+    public List<Microservice> timingSources(Microservice service) {
+        Predicate<Microservice> forwardsAll = node -> !node.isWindow() && emitsRegularly(node);
+        List<Microservice> result = new ArrayList<>(List.of(service));
+        if (service.isRule() && !service.isWindow()) {
+            result.addAll(upstream(service, node -> forwardsAll.test(service) && forwardsAll.test(node)));
+        }
+        return result;
+    }
+
+    /**
      * Returns whether this microservice feeds an alarm that has the setting {@code limits} or {@code for}, directly or
      * through rules. Such an alarm needs even the small changes that a connector's deadband would omit.
      */

@@ -33,7 +33,7 @@ final class LogSummaries {
     static final byte[] EMPTY = {};
 
     /** Is part of each digest. Raise it when the format or the meaning of summaries changes, so that they are rebuilt. */
-    private static final long VERSION = 1;
+    private static final long VERSION = 2;
 
     private static final String COLLECTION = "summaries";
     private static final String MANIFEST_PREFIX = "manifest ";

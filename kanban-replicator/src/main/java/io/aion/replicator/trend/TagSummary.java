@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Condenses and encodes the samples of one tag. A <em>run</em> is a series of samples within one minute, without a
  * change of state or a possible gap. Its first and last samples are kept, and those between them become one sample
- * with their count, minimum, mean and maximum. That is all that {@link TrendLine} needs for steps of whole minutes.
+ * with their count, minimum and maximum, and their means by readings and by time. Only the trend knows which mean
+ * applies. That is all that {@link TrendLine} needs for steps of whole minutes.
  */
 final class TagSummary {
 
@@ -22,9 +23,6 @@ final class TagSummary {
 
     /** A tag that needs more samples in a period, such as a serial number, gets no summary, which would save little. */
     private static final int MAX_SAMPLES = 360;
-
-    /** The factor by which long pauses in one run may differ. Either all or none of such pauses are gaps. */
-    private static final double MAX_PAUSE_RATIO = 1.25;
 
     private static final int UNCHANGED = 1;
     private static final int HAS_STATE = 2;
@@ -47,6 +45,7 @@ final class TagSummary {
     private long middleAt;
     private long middleUntil;
     private double mean;
+    private double timeMean;
     private double min;
     private double max;
 
@@ -68,17 +67,19 @@ final class TagSummary {
                 && sample.unchanged()
                 && lastAt == newestAt
                 && pause >= 0
-                && pause <= TrendLine.MIN_GAP_MILLIS) {
+                && pause <= Pauses.MIN_GAP_MILLIS) {
             sample = previous;
         }
         shortestPause = Math.min(shortestPause, pause);
         longestPause = Math.max(longestPause, pause);
-        if (previous == null || at >= minuteEnd || !continuesRun(previous, sample)) {
+        // After a backlog, a run must not reach across the live readings that were logged before it.
+        boolean endsBacklog = lastAt < newestAt && at >= newestAt;
+        if (previous == null || at >= minuteEnd || endsBacklog || !continuesRun(previous, sample)) {
             endRun();
             write(Sample.of(at, sample.value(), sample.unchanged(), sample.state()));
             minuteEnd = (at / MINUTE_MILLIS + 1) * MINUTE_MILLIS;
         } else if (runLength > 1) {
-            addToMiddle(previous.value(), runLength - 1);
+            addToMiddle(previous.value(), runLength - 1, at);
         }
         runLength++;
         last = sample;
@@ -87,15 +88,18 @@ final class TagSummary {
         return times.size() + values.size() - sizeBefore;
     }
 
-    private void addToMiddle(double value, int count) {
+    private void addToMiddle(double value, int count, long nextAt) {
         if (count == 1) {
             middleAt = lastAt;
             mean = value;
+            timeMean = value;
             min = value;
             max = value;
-        } else {
+        } else if (value != min || value != max) {
             // Divide first, because the difference of very large values overflows.
             mean += value / count - mean / count;
+            double share = (double) (nextAt - lastAt) / Math.max(1, nextAt - middleAt);
+            timeMean += value * share - timeMean * share;
             min = Math.min(min, value);
             max = Math.max(max, value);
         }
@@ -103,8 +107,9 @@ final class TagSummary {
     }
 
     private boolean continuesRun(Sample previous, Sample sample) {
+        // Long pauses in one run must be equal, so that either all or none of them are gaps.
         return shortestPause >= 0
-                && (longestPause <= TrendLine.MIN_GAP_MILLIS || longestPause <= MAX_PAUSE_RATIO * shortestPause)
+                && (longestPause <= Pauses.MIN_GAP_MILLIS || longestPause <= Pauses.MAX_RATIO * shortestPause)
                 && previous.unchanged() == sample.unchanged()
                 && Double.isFinite(previous.value()) == Double.isFinite(sample.value())
                 && Objects.equals(previous.state(), sample.state());
@@ -112,7 +117,8 @@ final class TagSummary {
 
     private void endRun() throws IOException {
         if (last != null && runLength > 2) {
-            write(new Sample(middleAt, mean, last.unchanged(), last.state(), runLength - 2, middleUntil, min, max));
+            write(new Sample(
+                    middleAt, mean, last.unchanged(), last.state(), runLength - 2, middleUntil, min, max, timeMean));
         }
         if (last != null && runLength > 1) {
             write(Sample.of(lastAt, last.value(), last.unchanged(), last.state()));
@@ -140,6 +146,7 @@ final class TagSummary {
             times.writeInt((int) (sample.until() - sample.at()));
             values.writeDouble(sample.min());
             values.writeDouble(sample.max());
+            values.writeDouble(sample.timeMean());
         }
     }
 
@@ -191,6 +198,7 @@ final class TagSummary {
                                     state,
                                     times.readInt(),
                                     at + times.readInt(),
+                                    values.readDouble(),
                                     values.readDouble(),
                                     values.readDouble()));
         }

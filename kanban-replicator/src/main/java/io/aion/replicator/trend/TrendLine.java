@@ -1,15 +1,7 @@
 package io.aion.replicator.trend;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +9,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrendLine {
 
-    /** The shortest pause that counts as a gap. Shorter pauses are normal, because kanban may arrive in bursts. */
-    static final long MIN_GAP_MILLIS = 5_000;
-
     /**
      * One reading of a tag or, from a {@link TagSummary}, several consecutive ones.
      *
      * @param at the time of the first reading
-     * @param value the mean, or NaN if the tag had no number
+     * @param value the mean of the readings, or NaN if the tag had no number
      * @param unchanged whether the readings omitted the tag, which confirms its last value
      * @param state the value of a text or boolean tag, if the request has a {@code step}
      * @param until the time of the last reading
+     * @param timeMean the mean if each reading, also the last, is weighted by the time until the next one
      */
     record Sample(
             long at,
@@ -37,130 +27,81 @@ final class TrendLine {
             int count,
             long until,
             double min,
-            double max) {
+            double max,
+            double timeMean) {
 
         static Sample of(long at, double value, boolean unchanged, @Nullable String state) {
-            return new Sample(at, value, unchanged, state, 1, at, value, value);
+            return new Sample(at, value, unchanged, state, 1, at, value, value, value);
         }
 
         /** Returns these readings with the value of another sample. */
         Sample withValueOf(Sample other) {
-            return new Sample(at, other.value, false, other.state, count, until, other.value, other.value);
-        }
-
-        Trend.Point toPoint(boolean gap) {
-            return new Trend.Point(at, min, value, max, gap, count, state);
-        }
-
-        /** Returns a point that holds this sample's value at a later time. */
-        Trend.Point heldAt(long time) {
-            return of(time, value, false, state).toPoint(false);
+            double held = other.value;
+            return new Sample(at, held, false, other.state, count, until, held, held, held);
         }
     }
 
     private TrendLine() {}
 
     /**
-     * Converts samples to points. A reading without a number causes a gap in the line. A long pause between readings
-     * also causes a gap. A pause is long if it exceeds {@code maxSilence}. If {@code maxSilence} is 0, the threshold is
-     * three times the median pause. The threshold is at least {@link #MIN_GAP_MILLIS}.
+     * Converts samples to points. A reading without a number causes a gap in the line, and so does a long pause. A
+     * point lasts until the next reading, unless a long pause follows it.
      *
-     * @param samples the readings, oldest first and all before {@code to}
-     * @param maxSilence how long a source that sends only changes may be silent; 0 for other sources
-     * @param isContinuation whether the line continues an earlier one, so that its first point may follow a gap
+     * @param samples the readings, oldest first and all before the query's end
+     * @param from the start of the line, which may be later than that of the query
+     * @param isHeld whether the source sends only changes
      */
-    static List<Trend.Point> toPoints(
-            List<Sample> samples, long from, long to, long maxSilence, boolean isContinuation) {
-        long maxPause = Math.max(MIN_GAP_MILLIS, maxSilence > 0 ? maxSilence : 3 * medianPause(samples));
+    static List<Trend.Point> toPoints(List<Sample> samples, long from, TrendScan.TrendQuery query, boolean isHeld) {
+        boolean maySkipReadings = query.maxSilence() > 0;
+        long[] maxPauses = Pauses.limitsAfter(samples, query.maxSilence());
         List<Trend.Point> points = new ArrayList<>();
-        Sample previous = Sample.of(from, Double.NaN, false, null);
-        long previousEnd = Long.MIN_VALUE;
-        // An extra sample without a value at the end of the range closes the line.
-        for (Sample sample : Stream.concat(samples.stream(), Stream.of(Sample.of(to, Double.NaN, false, null)))
-                .toList()) {
-            Sample current = sample.unchanged() ? sample.withValueOf(previous) : sample;
-            boolean isConnected = Double.isFinite(previous.value()) && sample.at() - previousEnd <= maxPause;
-            // A value from before the range still holds at its start.
-            if (maxSilence > 0 && isConnected && previous.at() < from && sample.at() > from) {
-                points.add(previous.heldAt(from));
-            }
-            if (sample.at() >= from && Double.isFinite(current.value())) {
-                points.add(current.toPoint(!isConnected && (isContinuation || !points.isEmpty())));
-            } else if (maxSilence > 0 && isConnected && sample.at() > from) {
-                // Extend the held value to just before the gap or the end.
-                points.add(previous.heldAt(sample.at() - 1));
-            }
-            previous = current;
+        Sample current = Sample.of(from, Double.NaN, false, null);
+        Sample end = Sample.of(query.to(), Double.NaN, false, null);
+        long lastReadingAt = Long.MIN_VALUE;
+        // A merged sample keeps the time of the late readings within it, because its mean covers that time.
+        long countedUntil = Long.MIN_VALUE;
+        boolean isConnected = false;
+        for (int i = 0; i < samples.size(); i++) {
+            current = samples.get(i).unchanged() ? samples.get(i).withValueOf(current) : samples.get(i);
+            Sample next = i + 1 < samples.size() ? samples.get(i + 1) : end;
             // A late reading may lie within a merged sample.
-            previousEnd = Math.max(previousEnd, sample.until());
+            lastReadingAt = Math.max(lastReadingAt, current.until());
+            // A page continues an earlier one, so its first point may follow a gap.
+            boolean followsGap = !isConnected && (query.step() > 0 || !points.isEmpty());
+            isConnected = Double.isFinite(current.value()) && next.at() - lastReadingAt <= maxPauses[i];
+            long until = isConnected ? endOf(samples, i, query.to()) : current.at();
+            Trend.Point point = new Trend.Point(
+                    current.at(),
+                    current.min(),
+                    isHeld ? current.timeMean() : current.value(),
+                    current.max(),
+                    followsGap,
+                    current.count(),
+                    current.state(),
+                    Math.max(0, until - Math.max(current.at(), countedUntil)),
+                    null);
+            countedUntil = Math.max(countedUntil, until);
+            if (current.at() >= from && Double.isFinite(current.value())) {
+                points.add(point);
+            } else if (until > from && isConnected && (maySkipReadings || (point.holds(isHeld) && !query.exact()))) {
+                points.add(point.heldBetween(from, until));
+            }
+            // Mark where a held value ends: just before a gap, or before the end of the range.
+            boolean isLastValue = !next.unchanged() && !Double.isFinite(next.value());
+            if (maySkipReadings && isLastValue && until - 1 > Math.max(from, current.at())) {
+                points.add(point.heldBetween(until - 1, until - 1));
+            }
         }
         return points;
     }
 
-    /**
-     * Aggregates the points of each time step, normally into one point with minimum, mean and maximum. A gap within a
-     * step moves to the step's start.
-     */
-    static List<Trend.Point> downsample(List<Trend.Point> points, long step) {
-        Map<Long, List<Trend.Point>> pointsByStep = points.stream()
-                .collect(Collectors.groupingBy(point -> point.at() / step, TreeMap::new, Collectors.toList()));
-        List<Trend.Point> result = new ArrayList<>();
-        pointsByStep.forEach((stepIndex, group) -> {
-            Trend.Point first = group.getFirst();
-            Optional<Trend.Point> stateChange = group.stream()
-                    .filter(point -> !Objects.equals(point.state(), first.state()))
-                    .findFirst();
-            if (stateChange.isPresent()) {
-                // The state changes in this step. Keep that change and the extremes, so that they stay visible.
-                var significantPoints = List.of(
-                        first,
-                        stateChange.get(),
-                        Collections.min(group, Comparator.comparingDouble(Trend.Point::min)),
-                        Collections.max(group, Comparator.comparingDouble(Trend.Point::max)),
-                        group.getLast());
-                group.stream().filter(significantPoints::contains).forEach(result::add);
-            } else if (group.size() > 1 && !pointsByStep.containsKey(stepIndex + 1)) {
-                // The next step has no points, so the last value stays valid there. Keep that value as a separate
-                // point, because the mean would differ from it.
-                result.addAll(List.of(merge(group.subList(0, group.size() - 1)), group.getLast()));
-            } else {
-                result.add(merge(group));
-            }
-        });
-        return result;
-    }
-
-    private static Trend.Point merge(List<Trend.Point> group) {
-        double min = group.stream().mapToDouble(Trend.Point::min).min().orElseThrow();
-        double max = group.stream().mapToDouble(Trend.Point::max).max().orElseThrow();
-        int count = group.stream().mapToInt(Trend.Point::count).sum();
-        double sum = group.stream()
-                .mapToDouble(point -> point.mean() * point.count())
-                .sum();
-        boolean hasGap = group.stream().anyMatch(Trend.Point::gap);
-        Trend.Point first = group.getFirst();
-        // Clamp the mean, because the sum of very large values overflows.
-        return new Trend.Point(first.at(), min, Math.clamp(sum / count, min, max), max, hasGap, count, first.state());
-    }
-
-    private static long medianPause(List<Sample> samples) {
-        TreeMap<Long, Long> countByPause = new TreeMap<>();
-        for (int i = 1; i < samples.size(); i++) {
-            Sample sample = samples.get(i);
-            countByPause.merge(sample.at() - samples.get(i - 1).until(), 1L, Long::sum);
-            if (sample.count() > 1) {
-                countByPause.merge(
-                        (sample.until() - sample.at()) / (sample.count() - 1), sample.count() - 1L, Long::sum);
-            }
+    /** Returns the time of the first reading after all those of a sample. */
+    private static long endOf(List<Sample> samples, int index, long to) {
+        int next = index + 1;
+        while (next < samples.size()
+                && samples.get(next).at() < samples.get(index).until()) {
+            next++;
         }
-        long remaining =
-                (countByPause.values().stream().mapToLong(Long::longValue).sum() - 1) / 2;
-        for (var entry : countByPause.entrySet()) {
-            remaining -= entry.getValue();
-            if (remaining < 0) {
-                return entry.getKey();
-            }
-        }
-        return 0;
+        return next < samples.size() ? samples.get(next).at() : to;
     }
 }

@@ -47,7 +47,7 @@ final class TrendScan implements LogScan {
      * The number of extra samples to read from before {@link #coveredFrom}. They show the usual interval between readings,
      * which is needed to detect a gap at the start of a page.
      */
-    private static final int LOOKBACK_SAMPLES = 4;
+    private static final int LOOKBACK_SAMPLES = Pauses.STEADY_COUNT + 1;
 
     /**
      * The query parameters; see {@link TrendController#trend}.
@@ -68,8 +68,8 @@ final class TrendScan implements LogScan {
     private final List<Trend.Event> events = new ArrayList<>();
     /** Whether the source sends only changes, so that a value stays valid until the next one. */
     private boolean sendsOnlyChanges;
-    /** Whether the value that was in effect at {@link #coveredFrom} has been found. */
-    private boolean hasFirstValue;
+    /** The time of the newest value so far that is not after {@link #coveredFrom}. */
+    private long firstValueAt = Long.MIN_VALUE;
     /**
      * The start of the range that the result covers. It begins at the query's start, and moves later when a limit is
      * hit.
@@ -135,7 +135,8 @@ final class TrendScan implements LogScan {
                 && lookbackCount < LOOKBACK_SAMPLES
                 && !samples.isEmpty()
                 && coveredFrom - timeMillis < query.step() * MAX_POINTS;
-        return timeMillis >= coveredFrom || (needsEarlierValue && !hasFirstValue) || needsInterval;
+        // A value from a backlog may be older than those that the scan has not reached yet.
+        return timeMillis >= coveredFrom || (needsEarlierValue && timeMillis >= firstValueAt) || needsInterval;
     }
 
     /**
@@ -154,7 +155,9 @@ final class TrendScan implements LogScan {
                 samples.size());
         int unchangedCount = (int)
                 earlierSamples.stream().takeWhile(TrendLine.Sample::unchanged).count();
-        hasFirstValue = unchangedCount < earlierSamples.size();
+        firstValueAt = unchangedCount < earlierSamples.size()
+                ? earlierSamples.get(unchangedCount).at()
+                : Long.MIN_VALUE;
         earlierSamples
                 .subList(Math.min(earlierSamples.size(), unchangedCount + LOOKBACK_SAMPLES), earlierSamples.size())
                 .clear();
@@ -188,7 +191,9 @@ final class TrendScan implements LogScan {
             addedSinceTrim++;
             lookbackCount += sample.at() < coveredFrom ? 1 : 0;
             sendsOnlyChanges |= isChangeOnlySource;
-            hasFirstValue |= !sample.unchanged() && sample.at() <= coveredFrom;
+            if (!sample.unchanged() && sample.at() <= coveredFrom) {
+                firstValueAt = Math.max(firstValueAt, sample.at());
+            }
         }
     }
 
@@ -250,13 +255,17 @@ final class TrendScan implements LogScan {
         Collections.reverse(samples);
         samples.sort(Comparator.comparingLong(TrendLine.Sample::at));
         events.sort(Comparator.comparingLong(Trend.Event::at));
-        List<Trend.Point> rawPoints =
-                TrendLine.toPoints(samples, coveredFrom, query.to(), query.maxSilence(), query.step() > 0);
+        List<Trend.Point> rawPoints = TrendLine.toPoints(samples, coveredFrom, query, sendsOnlyChanges);
         // With too many points, choose a step that yields about half the maximum.
         long autoStep = rawPoints.size() <= MAX_POINTS ? 0 : Math.ceilDiv(query.to() - coveredFrom, MAX_POINTS / 2);
         // An exact query is not downsampled. Otherwise a requested step takes precedence over the automatic one.
         long step = query.exact() ? 0 : query.step() > 0 ? query.step() : autoStep;
-        List<Trend.Point> points = step == 0 ? rawPoints : TrendLine.downsample(rawPoints, step);
+        List<Trend.Point> points = step == 0 ? rawPoints : Downsampler.downsample(rawPoints, step, sendsOnlyChanges);
+        // A step with gaps has more than two points.
+        while (step > 0 && query.step() == 0 && points.size() > MAX_POINTS) {
+            step *= 2;
+            points = Downsampler.downsample(rawPoints, step, sendsOnlyChanges);
+        }
         return new Trend(
                 query.from(),
                 query.to(),

@@ -290,7 +290,8 @@ class SummariesTest {
                 continue;
             }
             if (random.nextLong(15 * MINUTE) < interval) {
-                outageEnd = at + random.nextLong(20 * MINUTE);
+                // A summary does not notice a shorter outage, so its late readings would not count in a mean by time.
+                outageEnd = at + random.nextLong(Pauses.MIN_GAP_MILLIS, 20 * MINUTE);
                 nextFull = 0;
                 if (random.nextBoolean()) {
                     write(at, Map.of("machine", Map.of("name", "a", "offline", "no answer")));
@@ -339,11 +340,10 @@ class SummariesTest {
             Trend.Point point = actual.points().get(i);
             Trend.Point wanted = expected.points().get(i);
             assertThat(point.mean()).as("%s at %s", question, wanted).isCloseTo(wanted.mean(), within(1e-6));
-            // A step with a change of state keeps only a few of its points, so their counts mean nothing.
-            int count = point.state() == null ? point.count() : wanted.count();
-            assertThat(new Trend.Point(
-                            point.at(), point.min(), wanted.mean(), point.max(), point.gap(), count, point.state()))
+            assertThat(point)
                     .as(question.toString())
+                    .usingRecursiveComparison()
+                    .ignoringFields("mean")
                     .isEqualTo(wanted);
         }
     }

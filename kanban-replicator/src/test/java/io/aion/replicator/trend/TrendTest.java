@@ -235,7 +235,9 @@ class TrendTest {
             read(second, "'heat':'%s','machine':{'name':'a'}".formatted(second == 2 ? "停止" : "run"));
             read(second, "'heat':%d,'machine':{'name':'b'}".formatted(second * 10));
         }
-        assertThat(part("a", 0, 60, 10_000).points()).map(Trend.Point::state).containsExactly("run", "停止", "run");
+        assertThat(part("a", 0, 60, 10_000).points())
+                .map(Trend.Point::state)
+                .containsExactly("run", "停止", "run", "run");
         assertThat(line(part("b", 0, 60, 10_000))).isEqualTo("| 0:15 4:40");
     }
 

@@ -5,6 +5,7 @@ import io.aion.lists.TagList;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.SourceGraph;
 import io.aion.spring.ServicesView;
 import io.aion.status.rules.RuleHost;
 import java.time.Duration;
@@ -80,16 +81,11 @@ public final class TagController {
         Map<String, String> units = source.readyMade()
                 .map(connector -> TagList.readUnits(rules.servicesDir(), connector))
                 .orElse(Map.of());
-        // A rule is driven by its input, so it may be silent for as long as its senders are. The exception is a window
-        // rule, which sends on a timer.
-        long maxSilenceMillis = servicesFile.microservices().values().stream()
-                .filter(other -> other.equals(source)
-                        || (source.isRule()
-                                && !source.isWindow()
-                                && receiverNames(other).anyMatch(service::equals)))
-                .mapToLong(TagController::maxSilenceMillis)
-                .max()
-                .orElse(0);
+        long maxSilenceMillis = new SourceGraph(servicesFile)
+                .timingSources(source).stream()
+                        .mapToLong(TagController::maxSilenceMillis)
+                        .max()
+                        .orElse(0);
         return new TagFacts(limits, units, maxSilenceMillis);
     }
 
