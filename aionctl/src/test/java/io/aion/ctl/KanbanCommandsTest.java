@@ -83,6 +83,29 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
+    void aDeadLetterIsShownWithItsStackTrace() {
+        String search = "GET /api/logs?service=stock&number=1&from=2026-03-01T06%3A00%3A00Z"
+                + "&text=the%20handler%20failed%20on%20kanban%20k1%20&limit=1";
+        aion.on("GET /api/dead/k1", 200, """
+                {"id":"k1","service":"stock","number":1,"at":"2026-03-01T06:00:10Z","trail":{"id":"k1"}}""")
+                .on(search, 200, """
+                {"lines":[{"text":"{\\"message\\":\\"failed\\",\\"stack_trace\\":\\"Locked\\\\n\\\\tat Stock\\"}"}]}""")
+                .on(search, 200, """
+                {"lines":[{"id":"b","number":1,"text":"failed on kanban k1 of flow f"}]}""")
+                .on(search, 503, "{\"detail\":\"MongoDB does not answer\"}")
+                .on("GET /api/logs/b?lines=500", 200, """
+                {"lines":[{"id":"a","number":1,"text":"earlier"},{"id":"b","number":1,"text":"failed on kanban k1 of flow f"},
+                  {"id":"c","number":2,"text":"another instance"},{"id":"d","number":1,"text":"Locked"},
+                  {"id":"e","number":1,"text":"kanban k1 of flow f moves"}]}""");
+
+        assertThat(run("dead", "show", "k1").out()).endsWith("\n\nfailed\nLocked\n\tat Stock\n");
+        assertThat(run("dead", "show", "k1").out()).endsWith("\n\nfailed on kanban k1 of flow f\nLocked\n");
+        CommandResult withoutLogs = run("dead", "show", "k1");
+        assertThat(withoutLogs.out()).contains("service: stock");
+        assertThat(withoutLogs.err()).contains("MongoDB");
+    }
+
+    @Test
     void deadOnesAreListedShownResentAndDropped() {
         aion.on(
                         "GET /api/dead?queue=dead",

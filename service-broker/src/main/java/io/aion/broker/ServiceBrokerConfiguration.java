@@ -73,6 +73,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -298,13 +299,16 @@ public class ServiceBrokerConfiguration {
             BrokerAddress address,
             NamedQueuesReconciler namedQueues,
             KnownSecrets secrets,
+            AionHome home,
             Clock clock) {
+        ServicesView services = new ServicesView(home.servicesFile());
         return new DeadLetters(
                 address,
                 new DeadLetterSettings(
                         properties.deadHeld(), properties.deadHeldBytes().toBytes(), properties.requestTimeout()),
                 namedQueues::deadLetterHosts,
                 secrets::mask,
+                () -> services.current(Duration.ofSeconds(1)),
                 clock);
     }
 

@@ -29,16 +29,23 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
      */
     boolean retryOrDeadLetter(QueueDelivery kanban, int attempt, Throwable failure, Duration backoff) {
         if (failure instanceof GiveUp || failure instanceof PayloadGone) {
+            if (failure.getCause() != null) {
+                logStackTrace(kanban, failure);
+            }
             state.deadLetter(kanban, String.valueOf(failure.getMessage()));
             return false;
         }
         String reason = HandlerFailures.describe(failure, caller);
         if (failure instanceof KanbanRefused) {
+            logStackTrace(kanban, failure);
             state.deadLetter(kanban, "an output of its handler was refused: " + reason);
             return false;
         }
         if (attempt >= settings.attempts()) {
-            state.deadLetter(kanban, "its handler failed " + attempt + " times; last error: " + reason);
+            logStackTrace(kanban, failure);
+            state.deadLetter(
+                    kanban,
+                    "its handler failed " + attempt + " times; last error: " + reason + HandlerFailures.hint(failure));
             return false;
         }
         KanbanLogLine.withIds(LOG.atWarn(), kanban.trail())
@@ -51,12 +58,26 @@ record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLa
                         settings.attempts(),
                         backoff.toMillis(),
                         reason);
+        pause(backoff);
+        return true;
+    }
+
+    /** Waits for the given time, or until the shutdown starts. */
+    void pause(Duration backoff) {
         try {
             boolean stopped = stopSignal.await(backoff.toNanos(), TimeUnit.NANOSECONDS);
             LOG.debug("stopped during the retry delay: {}", stopped);
         } catch (InterruptedException e) {
             LOG.debug("the retry delay was interrupted");
         }
-        return true;
+    }
+
+    private static void logStackTrace(QueueDelivery kanban, Throwable failure) {
+        KanbanLogLine.withIds(LOG.atError(), kanban.trail())
+                .setCause(failure)
+                .log(
+                        HandlerFailures.STACK_TRACE_PREFIX + "{} of flow {}",
+                        kanban.trail().id(),
+                        kanban.trail().flow());
     }
 }

@@ -37,6 +37,32 @@ class HandlerFailuresTest {
                 .endsWith("x ... at Watch.run(A.java:7)");
     }
 
+    @Test
+    void namesTheRootCauseAndItsLine() {
+        Throwable root = thrownThrough("locked", "org.postgresql.Driver", "shop.Table", "shop.Stock");
+        Throwable failure = thrownThrough("no", "shop.Stock", "io.github.Retry", "shop.Stock$$SpringCGLIB$$0")
+                .initCause(new RuntimeException("between", root));
+
+        assertThat(HandlerFailures.describe(failure, KanbanReceiver.class))
+                .isEqualTo("java.lang.IllegalStateException: no at shop.Stock.run(A.java:7);"
+                        + " caused by java.lang.IllegalStateException: locked at shop.Table.run(A.java:7)");
+    }
+
+    @Test
+    void aFailedCommitNamesTheProxiedMethod() {
+        Throwable failure = thrownThrough("duplicate", "org.hibernate.Session", "shop.Stock$$SpringCGLIB$$0");
+
+        assertThat(HandlerFailures.describe(failure, KanbanReceiver.class)).contains(" at shop.Stock$$");
+    }
+
+    @Test
+    void hintsNameTheSettingThatHelps() {
+        assertThat(HandlerFailures.hint(new RuntimeException(new java.net.ConnectException())))
+                .contains("java.net.ConnectException", "aion.microservice.outage-exceptions");
+        assertThat(HandlerFailures.hint(new OutOfMemoryError())).contains("-Xmx", "JAVA_HEAP");
+        assertThat(HandlerFailures.hint(new IllegalStateException())).isEmpty();
+    }
+
     private static Throwable thrownThrough(String message, String... classes) {
         Throwable failure = new IllegalStateException(message);
         failure.setStackTrace(Stream.of(classes)

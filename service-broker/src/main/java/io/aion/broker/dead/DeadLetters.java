@@ -3,6 +3,7 @@ package io.aion.broker.dead;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.ManualAction;
+import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -40,6 +41,7 @@ public final class DeadLetters implements AutoCloseable {
     private final ParkedResender resender;
     private final Supplier<Set<String>> otherVirtualHosts;
     private final UnaryOperator<String> masker;
+    private final Supplier<ServicesFile> services;
     private final Map<ParkedQueue, HeldQueue> queues = new LinkedHashMap<>();
 
     /**
@@ -47,12 +49,14 @@ public final class DeadLetters implements AutoCloseable {
      *
      * @param otherVirtualHosts supplies the other virtual hosts in which AION currently has a {@code dead} queue
      * @param masker masks the secrets in a reason
+     * @param services supplies the services.yml in effect
      */
     public DeadLetters(
             BrokerAddress address,
             DeadLetterSettings settings,
             Supplier<Set<String>> otherVirtualHosts,
             UnaryOperator<String> masker,
+            Supplier<ServicesFile> services,
             Clock clock) {
         this.connections = new ParkedConnections(address, settings.confirmTimeout());
         this.settings = settings;
@@ -60,6 +64,7 @@ public final class DeadLetters implements AutoCloseable {
         this.ownVirtualHost = address.virtualHost();
         this.otherVirtualHosts = otherVirtualHosts;
         this.masker = masker;
+        this.services = services;
         this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
         this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
         add(new ParkedQueue(ownVirtualHost, Names.DEAD));
@@ -83,8 +88,8 @@ public final class DeadLetters implements AutoCloseable {
         for (ParkedQueue source : refreshQueues()) {
             if (source.name().equals(queue)) {
                 fetch(source)
-                        .forEach(heldMessage ->
-                                parked.add(ParkedReader.read(source.virtualHost(), queue, heldMessage, masker, clock)));
+                        .forEach(heldMessage -> parked.add(
+                                ParkedReader.read(source.virtualHost(), queue, heldMessage, masker, services, clock)));
             }
         }
         return parked;
@@ -98,7 +103,7 @@ public final class DeadLetters implements AutoCloseable {
     /** Finds a parked kanban in any of the queues. */
     public synchronized Optional<ParkedKanban> get(String id) throws IOException {
         return find(id).map(located -> ParkedReader.read(
-                located.queue().virtualHost(), located.queue().name(), located.heldMessage(), masker, clock));
+                located.queue().virtualHost(), located.queue().name(), located.heldMessage(), masker, services, clock));
     }
 
     /**

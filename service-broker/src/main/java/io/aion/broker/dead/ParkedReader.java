@@ -8,12 +8,14 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
 import io.aion.topology.OutputRoutingKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class ParkedReader {
             String queue,
             HeldQueue.HeldMessage heldMessage,
             UnaryOperator<String> masker,
+            Supplier<ServicesFile> services,
             Clock clock) {
         AMQP.BasicProperties properties = heldMessage.message().getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
@@ -47,7 +50,7 @@ final class ParkedReader {
         } catch (BadKanban e) {
             decodeError = String.valueOf(e.getMessage());
         }
-        String reason = isUnrouted ? unroutedReason(envelope) : failure.reason();
+        String reason = isUnrouted ? unroutedReason(envelope, services.get()) : failure.reason();
         return new ParkedKanban(
                 heldMessage.id(),
                 virtualHost,
@@ -70,7 +73,7 @@ final class ParkedReader {
      * Explains why a message had no route. An "after" exchange takes a microservice's output, and a "before" exchange
      * its input. The instance number 0 stands for a routing key that can't be parsed.
      */
-    private static String unroutedReason(Envelope envelope) {
+    private static String unroutedReason(Envelope envelope, ServicesFile services) {
         String route = envelope.getRoutingKey() + " of " + envelope.getExchange();
         OutputRoutingKey key = OutputRoutingKey.parse(envelope.getRoutingKey()).orElse(new OutputRoutingKey("", 0, ""));
         if (key.number() == 0 && envelope.getExchange().startsWith(Names.AFTER_PREFIX)) {
@@ -82,8 +85,15 @@ final class ParkedReader {
                     + " is empty, but must be the number of an instance, such as 1";
         }
         String device = key.device();
+        String knownKeys = services.microservices().values().stream()
+                .filter(service -> Names.afterExchange(service.name()).equals(envelope.getExchange())
+                        && !service.nextService().isEmpty())
+                .map(service -> ". The keys under nextService of " + service.name() + " are now: "
+                        + String.join(", ", service.nextService().keySet()))
+                .findFirst()
+                .orElse("");
         return device.isEmpty()
-                ? "no next service for " + route
+                ? "no next service for " + route + knownKeys
                 : "nextDeviceName '" + device + "' is not another device in services.yml: " + route;
     }
 }

@@ -11,6 +11,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ServicesFile;
 import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
 import io.aion.spring.erase.Person;
@@ -52,6 +53,7 @@ class ParkedErasureTest {
                         new DeadLetterSettings(3, 1_000_000, Duration.ofSeconds(20)),
                         Set::of,
                         reason -> reason,
+                        ServicesFile::empty,
                         Clock.systemUTC())) {
             channel.confirmSelect();
             for (String queue : List.of(Names.DEAD, Names.UNROUTED)) {

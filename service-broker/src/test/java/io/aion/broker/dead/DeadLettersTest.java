@@ -14,6 +14,8 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -41,6 +43,7 @@ class DeadLettersTest {
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final AtomicReference<Set<String>> others = new AtomicReference<>(Set.of());
+    private ServicesFile services = ServicesFile.empty();
     private final DeadLetters letters = letters(100);
     private Connection connection;
     private Channel channel;
@@ -55,6 +58,7 @@ class DeadLettersTest {
                 new DeadLetterSettings(held, bytes, Duration.ofSeconds(20)),
                 others::get,
                 reason -> reason,
+                () -> services,
                 Clock.systemUTC());
     }
 
@@ -204,6 +208,20 @@ class DeadLettersTest {
                         .getEnvelope()
                         .getRoutingKey())
                 .isEqualTo(key);
+    }
+
+    @Test
+    void anUnroutedKanbanListsTheKeysOfItsSender() throws Exception {
+        services = ServicesParser.parse("""
+                microservices:
+                  watch: {nextService: {alert: [{name: mail}], done: []}}
+                  mail: {}
+                """.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow();
+        channel.basicPublish("after.watch", "alrt.1", properties("typo", Map.of()), body());
+        await().until(() -> !letters.list("unrouted").isEmpty());
+        assertThat(letters.list("unrouted").getFirst().reason()).contains("alrt", "alert, done");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.ManualAction;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ServicesFile;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -51,6 +52,7 @@ class QueueEmptierTest {
             new DeadLetterSettings(200, 1_000_000, Duration.ofSeconds(20)),
             Set::of,
             reason -> reason,
+            ServicesFile::empty,
             CLOCK);
     private TopologyReconciler owner;
     private Connection connection;

@@ -40,6 +40,13 @@ public final class DeadListCommand extends ShowCommand {
     }
 
     @Override
+    public String note(Json response) {
+        return env().outIsTerminal() && !response.items().isEmpty()
+                ? "For the whole reason and the stack trace, run: aionctl dead show ID"
+                : "";
+    }
+
+    @Override
     public String warning(AionApi api) {
         return fleetResponses.warning();
     }

@@ -31,7 +31,12 @@ final class StoredLogs {
      * @param from the time, in a format that {@code GET /api/logs} accepts
      */
     static List<Json> fetchSince(AionApi api, String service, int instanceNumber, String from, int limit) {
-        String path = requestPath(service, instanceNumber) + "&from=" + AionApi.urlEncode(validateTime(from));
+        return fetch(
+                api, requestPath(service, instanceNumber) + "&from=" + AionApi.urlEncode(validateTime(from)), limit);
+    }
+
+    /** Returns the newest lines that a search finds, at most {@code limit}, oldest first. */
+    static List<Json> fetch(AionApi api, String path, int limit) {
         List<Json> lines = new ArrayList<>();
         String pageParameter = "";
         while (lines.size() < limit) {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -25,14 +25,16 @@ record Jackson2Adapter(ObjectMapper mapper) implements MetadataMapper.JacksonAda
                     .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .readValue(json);
         } catch (JsonMappingException e) {
-            throw MetadataMapper.mismatchError(
+            throw new MetadataMapper.MismatchException(
                     e.getPath().stream()
-                            .map(step -> step.getIndex() < 0 ? "." + step.getFieldName() : "[" + step.getIndex() + "]")
-                            .collect(Collectors.joining()),
+                            .map(step -> step.getIndex() < 0
+                                    ? (Object) String.valueOf(step.getFieldName())
+                                    : (Object) step.getIndex())
+                            .toList(),
                     e instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null,
                     e.getOriginalMessage());
         } catch (IOException e) {
-            throw MetadataMapper.mismatchError("", null, e.getMessage());
+            throw new MetadataMapper.MismatchException(List.of(), null, e.getMessage());
         }
     }
 

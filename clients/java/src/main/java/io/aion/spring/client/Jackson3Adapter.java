@@ -1,7 +1,6 @@
 package io.aion.spring.client;
 
 import java.lang.reflect.Type;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.core.JacksonException;
@@ -24,11 +23,12 @@ record Jackson3Adapter(JsonMapper mapper) implements MetadataMapper.JacksonAdapt
                     .with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .readValue(json);
         } catch (JacksonException e) {
-            throw MetadataMapper.mismatchError(
+            throw new MetadataMapper.MismatchException(
                     e.getPath().stream()
-                            .map(step ->
-                                    step.getIndex() < 0 ? "." + step.getPropertyName() : "[" + step.getIndex() + "]")
-                            .collect(Collectors.joining()),
+                            .map(step -> step.getIndex() < 0
+                                    ? (Object) String.valueOf(step.getPropertyName())
+                                    : (Object) step.getIndex())
+                            .toList(),
                     e instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null,
                     e.getOriginalMessage());
         }

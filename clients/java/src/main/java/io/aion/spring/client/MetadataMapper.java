@@ -8,6 +8,7 @@ import io.aion.messaging.KanbanRefused;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class MetadataMapper {
     /** Abstracts over Jackson 2 (Spring Boot 3) and Jackson 3 (Spring Boot 4). */
     interface JacksonAdapter {
         /**
-         * Reads JSON as the given type. Throws {@link GiveUp}, naming the field, if a value does not fit its type. For
+         * Reads JSON as the given type. Throws {@link MismatchException} if a value does not fit its type. For
          * example, 1.5 does not fit an {@code int}.
          */
         Object read(byte[] json, Type type);
@@ -29,6 +30,23 @@ final class MetadataMapper {
         /** Converts a value to maps, lists and simple values. */
         @Nullable
         Object write(Object value);
+    }
+
+    /** Reports a JSON value that does not fit its Java type. */
+    static final class MismatchException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** The field names and list indexes that lead to the value. */
+        private final transient List<?> path;
+
+        private final @Nullable Class<?> expectedType;
+
+        MismatchException(List<?> path, @Nullable Class<?> expectedType, @Nullable String detail) {
+            super(detail);
+            this.path = path;
+            this.expectedType = expectedType;
+        }
     }
 
     /**
@@ -51,11 +69,21 @@ final class MetadataMapper {
 
     /** Converts metadata to the given type. Throws {@link GiveUp} if it does not fit. */
     Object read(Map<String, @Nullable Object> metadata, Type type) {
+        return read(metadata, type, "the kanban's metadata do not match the listener's parameter");
+    }
+
+    /** Converts a JSON value to the given type. If it does not fit, throws {@link GiveUp} with the problem and the field. */
+    Object read(Object value, Type type, String problem) {
         try {
-            return jackson.get().read(toJson(metadata), type);
-        } catch (GiveUp e) {
-            // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with 5 instead of 5.0.
-            return jackson.get().read(toJson(JsonValues.mapLeaves(metadata, MetadataMapper::toLongIfWhole)), type);
+            return jackson.get().read(toJson(value), type);
+        } catch (MismatchException first) {
+            try {
+                // Some languages write an integer as 5.0, which Jackson rejects for an int. Retry with 5 instead of
+                // 5.0.
+                return jackson.get().read(toJson(JsonValues.mapLeaves(value, MetadataMapper::toLongIfWhole)), type);
+            } catch (MismatchException e) {
+                throw new GiveUp(problem + ": " + describe(e, value));
+            }
         }
     }
 
@@ -67,19 +95,37 @@ final class MetadataMapper {
         return Kanban.of(toMetadata(output));
     }
 
-    /**
-     * Creates the exception that moves a kanban with unsuitable metadata to the dead-letter queue. Avoids Jackson's
-     * message where possible, because it would put the value into the logs.
-     *
-     * @param fieldPath the field's path with a leading dot, or empty
-     * @param detail the explanation to use if the expected type is unknown
-     */
-    static GiveUp mismatchError(String fieldPath, @Nullable Class<?> expectedType, @Nullable String detail) {
-        return new GiveUp("the kanban's metadata do not match the listener's parameter: "
-                + (fieldPath.isEmpty() ? "" : fieldPath.substring(1) + " ")
-                + (expectedType == null
-                        ? "can't be read: " + detail
-                        : "is not a valid " + expectedType.getSimpleName()));
+    /** Converts a value for the state. A decimal becomes a string, because the state would read it back as a double. */
+    @Nullable
+    Object toStateValue(@Nullable Object value) {
+        return value == null
+                ? null
+                : JsonValues.mapLeaves(
+                        jackson.get().write(value),
+                        leaf -> leaf instanceof BigDecimal ? leaf.toString() : keepPrecision(leaf));
+    }
+
+    /** Says which field does not fit. Avoids Jackson's message where possible, because it would log the value. */
+    private static String describe(MismatchException mismatch, Object root) {
+        StringBuilder path = new StringBuilder();
+        Object value = root;
+        boolean isMissing = false;
+        for (Object step : mismatch.path) {
+            path.append(step instanceof Integer ? "[" + step + "]" : (path.isEmpty() ? "" : ".") + step);
+            if (value instanceof Map<?, ?> members) {
+                isMissing = !members.containsKey(step);
+                value = members.get(step);
+            } else if (value instanceof List<?> items && step instanceof Integer index && index < items.size()) {
+                value = items.get(index);
+            }
+        }
+        String field = path.isEmpty() ? "the value" : path.toString();
+        if (value == null) {
+            return field + (isMissing ? " is missing" : " is null");
+        }
+        return mismatch.expectedType == null
+                ? field + " can't be read: " + mismatch.getMessage()
+                : field + " is not a valid " + mismatch.expectedType.getSimpleName();
     }
 
     @SuppressWarnings("unchecked") // the keys of a JSON object are strings
