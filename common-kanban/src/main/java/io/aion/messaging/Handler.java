@@ -10,7 +10,7 @@ public interface Handler {
      *
      * <p>If this method throws, it is called again after a pause. After the last attempt, the kanban moves to the
      * dead-letter queue with the exception as the reason. {@link GiveUp}, {@link KanbanRefused} and {@code PayloadGone}
-     * move the kanban there without a retry.
+     * move the kanban there without a retry. After an {@link OutageException}, the calls continue without a limit.
      *
      * <p>A handled kanban may be delivered again after a restart. {@link Work#repeated()} is then true, and the outputs
      * get the same IDs as before.

@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  * handler's timers is due. Calls are never concurrent.
  *
  * <p>If the handler throws, the receiver calls it again. The kanban is not requeued, because that would break the
- * order. After the last attempt, the kanban moves to the dead-letter queue with the reason.
+ * order. After the last attempt, the kanban moves to the dead-letter queue with the reason. An outage of the
+ * handler's remote system does not count as a failed attempt.
  *
  * <p>The handler's stored values and timers form its {@link DurableState}. Changes to that state are committed together
  * with the outputs, so after a crash the receiver resends those outputs instead of calling the handler again.
@@ -48,6 +49,10 @@ public final class KanbanReceiver implements AutoCloseable {
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(2);
     /** How long a timer is delayed, so that an earlier kanban that is still in transit comes first. */
     private static final Duration TIMER_DELAY = Duration.ofSeconds(1);
+
+    private static final Duration FIRST_OUTAGE_PAUSE = Duration.ofMillis(100);
+    /** The longest delay until the end of an outage is noticed. */
+    private static final Duration LONGEST_OUTAGE_PAUSE = Duration.ofSeconds(5);
 
     private static final long TIMER_POLL_INTERVAL_MILLIS = 200;
 
@@ -65,6 +70,7 @@ public final class KanbanReceiver implements AutoCloseable {
     private final OutputPublisher publisher;
     private final HandlerRetries retries;
     private final ProgressSender progressSender;
+    private final OutageReporter outage;
     private final CrashMarks crashMarks;
     private final DurableState state;
     private final KanbanReader reader;
@@ -92,6 +98,7 @@ public final class KanbanReceiver implements AutoCloseable {
         this.clock = clock;
         outputRouter = new KanbanOutputs(settings);
         progressSender = new ProgressSender(sender.sender(), settings);
+        outage = new OutageReporter(progressSender);
         crashMarks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
         publisher = new OutputPublisher(
@@ -170,21 +177,28 @@ public final class KanbanReceiver implements AutoCloseable {
             // Remove the crash mark: a kill during the shutdown must not count against this kanban.
             crashMarks.removeMark(current.trail().id());
         }
+        // An attempt during an outage is probably blocked on the unreachable system, so do not wait for its timeout.
+        outage.ifActive(this::interruptHandler);
         long startNanos = System.nanoTime();
         reader.close();
         // Also wait for a timer call, which the reader does not track.
         handlerLock.awaitUnlocked(settings.reader().stopWait().minusNanos(System.nanoTime() - startNanos));
+        if (interruptHandler() && !handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
+            LOG.warn(
+                    "the handler of {} did not stop when it was interrupted at shutdown. RabbitMQ will redeliver the kanban that it was handling",
+                    instanceName());
+        }
+        state.sync();
+    }
+
+    /** Interrupts the handler, and returns whether it was running. */
+    private boolean interruptHandler() {
         Thread handlerThread = handlerLock.owner();
         if (handlerThread != null) {
             handlerInterrupted = true;
             handlerThread.interrupt();
-            if (!handlerLock.awaitUnlocked(INTERRUPT_TIMEOUT)) {
-                LOG.warn(
-                        "the handler of {} did not stop when it was interrupted at shutdown. RabbitMQ will redeliver the kanban that it was handling",
-                        instanceName());
-            }
         }
-        state.sync();
+        return handlerThread != null;
     }
 
     /**
@@ -283,6 +297,8 @@ public final class KanbanReceiver implements AutoCloseable {
      */
     private void handle(QueueDelivery kanban) {
         Backoff backoff = new Backoff(settings.firstPause(), settings.longestPause(), 2);
+        Backoff outageBackoff = new Backoff(FIRST_OUTAGE_PAUSE, LONGEST_OUTAGE_PAUSE, 2);
+        int failures = 0;
         for (int attempt = 1; !isStopping(); attempt++) {
             HandlerAttempt work = new HandlerAttempt(
                     kanban,
@@ -296,6 +312,7 @@ public final class KanbanReceiver implements AutoCloseable {
             long startMicros = Micros.now(clock);
             try {
                 handler.handle(work);
+                outage.end();
                 if (!handlerInterrupted) {
                     // A handler that interrupts its own thread must not stop the sending of its outputs.
                     boolean unused = Thread.interrupted();
@@ -308,11 +325,24 @@ public final class KanbanReceiver implements AutoCloseable {
                 }
             } catch (Throwable failure) {
                 // Catch errors too, so that a kanban that overflows the stack is not redelivered forever.
-                if (!isStopping() && !retries.retryOrDeadLetter(kanban, attempt, failure, backoff.next())) {
+                if (isStopping()) {
+                    break;
+                }
+                String outageReason = OutageReporter.reasonOf(failure).orElse(null);
+                if (outageReason != null) {
+                    // A kill or a power cut during the wait must not count against this kanban.
+                    crashMarks.removeMark(kanban.trail().id());
+                    outage.report(kanban.trail(), outageReason, failure);
+                    retries.pause(outageBackoff.next());
+                    continue;
+                }
+                outage.end();
+                if (!retries.retryOrDeadLetter(kanban, ++failures, failure, backoff.next())) {
                     return;
                 }
             }
         }
+        outage.end();
         kanban.requeue();
     }
 

@@ -36,10 +36,18 @@ final class ProgressSender {
         if (now - lastSentNanos < MIN_INTERVAL.toNanos()) {
             return;
         }
-        Progress progress = new Progress(trail.id(), trail.flow(), fractionDone, text);
-        if (sender.trySendNotice(
-                target, settings.service(), settings.number(), Progress.CONTENT_TYPE, progress.write())) {
+        if (trySend(new Progress(trail.id(), trail.flow(), fractionDone, text))) {
             lastSentNanos = now;
         }
+    }
+
+    /** Reports why the handler waits for its remote system. An empty reason ends the outage. */
+    void reportOutage(String reason) throws InterruptedException {
+        trySend(new Progress(Progress.OUTAGE, Progress.OUTAGE, 0, reason));
+    }
+
+    private boolean trySend(Progress progress) throws InterruptedException {
+        return sender.trySendNotice(
+                target, settings.service(), settings.number(), Progress.CONTENT_TYPE, progress.write());
     }
 }

@@ -12,6 +12,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerScene;
 import io.aion.messaging.Handler;
+import io.aion.messaging.OutageException;
 import io.aion.messaging.Progress;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +155,51 @@ class KanbanReceiverTest extends ServiceScene {
             assertThat(calls).hasValue(2);
         }
         assertThat(scene.host.countMessages(finished)).isZero();
+    }
+
+    @Test
+    void kanbanWaitInOrderDuringAnOutage() throws Exception {
+        soon().until(() -> sender.stats().connects() > 0);
+        scene.fill(queue, 0, 3);
+        try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
+            work.finish(work.kanban());
+            if (BrokerScene.number(work.kanban()) == 1 && work.attempt() <= SETTINGS.attempts() + 1) {
+                throw new IllegalStateException("wrapped", new OutageException("the ERP is unreachable"));
+            }
+        })) {
+            soon().until(() -> receiver.stats().handled() == 3);
+        }
+        Map<Boolean, List<GetResponse>> byIsReport = scene.drain(finished).stream()
+                .collect(Collectors.partitioningBy(
+                        m -> Names.isProgressKey(m.getEnvelope().getRoutingKey())));
+        assertThat(BrokerScene.numbers(byIsReport.getOrDefault(false, List.of())))
+                .containsExactly(0L, 1L, 2L);
+        assertThat(byIsReport.getOrDefault(true, List.of()).stream().map(m -> Progress.read(m.getBody())))
+                .allMatch(report -> report.kanban().equals(Progress.OUTAGE))
+                .extracting(Progress::text)
+                .startsWith("the ERP is unreachable")
+                .endsWith("");
+        assertThat(scene.host.countMessages(Names.DEAD)).isZero();
+    }
+
+    @Test
+    void aStopEndsABlockedAttemptOfAnOutageAndKeepsTheKanban() throws Exception {
+        scene.fill(queue, 0, 1);
+        CountDownLatch blocked = new CountDownLatch(1);
+        KanbanReceiver receiver = receiver(SETTINGS, work -> {
+            if (work.attempt() > 1) {
+                blocked.countDown();
+                new CountDownLatch(1).await();
+            }
+            throw new OutageException("the ERP is unreachable");
+        });
+        assertThat(blocked.await(20, TimeUnit.SECONDS)).isTrue();
+        long start = System.nanoTime();
+        receiver.close();
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isLessThan(SETTINGS.reader().stopWait());
+        soon().until(() -> scene.host.countMessages(queue) == 1);
+        assertThat(scene.host.countMessages(Names.DEAD)).isZero();
     }
 
     /** Good, bad, good. */

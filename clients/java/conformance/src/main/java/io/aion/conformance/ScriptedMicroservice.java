@@ -8,6 +8,7 @@ import io.aion.client.StaticKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.TraceContext;
 import io.aion.messaging.GiveUp;
+import io.aion.messaging.OutageException;
 import io.aion.messaging.Work;
 import io.aion.spring.client.KanbanListener;
 import java.io.IOException;
@@ -167,7 +168,10 @@ public class ScriptedMicroservice {
 
     private static void fail(Map<?, ?> act, Work work) {
         if (!(act.get("attempts") instanceof Number attempts) || work.attempt() <= attempts.intValue()) {
-            throw new IllegalStateException(text(act, "fail"));
+            throw act.containsKey("outage")
+                    ? new OutageException(text(act, "fail"))
+                    : new IllegalStateException(
+                            text(act, "fail"), act.containsKey("cause") ? new IOException(text(act, "cause")) : null);
         }
     }
 
