@@ -189,6 +189,11 @@ public record InstanceEnvironment(
         return home.resolve("Data").resolve(folderName());
     }
 
+    /** Creates the data folder if possible. A failure is ignored, because most handlers write no files. */
+    void createDataPath() {
+        boolean unused = dataPath().toFile().mkdirs();
+    }
+
     /** Returns the name of this instance's data folder. */
     String folderName() {
         return service + "_" + number;

@@ -86,6 +86,7 @@ public final class MicroserviceClient implements AutoCloseable {
         this.environment = environment;
         this.clock = clock;
         String instanceName = Names.instanceName(environment.service(), environment.number());
+        environment.createDataPath();
         cache = Cache.at(environment.cache());
         payloads = new Payloads(environment.folderName(), environment.home(), cache, environment.cache(), clock);
         sendConnection = connectionOpener.apply(environment.broker(), instanceName + " send");
@@ -210,8 +211,12 @@ public final class MicroserviceClient implements AutoCloseable {
     }
 
     /** Adds the {@code kanban} and {@code flow} IDs to the logging context while the handler runs. */
-    private static Handler withLogContext(Handler handler) {
+    private Handler withLogContext(Handler handler) {
         return work -> {
+            if (work.attempt() > 1) {
+                // The folder may have been deleted. A first attempt does not check, to save a system call per kanban.
+                environment.createDataPath();
+            }
             MDC.put("kanban", work.trail().id());
             MDC.put("flow", work.trail().flow());
             try {

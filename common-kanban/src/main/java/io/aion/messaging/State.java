@@ -23,6 +23,31 @@ public interface State {
      */
     void set(String name, @Nullable Object value);
 
+    /**
+     * Returns the value as the given type, or null if it is absent. The application's Jackson converts it.
+     *
+     * @throws GiveUp if the value does not fit the type
+     * @throws UnsupportedOperationException outside a {@code @KanbanListener}
+     */
+    default <T> @Nullable T read(String name, Class<T> type) {
+        throw new UnsupportedOperationException("State.read works only in a @KanbanListener; use State.get");
+    }
+
+    /** Like {@link #read(String, Class)}, but returns the fallback if the value is absent or null. */
+    default <T> T read(String name, Class<T> type, T fallback) {
+        T value = read(name, type);
+        return value == null ? fallback : value;
+    }
+
+    /**
+     * Like {@link #set}, but the application's Jackson converts the value, so that {@code read} restores it.
+     *
+     * @throws UnsupportedOperationException outside a {@code @KanbanListener}
+     */
+    default void write(String name, @Nullable Object value) {
+        throw new UnsupportedOperationException("State.write works only in a @KanbanListener; use State.set");
+    }
+
     /** Removes the entry, if there is one. */
     void delete(String name);
 

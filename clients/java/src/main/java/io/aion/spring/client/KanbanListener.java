@@ -7,8 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the bean method that handles this microservice's kanban. An application can have only one such method, because
- * an instance has one queue.
+ * Marks a bean method that handles this microservice's kanban. With several such methods, each kanban goes to the most
+ * specific one that matches its {@link #connectionKey} and {@link #sender}. A kanban that matches none is dead-lettered.
+ * Both attributes may contain placeholders, such as {@code ${shop.name}}.
+ * A timer goes to the method that set it. Calls are never concurrent, because an instance has one queue.
  *
  * <pre>{@code
  * @KanbanListener
@@ -30,4 +32,11 @@ import java.lang.annotation.Target;
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface KanbanListener {}
+public @interface KanbanListener {
+
+    /** The connection key of the kanban to handle; empty for any. A kanban without a key has {@code default}. */
+    String connectionKey() default "";
+
+    /** The name of the microservice whose kanban to handle; empty for any. */
+    String sender() default "";
+}

@@ -2,9 +2,14 @@ package io.aion.spring.client;
 
 import io.aion.client.testing.Handling;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.Trail;
 import io.aion.messaging.Handler;
+import io.aion.messaging.Work;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.aop.support.AopUtils;
 
 /** A bean that lets a {@code @SpringBootTest} call the {@link KanbanListener} as AION does, without a server. */
 public final class KanbanTester {
@@ -27,8 +32,21 @@ public final class KanbanTester {
         return Handling.of(sendHook.mapper().toKanban(input)).by(listener());
     }
 
+    /** Like {@link #hand}, for an input from the named microservice. */
+    public Handling handFrom(String sender, Object input) {
+        return Handling.of(sendHook.mapper().toKanban(input)).by(work -> {
+            Trail trail = Trail.first(work.trail().id(), sender, 1, 0);
+            InvocationHandler withSender =
+                    (proxy, method, args) -> method.getName().equals("trail")
+                            ? trail
+                            : AopUtils.invokeJoinpointUsingReflection(work, method, args);
+            listener().handle((Work)
+                    Proxy.newProxyInstance(Work.class.getClassLoader(), new Class<?>[] {Work.class}, withSender));
+        });
+    }
+
     /**
-     * Returns the listener as a handler. Use it with {@link Handling} to test payloads, or with a {@code Simulation} to
+     * Returns the listeners as a handler. Use it with {@link Handling} to test payloads, or with a {@code Simulation} to
      * test state and timers.
      */
     public Handler listener() {

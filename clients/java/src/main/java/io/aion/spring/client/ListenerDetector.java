@@ -1,5 +1,6 @@
 package io.aion.spring.client;
 
+import io.aion.messaging.Handler;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -16,14 +17,14 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils.MethodFilter;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Finds the {@link KanbanListener} method as beans are created. */
+/** Finds the {@link KanbanListener} methods as beans are created. */
 final class ListenerDetector implements BeanPostProcessor {
 
     private record ListenerCandidate(String beanName, Object bean, Method method) {}
 
     private final List<ListenerCandidate> candidates = new CopyOnWriteArrayList<>();
     private final ConfigurableListableBeanFactory beans;
-    private final Supplier<Optional<ListenerMethod>> listener = SingletonSupplier.of(this::findListener);
+    private final Supplier<Optional<Handler>> listener = SingletonSupplier.of(this::findListener);
 
     ListenerDetector(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -44,15 +45,15 @@ final class ListenerDetector implements BeanPostProcessor {
     }
 
     /**
-     * Returns the listener, or an empty optional for a microservice that only sends.
+     * Returns the listeners as one handler, or an empty optional for a microservice that only sends.
      *
-     * @throws IllegalStateException if there is more than one listener
+     * @throws IllegalStateException if a listener is invalid, or two listeners conflict
      */
-    Optional<ListenerMethod> listener() {
+    Optional<Handler> listener() {
         return listener.get();
     }
 
-    private Optional<ListenerMethod> findListener() {
+    private Optional<Handler> findListener() {
         // Instantiate a lazy or scoped listener bean, which nothing else would request.
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = beans.containsSingleton(name) ? null : beans.getType(name, false);
@@ -67,19 +68,13 @@ final class ListenerDetector implements BeanPostProcessor {
                 }
             }
         }
-        if (candidates.size() > 1) {
-            throw new IllegalStateException(
-                    "there are " + candidates.size() + " methods with @KanbanListener: "
-                            + String.join(
-                                    ", ",
-                                    candidates.stream()
-                                            .map(candidate -> ListenerMethod.qualifiedName(candidate.method()))
-                                            .toList())
-                            + ". A microservice can have only one listener. Remove the others, or move them to separate microservices");
-        }
-        return candidates.stream()
-                .findFirst()
-                .map(candidate -> new ListenerMethod(candidate.bean(), candidate.method(), beans));
+        List<ListenerMethod> methods = candidates.stream()
+                .map(candidate -> new ListenerMethod(candidate.bean(), candidate.method(), beans))
+                .toList();
+        return methods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ListenerRouter(
+                        methods, beans.getBean(MicroserviceProperties.class).outageExceptions()));
     }
 
     /** Returns whether no listener method has been recorded for the bean yet. */

@@ -11,7 +11,6 @@ import io.aion.messaging.handling.KanbanOutputs;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +31,7 @@ import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.validation.BeanPropertyBindingResult;
 import org.springframework.validation.Errors;
@@ -51,6 +51,7 @@ final class ListenerMethod implements Handler {
 
     private final Object bean;
     private final Method method;
+    private final ListenerRouter.Selector selector;
     private final MetadataMapper mapper;
     private final KanbanObservations observations;
     private final ReceiverSettings settings;
@@ -69,6 +70,10 @@ final class ListenerMethod implements Handler {
         // If the bean is an interface-based proxy, the target class's method can't be invoked on it.
         method = AopUtils.selectInvocableMethod(declaredMethod, bean.getClass());
         method.setAccessible(true);
+        KanbanListener annotation = Objects.requireNonNull(
+                AnnotatedElementUtils.findMergedAnnotation(declaredMethod, KanbanListener.class));
+        selector = new ListenerRouter.Selector(
+                resolve(annotation.connectionKey(), beans), resolve(annotation.sender(), beans));
         mapper = beans.getBean(SpringSendHook.class).mapper();
         observations = beans.getBean(SpringSendHook.class).observations();
         settings = beans.getBean(MicroserviceClient.class).settings();
@@ -102,7 +107,19 @@ final class ListenerMethod implements Handler {
         }
     }
 
-    static String qualifiedName(Method method) {
+    private static String resolve(String attribute, BeanFactory beans) {
+        return beans.getBean(Environment.class).resolveRequiredPlaceholders(attribute);
+    }
+
+    ListenerRouter.Selector selector() {
+        return selector;
+    }
+
+    String name() {
+        return qualifiedName(method);
+    }
+
+    private static String qualifiedName(Method method) {
         return method.getDeclaringClass().getName() + "." + method.getName();
     }
 
@@ -183,7 +200,9 @@ final class ListenerMethod implements Handler {
         if (parameter.getParameterType() == Kanban.class) {
             return Work::kanban;
         } else if (parameter.getParameterType() == Work.class) {
-            return this::wrapWork;
+            List<String> timerOwner =
+                    selector.equals(ListenerRouter.Selector.ANY) ? List.of() : List.of(name(), selector.text());
+            return work -> ListenerWork.wrap(work, mapper, timerOwner);
         } else if (!canHoldMetadata(parameter.getParameterType())
                 || parameter.getParameterType().getName().startsWith("io.aion.kanban.")) {
             throw new IllegalStateException("@KanbanListener " + qualifiedName(method) + " has a parameter of type "
@@ -225,17 +244,6 @@ final class ListenerMethod implements Handler {
                     .collect(Collectors.joining("; ", "the kanban's metadata are not valid: ", "")));
         }
         return value;
-    }
-
-    /** Wraps the work, so that {@code finish} converts outputs with the application's Jackson mapper. */
-    private Object wrapWork(Work work) {
-        return Proxy.newProxyInstance(
-                Work.class.getClassLoader(), new Class<?>[] {Work.class}, (proxy, workMethod, args) -> {
-                    if (workMethod.getName().equals("finish")) {
-                        args[0] = mapper.toKanban(args[0]);
-                    }
-                    return AopUtils.invokeJoinpointUsingReflection(work, workMethod, args);
-                });
     }
 
     /**

@@ -5,11 +5,13 @@ import io.aion.client.MicroserviceClient;
 import io.aion.messaging.Handler;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.threads.Threads;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
 
 /**
  * Starts the {@link KanbanListener} after all other beans, and stops it before them. Only receiving stops, so requests
@@ -38,7 +40,7 @@ final class MicroserviceLifecycle implements SmartLifecycle {
 
     @Override
     public void start() {
-        Optional<ListenerMethod> listener = listeners.listener();
+        Optional<Handler> listener = listeners.listener();
         running = true;
         // Take the environment from the context, because a test may have replaced the client with a mock.
         if (KanbanAutoConfiguration.isWithoutAion(context.getBean(InstanceEnvironment.class))) {
@@ -52,6 +54,12 @@ final class MicroserviceLifecycle implements SmartLifecycle {
                     "the property {} takes its value from REDIS_HOST or REDIS_PORT, which AION sets to the address of AION's Redis. To connect to a different"
                             + " Redis, use other variable names, such as SPRING_DATA_REDIS_HOST under 'env' in services.yml",
                     property);
+        }
+        List<String> unknownTypes = properties.outageExceptions().stream()
+                .filter(name -> !ClassUtils.isPresent(name, context.getClassLoader()))
+                .toList();
+        if (!unknownTypes.isEmpty()) {
+            LOG.info("these types of aion.microservice.outage-exceptions are not on the class path: {}", unknownTypes);
         }
         listener.ifPresent(this::startReceiving);
         // Keep the JVM alive with a non-daemon thread, because the RabbitMQ client's threads are daemons.

@@ -1,7 +1,9 @@
 package io.aion.spring.client;
 
 import java.time.Duration;
+import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -15,6 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stopWait how long a running listener may continue during shutdown. AION allows 10 s for the whole shutdown
  * @param endWhenIdle for a microservice that AION starts on demand, how long its queue must be empty before the
  *     application exits. Zero keeps it running
+ * @param outageExceptions the class names of the exceptions that mean that a remote system is unreachable. Subclasses
+ *     and causes count too. The kanban then waits without a limit, and is not dead-lettered
  */
 @ConfigurationProperties("aion.microservice")
 public record MicroserviceProperties(
@@ -22,9 +26,21 @@ public record MicroserviceProperties(
         @DefaultValue("100ms") Duration firstPause,
         @DefaultValue("5s") Duration longestPause,
         @DefaultValue("8s") Duration stopWait,
-        @DefaultValue("0s") Duration endWhenIdle) {
+        @DefaultValue("0s") Duration endWhenIdle,
+        @DefaultValue List<String> outageExceptions) {
 
+    /** Creates properties without outage exceptions. */
+    public MicroserviceProperties(
+            int attempts, Duration firstPause, Duration longestPause, Duration stopWait, Duration endWhenIdle) {
+        this(attempts, firstPause, longestPause, stopWait, endWhenIdle, List.of());
+    }
+
+    @ConstructorBinding
     public MicroserviceProperties {
+        // Source code writes a nested class as Outer.Inner, but its name is Outer$Inner.
+        outageExceptions = outageExceptions.stream()
+                .map(name -> name.replaceAll("(\\.\\p{Lu}\\w*)\\.", "$1\\$"))
+                .toList();
         if (attempts < 1) {
             throw new IllegalArgumentException("aion.microservice.attempts must be at least 1, not " + attempts);
         }
