@@ -86,7 +86,6 @@ public final class MicroserviceClient implements AutoCloseable {
         this.environment = environment;
         this.clock = clock;
         String instanceName = Names.instanceName(environment.service(), environment.number());
-        environment.createDataPath();
         cache = Cache.at(environment.cache());
         payloads = new Payloads(environment.folderName(), environment.home(), cache, environment.cache(), clock);
         sendConnection = connectionOpener.apply(environment.broker(), instanceName + " send");
@@ -191,6 +190,7 @@ public final class MicroserviceClient implements AutoCloseable {
         if (receiver != null) {
             throw new IllegalStateException("this client is already receiving; a queue can have only one handler");
         }
+        environment.createDataPath();
         receiver = KanbanReceiver.open(
                 receiveConnection,
                 outputSender,
