@@ -132,6 +132,9 @@
 
   <build>
     <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
       <!-- Where each service finds its own ports. -->
       <resource>
         <directory>../config</directory>

@@ -184,6 +184,20 @@
           </execution>
         </executions>
       </plugin>
+      <!-- status-kanban-exec.jar runs by itself; the plain jar is what all-in-one composes. -->
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <configuration>
+          <classifier>exec</classifier>
+          <mainClass>io.aion.status.StatusKanbanMain</mainClass>
+        </configuration>
+        <executions>
+          <execution>
+            <goals><goal>repackage</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
