@@ -11,6 +11,7 @@ import tomllib
 from pathlib import Path
 
 from plan import Choice, Suite, TimeLimits, plan, rotation_number
+from results import FAILED, LEFT_OUT, PASSED, CommitResults, Result
 
 PROJECT = Path(__file__).resolve().parents[1]
 # CI tests a series of commits at once, but is not told where the series starts. It assumes that a series spans at most this time.
@@ -76,26 +77,56 @@ def stop_process_group(process: subprocess.Popen[bytes]) -> None:
     process.wait()
 
 
-def run_suite(suite: Suite, limits: TimeLimits, budget_start: float, *, required: bool = False) -> tuple[str, str]:
-    """Installs a suite's requirements and runs it. Returns the outcome (`passed`, `FAILED` or `left out`) and an explanation.
+def run_suite(suite: Suite, limits: TimeLimits, budget_start: float, *, required: bool = False) -> Result:
+    """Installs a suite's requirements and runs it.
 
     `budget_start` is when the time budget started. If this machine can't run a `required` suite, the suite fails instead of being left out.
     """
-    unsupported_result = "FAILED" if required else "left out", "this machine can't run it; the reason stands above"
+    unsupported_result = Result(FAILED if required else LEFT_OUT, "this machine can't run it; the reason stands above")
     log(f"{suite.name}: {suite.command}")
     install_code = run([".ci/install", *suite.needs], limits.whole_run - (time.monotonic() - budget_start))
     if install_code == EXIT_UNSUPPORTED_MACHINE:
         return unsupported_result
     if install_code != 0:
-        return "FAILED", "what it needs could not be installed"
+        return Result(FAILED, "what it needs could not be installed")
     start = time.monotonic()
     code = run(["bash", "-c", suite.command], limits.timeout_for(suite, start - budget_start))
-    duration = f"{time.monotonic() - start:.0f} s (planned: {suite.seconds} s)"
+    seconds = round(time.monotonic() - start)
+    duration = f"{seconds} s (planned: {suite.seconds} s)"
     if code == EXIT_SUITE_CANNOT_RUN:
         return unsupported_result
     if code is None:
-        return "FAILED", f"cut off after {duration}"
-    return ("passed", duration) if code == 0 else ("FAILED", f"ended with {code} after {duration}")
+        return Result(FAILED, f"cut off after {duration}", seconds)
+    return Result(PASSED, duration, seconds) if code == 0 else Result(FAILED, f"ended with {code} after {duration}", seconds)
+
+
+def clean_commit() -> str | None:
+    """Returns HEAD, or None if the clone differs from it."""
+    return None if git("status", "--porcelain") else git("rev-parse", "HEAD")
+
+
+def run_named(suites: list[Suite], limits: TimeLimits, *, resume: bool) -> dict[str, Result]:
+    """Runs suites that must all pass, each limited only by its own timeout, and keeps their results for the commit.
+
+    With `resume`, a suite that has already passed on this commit does not run again.
+    """
+    commit = clean_commit()
+    kept = CommitResults(PROJECT / f".run/ci/results/{commit}.json")
+    log(f"results are kept for the commit {commit}" if commit else "results are not kept, because the clone has uncommitted changes")
+    passed = kept.passed() if resume else {}
+    results = {}
+    for suite in suites:
+        if suite.name in passed:
+            log(f"{suite.name}: has already passed on this commit")
+            results[suite.name] = passed[suite.name]
+            continue
+        result = run_suite(suite, limits, time.monotonic(), required=True)
+        if commit and clean_commit() == commit:
+            result = kept.add(suite.name, result)
+        elif commit and resume:
+            result = Result(FAILED, f"the clone no longer equals the commit; the suite {result.outcome} in {result.explanation}", result.seconds)
+        results[suite.name] = result
+    return results
 
 
 def main() -> int:
@@ -105,7 +136,7 @@ def main() -> int:
     limits, suites = TimeLimits(**config["times"]), {name: Suite(name, **fields) for name, fields in config["suites"].items()}
     parser = argparse.ArgumentParser(prog=".ci/run", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=f"runs only these, of: {', '.join(suites)}")
-    parser.add_argument("--all", action="store_true", help="runs every suite, which takes hours")
+    parser.add_argument("--all", action="store_true", help="runs every suite that has not yet passed on this commit, which takes hours")
     parser.add_argument("--plan", action="store_true", help="prints what would run, and runs nothing")
     parser.add_argument("--since", metavar="COMMIT", help="where the changes begin. Default: the last commit 4 hours or more before HEAD")
     args = parser.parse_args()
@@ -119,21 +150,19 @@ def main() -> int:
     if args.plan:
         return 0
 
-    outcomes: dict[str, tuple[str, str]] = {}
-    for suite in (choice.suite for choice in choices if choice.runs):
-        if names:  # explicitly named suites are limited only by their own timeouts
-            outcomes[suite.name] = run_suite(suite, limits, time.monotonic(), required=not args.all)
-        elif limits.fits(suite, time.monotonic() - budget_start):
-            outcomes[suite.name] = run_suite(suite, limits, budget_start)
-        else:
-            outcomes[suite.name] = "left out", "this machine is slower than planned"
-    outcomes |= {choice.suite.name: ("left out", choice.reason) for choice in choices if not choice.runs}
+    chosen = [choice.suite for choice in choices if choice.runs]
+    results = run_named(chosen, limits, resume=args.all) if names else {}
+    for suite in [] if names else chosen:
+        fits = limits.fits(suite, time.monotonic() - budget_start)
+        results[suite.name] = run_suite(suite, limits, budget_start) if fits else Result(LEFT_OUT, "this machine is slower than planned")
+    results |= {choice.suite.name: Result(LEFT_OUT, choice.reason) for choice in choices if not choice.runs}
     log(f"after {time.monotonic() - budget_start:.0f} s. `.ci/run SUITE` runs one alone:")
-    for name, (outcome, explanation) in outcomes.items():
-        log(f"{outcome:10}{name:17}{explanation}")
-    all_outcomes = [outcome for outcome, _ in outcomes.values()]
-    print(f"suites: {all_outcomes.count('passed')} passed, {all_outcomes.count('FAILED')} failed, {all_outcomes.count('left out')} skipped")
-    return int("FAILED" in all_outcomes)
+    for name, result in results.items():
+        log(result.row(name))
+    log(f"all suites together took {sum(result.seconds for result in results.values())} s")
+    outcomes = [result.outcome for result in results.values()]
+    print(f"suites: {outcomes.count(PASSED)} passed, {outcomes.count(FAILED)} failed, {outcomes.count(LEFT_OUT)} skipped")
+    return int(FAILED in outcomes)
 
 
 if __name__ == "__main__":

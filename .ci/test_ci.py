@@ -82,18 +82,22 @@ class Run(unittest.TestCase):
     """On a small project with two commits, a day apart. The second one changes `page`, which also has the turn."""
 
     def run_ci(self, go, page, *arguments):
-        project = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.project = project = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(HERE, project / ".ci")
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
         (project / ".ci/suites.toml").write_text(f"""
             times = {{budget = 500, whole_run = 600, slack = 2}}
             suites.page = {{seconds = 1, paths = ["page"], {page}}}
             suites.go = {{seconds = 1, paths = ["go"], {go}}}""")
+        (project / ".gitignore").write_text(".run/\n")
         for day, file in enumerate(["go", "page"], 1):
             (project / file).touch()
             commit = "git init -q && git add -A && git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm test"
             subprocess.run(commit, shell=True, check=True, cwd=project, env=os.environ | {"GIT_COMMITTER_DATE": f"2026-01-0{day}T12:00:00Z"})
-        done = subprocess.run(["bash", project / ".ci/run", *arguments], capture_output=True, text=True, timeout=300, check=False)
+        return self.run_again(*arguments)
+
+    def run_again(self, *arguments):
+        done = subprocess.run(["bash", self.project / ".ci/run", *arguments], capture_output=True, text=True, timeout=300, check=False)
         return done.returncode, " ".join(done.stdout.split())
 
     def test_it_runs_what_has_changed_and_names_the_rest(self):
@@ -122,3 +126,37 @@ class Run(unittest.TestCase):
             code, said = self.run_ci('command = "true"', page, "page")
             self.assertEqual(code, 1, said)
             self.assertIn("FAILED page this machine can't run it", said)
+
+    def test_the_gate_fails_if_a_suite_did_not_run(self):
+        for page in ('command = "true", needs = ["gpu"]', 'command = "exit 77"'):
+            code, said = self.run_ci('command = "true"', page, "--all")
+            self.assertEqual(code, 1, said)
+            self.assertRegex(said, "FAILED page this machine can't run it.* passed go")
+
+    def test_the_gate_continues_after_an_interruption(self):
+        interrupts_once = 'command = "mkdir .run/interrupted && kill $PPID && sleep 1000; true"'
+        code, said = self.run_ci(interrupts_once, 'command = "mkdir -p .run && echo ran >>.run/page"', "--all")
+        self.assertEqual(code, 143, said)
+        code, said = self.run_again("--all")
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, r"passed page \d+ s .* passed go \d+ s .* 2 passed, 0 failed")
+        self.assertEqual((self.project / ".run/page").read_text(), "ran\n")
+
+    def test_the_gate_shows_that_a_suite_passed_only_the_second_time(self):
+        self.assertEqual(self.run_ci('command = "! mkdir .run/tried"', 'command = "true"', "--all")[0], 1)
+        code, said = self.run_again("--all")
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, "passed go .* earlier failures on this commit: 1")
+
+    def test_results_do_not_count_for_changed_files_or_another_commit(self):
+        self.assertEqual(self.run_ci('command = "test ! -s go"', 'command = "true"', "--all")[0], 0)
+        (self.project / "go").write_text("changed")
+        self.assertEqual(self.run_again("--all")[0], 1)
+        commit = "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qam test"
+        subprocess.run(commit, shell=True, check=True, cwd=self.project)
+        self.assertEqual(self.run_again("--all")[0], 1)
+
+    def test_the_gate_fails_if_the_clone_changes_during_the_run(self):
+        code, said = self.run_ci('command = "echo changed >go"', 'command = "true"', "--all")
+        self.assertEqual(code, 1, said)
+        self.assertIn("FAILED go the clone no longer equals the commit", said)
