@@ -46,7 +46,7 @@ class DescribeAndExplainTest extends CommandTest {
             assertThat(run(command, "sink").out())
                     .containsSubsequence(
                             "received 12 kanban, but reported none as finished", "aionctl dead list", "\"metadata\"")
-                    .doesNotContain("took 3");
+                    .containsOnlyOnce("reported none as finished");
         }
     }
 
