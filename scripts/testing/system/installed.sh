@@ -6,7 +6,10 @@
 #   2  Debian 12: becomes its master                               4  Debian 13: has the last release first
 # shellcheck disable=SC2016,SC2034 # variables of the machines' shells; `m` is for machines.sh
 
-last_release=9444abe7
+# The newest of the recorded releases. A clone that lacks their commits gets a name that matches no commit.
+last_release=$(basename -s .json.xz "$project"/testing/releases/recorded/*.json.xz |
+  git -C "$project" rev-list --no-walk --ignore-missing --abbrev-commit --abbrev=8 --stdin 2>/dev/null | sed -n 1p) || true
+last_release=${last_release:-of-the-last-release}
 
 # Under the names that the manual uses.
 the_machines_get_the_packages() {
