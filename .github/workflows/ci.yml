@@ -17,13 +17,15 @@ jobs:
         with:
           fetch-depth: 0 # .ci/run chooses suites by what has changed
           persist-credentials: false
-      # Two suites need a shared volume or a registry, which a cluster of kind lacks.
+      # Four suites need a shared volume, a registry or a power cut, which a kind cluster does not offer.
       - id: plan
         shell: bash
         run: |
-          suites=$(.ci/run --plan ${NIGHTLY:+--all} ${BASE:+--since "$BASE"} | awk '$2 == "runs" && $3 !~ /^cluster-(git|builds)$/ { print $3 }' | jq -Rnc '[inputs]')
-          echo "suites=$suites" >>"$GITHUB_OUTPUT"
+          planned=$(.ci/run --plan ${NIGHTLY:+--all} ${BASE:+--since "$BASE"} | awk '$2 == "runs" { print $3 }')
+          echo "suites=$(grep -Evx "$NOT_ON_KIND" <<<"$planned" | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+          if left_out=$(grep -Ex "$NOT_ON_KIND" <<<"$planned"); then echo "::notice::Left out, because kind can't run them: ${left_out//$'\n'/ }"; fi
         env:
+          NOT_ON_KIND: cluster-(git|builds|failover|folder)
           BASE: ${{ github.event.pull_request.base.sha }}
           NIGHTLY: ${{ github.event.schedule }}
   suite:
@@ -53,7 +55,7 @@ jobs:
         run: sudo apt-get purge -y 'mysql-server*' && sudo rm -rf /var/lib/mysql
       # As root, it installs what the suite needs. The others expect what the suite `test` builds.
       - run: |
-          as_root() { sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "KUBECONFIG=$RUNNER_TEMP/kubeconfig" AION_INSTALL=yes "$@"; }
+          as_root() { sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "KUBECONFIG=$RUNNER_TEMP/kubeconfig" "AION_CLUSTER=$PWD/scripts/testing/given" AION_INSTALL=yes "$@"; }
           case $SUITE in lint | build | test | newcomer) ;; *) as_root scripts/build --if-needed ;; esac
           as_root .ci/run "$SUITE"
         env:
