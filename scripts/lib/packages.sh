@@ -6,6 +6,8 @@
 . "$project/config/rabbitmq/boot.sh"
 # shellcheck source=SCRIPTDIR/repair.sh
 . "$project/scripts/lib/repair.sh"
+# shellcheck source=SCRIPTDIR/disk-guard.sh
+. "$project/scripts/lib/disk-guard.sh"
 
 # The package's wrappers in /usr/sbin change user and home; those in /usr/lib/rabbitmq/bin do not.
 # AION_PROGRAMS is for tests: where programs are looked for.
@@ -46,7 +48,11 @@ packages_prepare() { packages_usable || fail "RabbitMQ and Redis from packages: 
 
 packages_down() {
   stop "$state/run/redis.pid" 15
+  # The guard also watches RabbitMQ's stop. It may have begun another start meanwhile.
   rabbitmq_package_stop
+  stop "$state/run/disk-guard.pid" 15
+  rabbitmq_package_stop
+  clear_hold
 }
 
 # Erlang drops a SIGTERM that comes early in its start, and RabbitMQ's script passes on only the first one. So Erlang is asked again.
@@ -71,6 +77,13 @@ packages_state() { # rabbitmq|redis
 }
 
 packages_rabbitmq_up() {
+  ensure_disk_guard
+  is_stopped_for_space || rabbitmq_package_boot
+  ! is_stopped_for_space || describe_hold
+}
+
+# Also succeeds if the disk guard interrupts the start.
+rabbitmq_package_boot() {
   if running "$state/run/rabbitmq.pid" && until_true 60 rabbitmq_answers_or_ended && running "$state/run/rabbitmq.pid"; then
     keep rabbitmq "$(rabbitmq_version)"
     good "RabbitMQ $(rabbitmq_version) was already up"
@@ -84,6 +97,7 @@ packages_rabbitmq_up() {
     "stream.listeners.tcp.local = 127.0.0.1:$(port stream)" >"$state/rabbitmq/conf.d/10-instance.conf"
   start_daemon "$state/run/epmd.pid" "$state/log/epmd.log" "$(program epmd)" -address 127.0.0.1 -port "$(port epmd)"
   rabbitmq_package_try || {
+    [ -e "$state/run/rabbitmq.pid" ] || ! is_stopped_for_space || return 0
     local cause
     cause=$(other_rabbitmq)
     # The data of another version are whole: a person can still go back to it.
@@ -91,6 +105,7 @@ packages_rabbitmq_up() {
       fail "RabbitMQ did not start." "$(log_of rabbitmq "$state/log")" ${cause:+"$cause"}
   }
   [ ! -s "$state/run/boot-report" ] || notice repaired.rabbitmq "$(cat "$state/run/boot-report")"
+  repeat_possible_loss
   # RabbitMQ does not sync all that it makes at its first start.
   [ -n "$(kept rabbitmq)" ] || find "$state/rabbitmq" ! -type l -exec sync {} + 2>/dev/null || true
   keep rabbitmq "$(rabbitmq_version)"

@@ -42,7 +42,12 @@ ready_within() {
 }
 is_ready_or_exited() { { ready && was_ready=yes; } || ! running "$state/run/all-in-one.pid"; }
 # shellcheck disable=SC2154 # of the caller
-ready() { http_get "$actuator" "/actuator/health/$health_group" >/dev/null 2>&1; }
+ready() {
+  local group=$health_group
+  # AION must run while the disk guard holds RabbitMQ back, so that it can show the cause and delete files.
+  [ ! -e "$state/run/no-space" ] || group=startup
+  http_get "$actuator" "/actuator/health/$group" >/dev/null 2>&1
+}
 
 # unpack_all_in_one JAVA: extracts the nested jar that Maven builds, because that jar takes a quarter longer to start than extracted jars.
 unpack_all_in_one() {

@@ -25,11 +25,17 @@ write_first() { printf %s "${3:-$(random "$2")}" >"$state/$1" && sync "$state/$1
 # notice NAME TEXT: says it, and leaves it in AION's home, from where AION tells a person. `aion run` has its home in the state, and
 # the service its state in the home.
 notice() {
-  local folder=$state/home/notices
+  local folder
   say "  $2"
-  [ ! -e "$state/../token" ] || folder=$state/../notices
-  [ -d "${folder%/*}" ] || return 0
+  folder=$(notices_folder) || return 0
   { mkdir -p "$folder" && echo "$2" >"$folder/.$1" && mv "$folder/.$1" "$folder/$1"; } || true
+}
+# notices_folder: prints it, and fails if these servers belong to no AION home.
+notices_folder() {
+  local home=$state/home
+  [ ! -e "$state/../token" ] || home=$state/..
+  echo "$home/notices"
+  [ -d "$home" ]
 }
 
 # take_free_ports: for a state that has none yet.

@@ -64,7 +64,8 @@ public final class Notices {
                 .toList();
     }
 
-    private Optional<Notice> read(String name) {
+    /** Returns the notice with this name, or empty if there is none. */
+    public Optional<Notice> read(String name) {
         AtomicFile file = new AtomicFile(folder.resolve(name));
         return file.lastModified().map(modifiedAt -> {
             try {

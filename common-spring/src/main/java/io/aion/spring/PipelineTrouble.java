@@ -70,6 +70,8 @@ public enum PipelineTrouble {
     RESTORED("event", "was restored from a backup", ""),
     DROPPED("event", "did not get all its kanban", ""),
     REROUTED("event", "was rerouted while kanban were in transit", ""),
+    /** The disk filled completely under a RabbitMQ that can then lose confirmed kanban without an error. */
+    MAYBE_LOST("event", "may have lost kanban", ""),
     STATE_LOST("event", "has lost part of its state", ""),
     OTHER("note", "needs attention", ""),
     NONE("ok", "well", "");

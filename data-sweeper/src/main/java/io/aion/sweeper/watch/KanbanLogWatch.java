@@ -52,6 +52,8 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     private final LogReader reader;
     private final LogFollower follower;
     private volatile long caughtUpAt = Long.MIN_VALUE;
+    /** The value of {@link #caughtUpAt} before the connection failed. */
+    private volatile long caughtUpBeforeFailureAt = Long.MIN_VALUE;
     /**
      * When the last entry was read. The initial value is half of Long.MIN_VALUE, so that subtracting it does not
      * overflow.
@@ -112,6 +114,12 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     boolean isCaughtUp() {
         long time = caughtUpAt;
         return time != Long.MIN_VALUE && QueuedKanbanState.monotonicMillis() - time < CAUGHT_UP_TTL_MILLIS;
+    }
+
+    /** Returns whether the reader was caught up that many milliseconds ago, or at any time since. */
+    boolean wasCaughtUpWithin(long millis) {
+        return Math.max(caughtUpAt, caughtUpBeforeFailureAt)
+                > QueuedKanbanState.monotonicMillis() - millis - CAUGHT_UP_TTL_MILLIS;
     }
 
     /** Returns why the log cannot be read, or an empty string. */
@@ -204,6 +212,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
 
     @Override
     public void onFailure() {
+        caughtUpBeforeFailureAt = Math.max(caughtUpAt, caughtUpBeforeFailureAt);
         caughtUpAt = Long.MIN_VALUE;
         logEnd = new LogEnd(Long.MAX_VALUE, 0);
     }

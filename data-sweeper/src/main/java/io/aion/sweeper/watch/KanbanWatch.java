@@ -2,7 +2,9 @@ package io.aion.sweeper.watch;
 
 import io.aion.log.LogReaderFactory;
 import io.aion.messaging.BrokerAddress;
+import io.aion.spring.AionHome;
 import io.aion.spring.ManagementQueues;
+import io.aion.spring.Notices;
 import io.aion.spring.ServicesView;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.waiting.FilesInUse;
@@ -31,8 +33,11 @@ import org.slf4j.LoggerFactory;
 public final class KanbanWatch implements FilesInUse, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(KanbanWatch.class);
+    /** The notice of scripts/lib/disk-guard.sh. Its time is that of the stop. */
+    private static final String STOPPED_FOR_SPACE = "blocked.RabbitMQ";
 
     private final Path home;
+    private final Notices notices;
     private final WatchSettings settings;
     private final Clock clock;
     private final ServicesView servicesView;
@@ -62,6 +67,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
             WatchSettings settings,
             Clock clock) {
         this.home = home;
+        notices = new Notices(new AionHome(home));
         this.settings = settings;
         this.clock = clock;
         servicesView = new ServicesView(servicesFile);
@@ -91,7 +97,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
 
     @Override
     public String uncertaintyReason(long writtenAt) {
-        if (!logWatch.isCaughtUp()) {
+        if (!knowsQueuedKanban()) {
             return "AION can't currently determine which kanban are queued";
         }
         // A file dated in the future was written before the clock was set back, so it may be older than the unseen
@@ -102,6 +108,18 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
                         .isPresent()
                 ? "an older kanban may still be queued and need the file; AION does not know which files that kanban uses"
                 : "";
+    }
+
+    /**
+     * Returns whether the index has all queued kanban. A complete index stays complete while AION keeps RabbitMQ
+     * stopped for lack of disk space, because nobody can send. Otherwise, sweeps and RabbitMQ would wait for each other.
+     */
+    private boolean knowsQueuedKanban() {
+        return logWatch.isCaughtUp()
+                || notices.read(STOPPED_FOR_SPACE)
+                        .filter(stop -> logWatch.wasCaughtUpWithin(
+                                clock.millis() - stop.writtenAt().toEpochMilli()))
+                        .isPresent();
     }
 
     @Override
@@ -116,7 +134,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
 
     @Override
     public String note() {
-        if (!logWatch.isCaughtUp()) {
+        if (!knowsQueuedKanban()) {
             String reason = logWatch.error().isEmpty() ? " yet" : ": " + logWatch.error();
             return "AION can't see which kanban are queued" + reason
                     + ". Your cleanup rules delete no files until AION can check the queues";

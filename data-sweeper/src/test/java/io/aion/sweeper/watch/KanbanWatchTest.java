@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
+import io.aion.spring.AionHome;
+import io.aion.spring.Notices;
 import io.aion.testing.FreePorts;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,8 +82,25 @@ class KanbanWatchTest extends WatchScene {
     }
 
     @Test
+    void aCompleteIndexStaysValidWhileAionKeepsRabbitMqStopped() throws Exception {
+        await().atMost(SOON).until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty());
+        Notices notices = new Notices(new AionHome(home));
+        notices.write("blocked.RabbitMQ", "The disk is almost full.");
+        channel.queueDelete(Names.LOG_STREAM);
+
+        await().during(Duration.ofSeconds(12))
+                .atMost(Duration.ofSeconds(13))
+                .until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty());
+
+        notices.remove("blocked.RabbitMQ");
+        assertThat(watch.uncertaintyReason(CLOCK.millis())).isNotEmpty();
+    }
+
+    @Test
     void withoutRabbitMqNobodyKnows() {
         watch.close();
+        // An index that was never complete does not become so by a stop.
+        new Notices(new AionHome(home)).write("blocked.RabbitMQ", "The disk is almost full.");
         watch = start(new BrokerAddress("amqp://guest:guest@127.0.0.1:" + FreePorts.next() + "/none"));
         await().atMost(SOON).until(() -> watch.note().contains("did not respond"));
         assertThat(watch.uncertaintyReason(CLOCK.millis()))
