@@ -35,6 +35,9 @@ final class GroupTimers {
      */
     private static final long GRACE_PERIOD_MILLIS = 1_000;
 
+    /** How long senders get to publish their buffered kanban after RabbitMQ has blocked them. */
+    private static final long UNBLOCK_WAIT_MILLIS = 2_000;
+
     /**
      * Limits the timers that a rule fires in one call. This keeps the commit of its state short when many windows close
      * at once.
@@ -137,10 +140,18 @@ final class GroupTimers {
         RuleDefinition rule = member.definition;
         long dueAt = context.clock().millis() - LinkedRule.TIMER_SLACK_MILLIS - overdueMillis;
         UpstreamTracker upstream = context.upstream();
-        if (overdueMillis > (rule.has(Trait.RAISES_ALARMS) ? MAX_ALARM_HOLD_MILLIS : MAX_WINDOW_HOLD_MILLIS)) {
+        boolean isAlarm = rule.has(Trait.RAISES_ALARMS);
+        if (isAlarm && overdueMillis > MAX_ALARM_HOLD_MILLIS) {
             return upstream.isQueueDrained(rule.instance());
         }
-        return isClearAfterGracePeriod(rule.instance(), upstream.isUpstreamClear(rule, members.keySet(), dueAt))
+        PublishProbe probe = context.connections().publishProbe;
+        if (!probe.acceptsMessages() || probe.millisSinceBlock() < UNBLOCK_WAIT_MILLIS) {
+            return false;
+        }
+        // A block does not count towards the maximum, because the upstream microservices could not work meanwhile.
+        return (Math.min(overdueMillis, probe.millisSinceBlock()) > MAX_WINDOW_HOLD_MILLIS
+                        || isClearAfterGracePeriod(
+                                rule.instance(), upstream.isUpstreamClear(rule, members.keySet(), dueAt)))
                 && upstream.isQueueDrained(rule.instance())
                 && !context.connections().queueProber.hasJustRecovered();
     }

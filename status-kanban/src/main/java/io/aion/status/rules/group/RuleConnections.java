@@ -13,6 +13,7 @@ public final class RuleConnections implements AutoCloseable {
 
     public final QueueProber queueProber;
 
+    final PublishProbe publishProbe;
     final BrokerConnection sendConnection;
     final BrokerConnection receiveConnection;
     // The total size of all rules' messages that RabbitMQ has not confirmed yet.
@@ -26,6 +27,7 @@ public final class RuleConnections implements AutoCloseable {
         // Use the receiving connection, because RabbitMQ blocks publishing connections when it runs out of memory or
         // disk.
         queueProber = new QueueProber(receiveConnection);
+        publishProbe = new PublishProbe(BrokerConnection.open(address, "rules probe"));
     }
 
     /**
@@ -42,6 +44,7 @@ public final class RuleConnections implements AutoCloseable {
     @Override
     public synchronized void close() {
         queueProber.close();
+        publishProbe.close();
         receiveConnection.close();
         sendConnection.close();
         if (logConnection != null) {
