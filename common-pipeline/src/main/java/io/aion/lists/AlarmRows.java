@@ -61,6 +61,7 @@ final class AlarmRows {
         cells.computeIfPresent("text", (_, text) -> text.replaceFirst("^[a-z]{2}-[A-Z]{2}=", ""));
         cells.computeIfPresent("text", (_, text) -> text.replaceAll("<field ref=[^>]*>", "…"));
         cells.values().removeIf(cell -> cell.matches("(?i)|-|n/a|<(no value|kein wert)>"));
+        cells.computeIfPresent("bit", (_, bit) -> Numerals.plain(bit));
         // Reduces "{::[PLC]faults}" to "faults", and appends the bit number.
         cells.computeIfPresent(
                 "tag",

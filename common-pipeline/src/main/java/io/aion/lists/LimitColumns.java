@@ -79,16 +79,6 @@ final class LimitColumns {
     static final Map<String, Boolean> ENABLED_BY_WORD = indexByWord(Map.of(
             true, "yes y true 1 on x enabled ja wahr ein aktiv 有効 はい ○",
             false, "no n false 0 off disabled nein falsch aus inaktiv 無効 いいえ ×"));
-    /**
-     * The milliseconds per time unit. The space before {@code s} makes the empty string a key too, so that a number
-     * without a unit means seconds.
-     */
-    static final Map<String, Integer> MILLIS_BY_UNIT = indexByWord(Map.of(
-            1, "ms msec ミリ秒",
-            1_000, " s sec seconds sek sekunden 秒",
-            60_000, "m min minutes minuten 分",
-            3_600_000, "h",
-            86_400_000, "d"));
 
     private static final Set<String> KNOWN_HEADERS = indexByWord(HEADERS).keySet();
     private static final Set<String> LIMIT_LIST_HEADERS = HEADERS.entrySet().stream()

@@ -1,9 +1,10 @@
 package io.aion.lists;
 
 import static io.aion.lists.LimitColumns.ENABLED_BY_WORD;
-import static io.aion.lists.LimitColumns.MILLIS_BY_UNIT;
 import static io.aion.lists.LimitColumns.PRIORITY_BY_WORD;
 
+import java.time.Duration;
+import io.aion.services.TimeSpans;
 import io.aion.lists.ListFile.Row;
 import io.aion.rules.Limit;
 import io.aion.rules.LimitTerms;
@@ -32,8 +33,6 @@ final class LimitRow {
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(?:([.,])\\d{1,30})?(?:[Ee][+-]?\\d\\d?)?");
     /** Matches a number such as {@code 1,500}, whose separator may mark either decimals or thousands. */
     private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[+-]?[1-9]\\d{0,2}[.,]\\d{3}");
-
-    private static final Pattern DELAY = Pattern.compile("(\\d{1,6}(?:[.,]\\d\\d?)?) ?(\\p{L}*)");
 
     final List<String> errors = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
@@ -120,7 +119,7 @@ final class LimitRow {
     /** Returns the priority from the column "priority", or else from "class"; empty if neither gives one. */
     private String parsePriority() {
         String cell = cells.getOrDefault("priority", "");
-        String level = format.priorityScale.levelOf(cell);
+        String level = format.priorityScale.levelOf(Numerals.plain(cell));
         if (level == null) {
             leaveOut("the priority '" + cell + "' is not high, medium, low or a number");
         }
@@ -186,6 +185,7 @@ final class LimitRow {
         if (cell == null) {
             return null;
         }
+        cell = Numerals.plain(cell);
         Matcher matcher = NUMBER.matcher(cell);
         if (!matcher.matches()) {
             onInvalid.accept("the " + column + " '" + cell + "' is not a plain number, as in 80 or -0.5");
@@ -214,15 +214,16 @@ final class LimitRow {
 
     /** Returns a delay in milliseconds. A bare number takes its unit from the header, or else means seconds. */
     private long parseDelayMillis(String column) {
-        String rawCell = cells.getOrDefault(column, "0s");
-        String cell = Character.isDigit(rawCell.charAt(rawCell.length() - 1))
-                ? rawCell + format.unitByColumn.get(column)
-                : rawCell;
-        Matcher matcher = DELAY.matcher(cell);
-        if (matcher.matches() && MILLIS_BY_UNIT.get(matcher.group(2)) instanceof Integer millisPerUnit) {
-            return Math.round(Double.parseDouble(matcher.group(1).replace(',', '.')) * millisPerUnit);
+        String cell = Numerals.plain(cells.getOrDefault(column, ""));
+        String unit = format.unitByColumn.getOrDefault(column, "");
+        if (cell.isEmpty()) {
+            return 0;
         }
-        leaveOut("the " + column + " '" + cell + "' is not a duration, as in 500ms, 10s or 5m");
+        if (!AMBIGUOUS_NUMBER.matcher(cell.replaceFirst("\\D+$", "")).matches()
+                && TimeSpans.tryParse(cell, unit.isEmpty() ? "s" : unit).orElse(null) instanceof Duration delay) {
+            return delay.plusNanos(500_000).toMillis();
+        }
+        leaveOut("the " + column + " '" + cell + (cell.matches(".*\\d") ? unit : "") + "' is not a duration, as in 500ms, 10s or 5m");
         return 0;
     }
 

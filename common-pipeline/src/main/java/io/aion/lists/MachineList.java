@@ -80,6 +80,7 @@ public final class MachineList extends ListFile {
     }
 
     private void checkMachine(int line, Map<String, String> row) {
+        row.replaceAll((key, cell) -> key.equals("name") ? cell : Numerals.plain(cell));
         row.putIfAbsent("name", "");
         schemaByColumn.forEach((key, column) -> {
             String cell = row.get(key);

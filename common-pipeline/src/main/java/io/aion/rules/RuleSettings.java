@@ -1,5 +1,6 @@
 package io.aion.rules;
 
+import io.aion.services.TimeSpans;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * settings are not reported, because the schema checks those.
  */
 final class RuleSettings {
-
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})(ms|s|m|h|d)");
 
     final RuleContext context;
 
@@ -116,17 +115,10 @@ final class RuleSettings {
     }
 
     private static long millis(String text) {
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
-            throw new InvalidTextException(0, "is not a length of time", "as in: 500ms, 10s, 5m, 8h or 1d");
-        }
-        ChronoUnit unit = switch (matcher.group(2)) {
-            case "ms" -> ChronoUnit.MILLIS;
-            case "s" -> ChronoUnit.SECONDS;
-            case "m" -> ChronoUnit.MINUTES;
-            case "h" -> ChronoUnit.HOURS;
-            default -> ChronoUnit.DAYS;
-        };
-        return Long.parseLong(matcher.group(1)) * unit.getDuration().toMillis();
+        return TimeSpans.tryParse(text, "")
+                .filter(length -> length.toNanosPart() % 1_000_000 == 0)
+                .orElseThrow(() -> new InvalidTextException(
+                        0, "is not a length of time in whole milliseconds", "as in: 500ms, 1.5s, 5m, 8h or 1d"))
+                .toMillis();
     }
 }

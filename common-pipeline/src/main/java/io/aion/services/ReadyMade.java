@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import java.time.Duration;
 import io.aion.catalog.NullSetting;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
@@ -56,11 +57,26 @@ public record ReadyMade(String name, Map<String, Object> settings) {
      * @param replacements replacements for string values, by the paths of {@link #scalarValues()}
      */
     public String toJson(Map<String, String> replacements) {
+        Map<String, String> texts = new LinkedHashMap<>(replacements);
+        texts.replaceAll(this::simplifyLengthOfTime);
         StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
-            write(json, "", settings, replacements);
+            write(json, "", settings, texts);
         }
         return text.toString();
+    }
+
+    /** Converts a length of time that a program's own pattern refuses to whole seconds, rounded up. */
+    private String simplifyLengthOfTime(String key, String value) {
+        return ReadyMadeCatalog.names().contains(name)
+                        && ReadyMadeCatalog.schema(name).get("properties") instanceof Map<?, ?> properties
+                        && properties.get(key) instanceof Map<?, ?> setting
+                        && setting.containsKey("format")
+                        && setting.get("pattern") instanceof String pattern
+                        && !value.matches(pattern)
+                        && TimeSpans.tryParse(value, "").orElse(null) instanceof Duration length
+                ? length.plusNanos(999_999_999).toSeconds() + "s"
+                : value;
     }
 
     /** Omits the values, which may be secret. */

@@ -14,13 +14,11 @@ public final class TimeParameter {
     public static final String FORMATS = "a time such as 2026-01-31T10:20:30Z (write the + of a UTC offset as %2B),"
             + " or a duration before now such as 90s, 15m, 2h or 7d";
 
-    private static final Pattern RELATIVE_TIME = Pattern.compile("(\\d{1,9})(s|m|h|d)");
-
     private TimeParameter() {}
 
     /** Parses a value, or returns empty if it is invalid. */
     public static Optional<Instant> parse(String value, Instant now) {
-        if (RELATIVE_TIME.matcher(value).matches()) {
+        if (TimeSpans.FORMAT.problem(value).isEmpty()) {
             return Optional.of(now.minus(TimeSpans.parse(value)));
         }
         try {

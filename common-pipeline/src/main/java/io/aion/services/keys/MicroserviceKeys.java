@@ -356,7 +356,7 @@ public final class MicroserviceKeys {
                             "transient"),
                     Key.of(
                             "cycle",
-                            new Text(Cycle.LENGTH_FORMAT),
+                            new Text(TimeSpans.POSITIVE_FORMAT),
                             "none",
                             "the deadline for sending or handling each kanban. AION measures how often it is met",
                             "cycleTime",

@@ -1,5 +1,6 @@
 package io.aion.services.keys;
 
+import io.aion.services.TimeSpans;
 import io.aion.services.TextRule;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
@@ -142,6 +143,10 @@ public record SettingsSchema(Map<?, ?> keywords) {
      */
     public TextRule textRule(String alternative) {
         String pattern = text("pattern", "");
+        if (keywords.containsKey("format")) {
+            // A length of time. Its own pattern describes what the program gets; see ReadyMade#toJson.
+            pattern = (pattern.isEmpty() ? TimeSpans.FORMAT : TimeSpans.POSITIVE_FORMAT).pattern().pattern();
+        }
         return TextRule.of(
                 pattern.isEmpty() ? "[^\\u0000]*" : pattern + alternative,
                 number("maxLength", TextRules.ANY_TEXT.maxLength()),

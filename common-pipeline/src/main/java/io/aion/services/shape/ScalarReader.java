@@ -81,7 +81,7 @@ public final class ScalarReader {
     private Optional<ParsedItem> readDuration(ScalarNode node, WholeNumber shape, String label) {
         FilePosition position = NodeInfo.positionOf(node);
         long unitMillis = shape.unitMillis();
-        long millis = Scalars.parseMillis(node.getValue()).orElse(-1);
+        long millis = TimeSpans.tryParse(node.getValue(), "").map(Duration::toMillis).orElse(-1L);
         if (millis < shape.min() * unitMillis || millis > shape.max() * unitMillis) {
             String range = "from " + formatDuration(shape.min() * unitMillis) + " to "
                     + formatDuration(shape.max() * unitMillis);
@@ -100,7 +100,7 @@ public final class ScalarReader {
     }
 
     private static String formatDuration(long millis) {
-        return millis % 1_000 == 0 ? TimeSpans.format(Duration.ofMillis(millis)) : millis + "ms";
+        return TimeSpans.format(Duration.ofMillis(millis));
     }
 
     Optional<ParsedItem> readText(ScalarNode node, Text text, String label) {

@@ -8,18 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses booleans, integers and durations. Booleans and integers follow YAML 1.1, as in aion-core, AION's predecessor.
+ * Parses booleans and integers. They follow YAML 1.1, as in aion-core, AION's predecessor.
  */
 public final class Scalars {
 
     private static final Pattern FLOAT = Pattern.compile("[-+]?[0-9]+(\\.[0-9]*)?([eE][-+]?[0-9]{1,2})?");
-
-    /**
-     * The format that {@link #parseMillis} accepts, in lower case: a number and a unit, which may be spelled out, as
-     * in {@code 5 minutes}.
-     */
-    public static final Pattern DURATION = Pattern.compile(
-            "([0-9]{1,9}(?:\\.[0-9]{1,9})?) ?(ms|s|m|h|d)(?:(?<=s)ec(?:onds?|s)?|(?<=m)in(?:utes?|s)?|(?<=h)ours?|(?<=d)ays?)?");
 
     private Scalars() {}
 
@@ -61,24 +54,6 @@ public final class Scalars {
         } catch (ArithmeticException | NumberFormatException e) {
             return OptionalLong.empty();
         }
-    }
-
-    /** Parses a duration such as {@code 60s} or {@code 1.5 min}, and returns it in milliseconds. */
-    public static OptionalLong parseMillis(String text) {
-        Matcher duration = DURATION.matcher(text.toLowerCase(Locale.ROOT));
-        if (!duration.matches()) {
-            return OptionalLong.empty();
-        }
-        long unitMillis = switch (duration.group(2)) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            default -> 86_400_000;
-        };
-        return OptionalLong.of(new BigDecimal(duration.group(1))
-                .multiply(BigDecimal.valueOf(unitMillis))
-                .longValue());
     }
 
     /** Returns whether the text is a decimal number, even if it is too large or has a fraction. */

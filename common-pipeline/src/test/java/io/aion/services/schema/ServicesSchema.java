@@ -1,5 +1,6 @@
 package io.aion.services.schema;
 
+import io.aion.services.TimeSpans;
 import io.aion.services.TextRule;
 import io.aion.services.keys.MicroserviceKeys;
 import io.aion.services.keys.ServicesKeys;
@@ -146,7 +147,7 @@ public final class ServicesSchema {
             case WholeNumber whole -> {
                 if (whole.unitMillis() > 0) {
                     types(required ? List.of("integer", "string") : List.of("integer", "string", "null"));
-                    json.writeStringProperty("pattern", "^" + Scalars.DURATION.pattern() + "$");
+                    json.writeStringProperty("pattern", "^" + TimeSpans.REGEX + "$");
                 } else {
                     types(required ? List.of("integer") : List.of("integer", "null"));
                 }

@@ -1,5 +1,6 @@
 package io.aion.ctl.trial.cases;
 
+import io.aion.services.TimeSpans;
 import io.aion.ctl.json.PlainValues;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
@@ -83,12 +84,12 @@ record TestNodeReader(Faults faults) {
         if (node == null) {
             return Duration.ZERO;
         }
-        OptionalLong millis = Scalars.parseMillis(text(node));
-        if (millis.orElse(0) == 0) {
+        long millis = TimeSpans.tryParse(text(node), "").map(Duration::toMillis).orElse(0L);
+        if (millis == 0) {
             reportError(
                     node, "'" + text(node) + "' is not a duration greater than 0", "as in: 100ms, 30s, 10m, 2h or 1d");
         }
-        return Duration.ofMillis(millis.orElse(0));
+        return Duration.ofMillis(millis);
     }
 
     Map<String, @Nullable Object> metadata(@Nullable Node node) {
