@@ -80,7 +80,7 @@ class LogixConnection:
 
 def main() -> None:
     settings, service = load(__file__, LogixSettings), Service()
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), address_parser)
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), address_parser, settings.get("columns"))
 
     def create_link(name: str, machine: LogixSettings) -> Link:
         return link_to(name, plc_name(machine), read, machine, lambda _: LogixConnection(machine))

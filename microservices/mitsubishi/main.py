@@ -47,7 +47,8 @@ class MitsubishiConnection:
 
 def main() -> None:
     settings, service = load(__file__, MitsubishiSettings), Service()
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(address_parser, settings["series"]))
+    dialect = functools.partial(address_parser, settings["series"])
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect, settings.get("columns"))
     write = parse_writables(settings.get("write", {}))
     points = (value_or_unreadable(parse_point, text, settings["series"]) for text in (*read.values(), *(entry.address for entry in write.values())))
     if errors := [point.reason for point in points if isinstance(point, Unreadable)]:

@@ -19,6 +19,7 @@ from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
 from readymade.values import ValueRefusedError, parse_writables
 from tag_list import address_parser
+from tests.address_contract import assert_reads_only_valid_addresses
 from tests.contract import warnings
 from tests.machine_contract import EXTREMES, Machine, MachineContract
 from virtual_plc import FaultPlan, Server
@@ -169,3 +170,7 @@ def test_each_part_triggers_once_with_its_own_number(device):
         device.start("mitsubishi", at(proxy.port) | {"read": {"ready": "M0", "part": "D0"}, "every": 10, "onlyChanges": True})
         assert [device.take_where(lambda values: values["ready"])["part"] for _ in range(6)] == list(range(6))
         device.stop()
+
+
+def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, "Q"), tmp_path)

@@ -110,7 +110,7 @@ def devices_of(settings: ModbusSettings, shared: dict[str, str] | None = None) -
 
 
 def _read_addresses(section: ModbusSettings | UnitSettings) -> dict[str, str]:
-    return addresses_to_read(section.get("read", {}), schema_of(__file__), functools.partial(address_parser, section))
+    return addresses_to_read(section.get("read", {}), schema_of(__file__), functools.partial(address_parser, section), section.get("columns"))
 
 
 def _link(settings: ModbusSettings, devices: Mapping[Unit, Device], label: str) -> Link:

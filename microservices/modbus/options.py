@@ -13,6 +13,8 @@ class UnitSettings(TypedDict):
     # The default byte order, such as CDAB. A is the most significant byte.
     order: NotRequired[str]
     read: NotRequired[dict[str, str] | str]
+    # The header or number of each column in the tag list.
+    columns: NotRequired[dict[str, str]]
     # The Modbus table, such as holding, for the rows of a tag list that name none.
     table: NotRequired[str]
     # The number that a tag list gives to the first address of a table: 0 or 1.

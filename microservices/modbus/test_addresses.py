@@ -57,6 +57,6 @@ def test_the_schema_refuses_what_cannot_work():
 
 
 def test_a_unit_takes_the_same_addresses():
-    apart = dict.fromkeys(("description", "headers", "cells"))  # the outer `read` describes the columns of all tag lists
+    apart = dict.fromkeys(("description", "headers", "cells", "misfit", "needs"))  # the outer `read` describes all tag lists
     for key in ("read", "write"):
         assert KEYS["units"]["items"]["properties"][key] | apart == KEYS[key] | apart

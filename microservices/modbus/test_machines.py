@@ -228,9 +228,9 @@ def test_the_log_counts_what_it_leaves_out(caplog):
     assert caplog.messages[MAX_MESSAGES_PER_PERIOD:] == ["suppressed 3 further log messages about machines; currently unreachable: a", "later"]
 
 
-def listed(tmp_path, text, encoding="utf-8"):
+def listed(tmp_path, text, encoding="utf-8", **settings):
     (tmp_path / "plcs.csv").write_text(text, encoding)
-    machines = machines_of({"machines": str(tmp_path / "plcs.csv"), "port": 502, "unit": 1}, schema_of(__file__))
+    machines = machines_of({"machines": str(tmp_path / "plcs.csv"), "port": 502, "unit": 1, **settings}, schema_of(__file__))
     return {name: (own["host"], own["port"], own["unit"]) for name, own in machines.items()}
 
 
@@ -244,6 +244,12 @@ def listed(tmp_path, text, encoding="utf-8"):
 )
 def test_a_list_is_read_as_people_save_it(tmp_path, text, encoding):
     assert listed(tmp_path, text, encoding) == {"007": ("10.0.0.1", 502, 1), "b": ("plc-2", 503, 7)}
+
+
+def test_a_mapping_names_the_columns_of_the_machines(tmp_path):
+    columns = {"machine": "Line", "host": "Node", "unitId": "Drop", "tag": "Point", "unit": "EU"}
+    assert listed(tmp_path, "Name,Line,Node,Drop\nx,a,10.0.0.1,７", columns=columns) == {"a": ("10.0.0.1", 502, 7)}
+    assert listed(tmp_path, "10.0.0.1;a", columns={"machine": "2", "host": "1"}) == {"a": ("10.0.0.1", 502, 1)}
 
 
 def test_a_wrong_row_is_left_out_with_its_line(tmp_path, caplog):

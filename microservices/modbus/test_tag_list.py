@@ -8,6 +8,7 @@ from addresses import parse_point
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
 from tag_list import STRING_TYPES, TYPE_SYNONYMS, address_parser
+from tests.address_contract import assert_reads_only_valid_addresses
 
 
 @pytest.fixture
@@ -16,7 +17,7 @@ def tags(tmp_path, monkeypatch):
 
     def read(text, encoding="utf-8", **settings):
         (tmp_path / "list.csv").write_bytes(text.encode(encoding))
-        return addresses_to_read("list.csv", schema_of(__file__), functools.partial(address_parser, settings))
+        return addresses_to_read("list.csv", schema_of(__file__), functools.partial(address_parser, settings), settings.get("columns"))
 
     return read
 
@@ -122,3 +123,24 @@ def test_the_linear_scaling_of_kepware_is_exact_and_does_not_clamp(tags, caplog)
 def test_check_knows_each_name_of_a_type():
     form = schema_of(__file__)["read"]["cells"]["type"]
     assert [name for name in (*TYPE_SYNONYMS, *TYPE_SYNONYMS.values(), *STRING_TYPES) if not re.fullmatch(form, name)] == []
+
+
+def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, {}), tmp_path)
+
+
+def test_a_mapping_replaces_built_in_headers(tags):
+    text = 'Meter 3\nName;"Point\nid";REG;Gain;Offset;Type\nx;heat;40 001;１０;-1 200;analog\n'
+    columns = {"tag": "Point id", "address": "reg", "divisor": "Gain", "valueOffset": "5", "type": "", "host": "IP"}
+    assert tags(text, columns=columns) == {"heat": "40001 * 0.1 - 1200"}
+
+
+def test_column_numbers_read_a_list_without_a_header(tags):
+    assert tags("40001,Name,REAL\n40003,b,INT\n", columns={"tag": "2", "address": "1", "type": "3"}) == {"Name": "40001 REAL", "b": "40003 INT"}
+
+
+def test_a_refusal_has_the_headers_and_a_mapping(tags):
+    with pytest.raises(SystemExit, match=r"it has 'Point', 'Reg';.*columns: \{tag: HEADER, address: HEADER\}"):
+        tags("Point,Reg\nheat,40001\n")
+    with pytest.raises(SystemExit, match="such as 'Kind'"):
+        tags("Name,Address\nheat,40001\n", columns={"type": "Kind"})

@@ -234,7 +234,7 @@ def _check_status(status: ua.StatusCode | None) -> None:
 def main() -> None:
     settings, service = load(__file__, OpcUaSettings), Service()
     certificates = Certificates(settings) if "certificate" in settings else None
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), lambda _: lambda row: row.get("address", ""))
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), lambda _: lambda row: row.get("address", ""), settings.get("columns"))
     addresses = [*read.items(), *((name, writable.address) for name, writable in parse_writables(settings.get("write", {})).items())]
 
     def create_link(name: str, machine_settings: OpcUaSettings) -> Link:

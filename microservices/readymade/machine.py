@@ -39,6 +39,8 @@ class MachineSettings(TypedDict):
     machines: NotRequired[dict[str, dict[str, str | int]] | str]
     # The addresses to read by name, or the path of a CSV tag list.
     read: NotRequired[dict[str, str] | str]
+    # The header or number of each column in the lists of `machines` and `read`.
+    columns: NotRequired[dict[str, str]]
     # The polling interval, in milliseconds.
     every: int
     onlyChanges: bool

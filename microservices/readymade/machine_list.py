@@ -11,9 +11,10 @@ from typing import Any, TypeVar, cast
 
 from readymade.encoding import UnreadableFileError
 from readymade.followed import WatchedList
+from readymade.list_columns import ListColumns, Row
 from readymade.machine import MachineSettings
 from readymade.schema import accepts
-from readymade.tags import Row, log_skipped_rows, rows_below_header
+from readymade.tags import log_skipped_rows
 from readymade.values import ValueRefusedError, format_for_message
 
 MAX_MACHINES = 500  # each needs a thread and a socket, and `select` supports only 1,024 file descriptors
@@ -33,13 +34,14 @@ def machines_of(settings: Settings, schema: Mapping[str, Any]) -> dict[str, Sett
     entries = settings["machines"]
     if isinstance(entries, str):
         path = Path(os.environ.get("AION_SERVICES_DIR", ""), entries)
-        entries = WatchedList(path, lambda: _machine_list(path, schema)).content
+        columns = cast(dict[str, str], settings.get("columns", {}))
+        entries = WatchedList(path, lambda: _machine_list(path, schema, columns)).content
     return {name: cast(Settings, {**settings, **entry}) for name, entry in _check_count(entries).items()}
 
 
-def _machine_list(path: Path, schema: Mapping[str, Any]) -> dict[str, Entry]:
+def _machine_list(path: Path, schema: Mapping[str, Any], columns: Mapping[str, str]) -> dict[str, Entry]:
     try:
-        entries, errors = _entries(path, schema["machines"])
+        entries, errors = _entries(path, schema["machines"], columns)
     except (OSError, UnreadableFileError) as error:
         raise SystemExit(f"the list of machines {path} can't be used: {getattr(error, 'strerror', error)}") from None
     log_skipped_rows(f"the list of machines {path}", errors)
@@ -52,14 +54,16 @@ def _check_count(entries: dict[str, Entry]) -> dict[str, Entry]:
     return entries
 
 
-def _entries(path: Path, schema: Mapping[str, Any]) -> tuple[dict[str, Entry], list[str]]:
+def _entries(path: Path, schema: Mapping[str, Any], columns: Mapping[str, str]) -> tuple[dict[str, Entry], list[str]]:
     """Reads the CSV file. Returns each machine's own settings by name, and an error message for each skipped row."""
     column_schemas = {"name": schema["propertyNames"], **schema["additionalProperties"]["properties"]}
     [address_key] = schema["additionalProperties"]["required"]
     entries: dict[str, Entry] = {}
     first_lines: dict[object, int] = {}
     errors = []
-    for line, row in rows_below_header(path, {key: column_schema["headers"] for key, column_schema in column_schemas.items()}, [address_key]):
+    headers = {key: column_schema["headers"] for key, column_schema in column_schemas.items()}
+    # The keys `tag` and `unit` of the setting belong to the tag list.
+    for line, row in ListColumns(headers, [address_key], {"name": "machine", "unit": "unitId"}).rows(path, columns):
         try:
             if not row[address_key]:
                 raise ValueRefusedError(f"the machine has no {address_key}")

@@ -20,6 +20,14 @@ def _pattern(mark: str, other: str) -> re.Pattern[str]:
 
 _PATTERNS = {POINT: _pattern(POINT, COMMA), COMMA: _pattern(COMMA, POINT)}
 _FULL_WIDTH = str.maketrans("０１２３４５６７８９．，＋－−", "0123456789.,+--")
+_NUMBER_START = re.compile("[-+－＋−]?[0-9０-９]")
+_TO_ASCII = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)} | {ord("−"): ord("-")}
+_SPACED_THOUSANDS = re.compile(r"^[-+]?[1-9]\d{0,2}(?:[^\S\r\n]\d{3})+(?!\d)")
+
+
+def plain(cell: str) -> str:
+    """Converts full-width characters to ASCII, and `1 200` to `1200`. Returns a cell that does not start with a number unchanged."""
+    return _SPACED_THOUSANDS.sub(lambda number: "".join(number[0].split()), cell.translate(_TO_ASCII)) if _NUMBER_START.match(cell) else cell
 
 
 def normalize(text: str, mark: str) -> str | None:

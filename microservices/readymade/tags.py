@@ -14,15 +14,15 @@ from decimal import Context, Decimal
 from pathlib import Path
 from typing import Any
 
-from readymade.csv_file import CsvFile
 from readymade.encoding import UnreadableFileError
 from readymade.followed import WatchedList
+from readymade.list_columns import ListColumns
+from readymade.list_columns import Row as Row  # noqa: PLC0414 - the dialects import it from here
 from readymade.retry import log, one_line
 from readymade.schema import accepts
 from readymade.values import ValueRefusedError, field_name, format_for_message
 
 MAX_TAGS = 20_000  # all values of a reading have to fit into one kanban
-MAX_COLUMNS = 200
 MAX_NAME_CHARS = 63  # the longest name that the setting `read` allows
 MAX_LOGGED_ROWS = 20  # skipped rows that are logged individually
 KEPWARE_TYPES = {"BOOLEAN": "BOOL", "SHORT": "INT", "LONG": "DINT", "LLONG": "LINT", "QWORD": "LWORD", "FLOAT": "REAL", "DOUBLE": "LREAL"}
@@ -31,8 +31,6 @@ FILLER_NAME = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|
 DEADBAND_PATTERN = re.compile(r"(?![1-9]\d{0,2}[.,]\d{3}$)\d*[.,]?\d+(?:[Ee][+-]?\d\d?)?")  # rejects 1,000, which may mean one or a thousand
 ADDRESS_COLUMNS = ("address", "hex", "offset")
 
-Row = Mapping[str, str]
-"""The cells of one tag, keyed as in `headers` of settings.json. Columns that the file lacks are absent."""
 AddressOf = Callable[[Row], str]
 """Returns a row's address in the syntax of `read`, or an empty string if the row is not a value. Raises ValueRefusedError."""
 
@@ -45,24 +43,26 @@ class TagList(dict[str, str]):
         """The deadbands of the tags that specify their own."""
 
 
-def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
+def addresses_to_read(
+    read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf], columns: Mapping[str, str] | None = None
+) -> dict[str, str]:
     """Returns the addresses by name: either the `read` setting itself, or the tags of the file that it names.
 
     Invalid rows are logged and skipped. Exits if the whole file is unusable. `schema` holds the properties of settings.json.
 
     `dialect` takes all rows, and returns the function that converts a row to the protocol's address. `dialect` raises UnreadableFileError
-    if the rows are ambiguous.
+    if the rows are ambiguous. `columns` is the setting of that name.
     """
     if not isinstance(read, str):
         return read
     path = Path(os.environ.get("AION_SERVICES_DIR", ""), read)
     # WatchedList detects changes by comparing this result. Include the deadbands, because TagList's equality ignores them.
-    return WatchedList(path, lambda: (tags := _tag_list(path, schema, dialect), tags.deadbands)).content[0]
+    return WatchedList(path, lambda: (tags := _tag_list(path, schema, dialect, columns or {}), tags.deadbands)).content[0]
 
 
-def _tag_list(path: Path, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> TagList:
+def _tag_list(path: Path, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf], columns: Mapping[str, str]) -> TagList:
     try:
-        rows = _rows(path, schema["read"]["headers"])
+        rows = _rows(path, schema["read"]["headers"], columns)
         addresses, errors = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
     except (OSError, UnreadableFileError) as error:
         raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
@@ -130,28 +130,10 @@ def _linear_suffix(row: Row, raw_low: Decimal, raw_high: Decimal, low: Decimal, 
     return f" * {factor.normalize():f} {offset.normalize():+f}"
 
 
-def rows_below_header(path: Path, headers: Mapping[str, str], address_columns: Sequence[str]) -> Iterator[tuple[int, Row]]:
-    """Yields the data rows with their line numbers. Raises UnreadableFileError or OSError.
-
-    The header is the first line with a name column and one of the `address_columns` columns, so a title above it is ignored.
-    """
-    positions: dict[str, int] = {}
-    try:
-        for line, row in CsvFile(path, columns=[str(position) for position in range(MAX_COLUMNS)]).rows():
-            cells = list(row.values())
-            if not positions:
-                positions = _header_columns(cells, headers, address_columns)
-            elif any(cells[position] for position in positions.values()) and _header_columns(cells, headers, address_columns) != positions:
-                yield line, {column: cells[position] for column, position in positions.items()}
-    except UnreadableFileError as error:  # replace the hint, which refers to settings of the `folder` connector
-        raise UnreadableFileError(f"{str(error).partition('; ')[0]}; save it as CSV in UTF-8") from None
-    if not positions:
-        raise UnreadableFileError(f"no line has the headers Name and {address_columns[0].title()}; add a header line with these column names")
-
-
-def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
+def _rows(path: Path, headers: Mapping[str, str], columns: Mapping[str, str]) -> dict[int, Row]:
     """Returns the rows that describe tags, keyed by line number."""
-    tags = ((line, row) for line, row in rows_below_header(path, headers, ADDRESS_COLUMNS) if any(map(row.get, ADDRESS_COLUMNS)) and _is_tag(row))
+    all_rows = ListColumns(headers, ADDRESS_COLUMNS, {"name": "tag"}).rows(path, columns)
+    tags = ((line, row) for line, row in all_rows if any(map(row.get, ADDRESS_COLUMNS)) and _is_tag(row))
     rows = dict(itertools.islice(tags, MAX_TAGS + 1))
     if len(rows) > MAX_TAGS:
         raise UnreadableFileError(f"it has more than {MAX_TAGS} tags; remove those that you don't need")
@@ -161,16 +143,6 @@ def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
 def _is_tag(row: Row) -> bool:
     """Filters out the comments and add-on instruction parameters in a Studio 5000 export, which have no address of their own."""
     return "scope" not in row or (row.get("record", "TAG").upper() in ("TAG", "ALIAS") and not row["scope"].upper().endswith(":AOI"))
-
-
-def _header_columns(cells: list[str], headers: Mapping[str, str], address_columns: Sequence[str]) -> dict[str, int]:
-    """Returns the position of each known column if the cells are a header, or else an empty dict."""
-    title_positions = {re.sub(r"[\W_]", "", cell.lower()): position for position, cell in reversed(list(enumerate(cells))) if cell}
-    candidates = {
-        column: next((title_positions[title] for title in titles.split() if title in title_positions), -1) for column, titles in headers.items()
-    }
-    positions = {column: position for column, position in candidates.items() if position >= 0}
-    return positions if "name" in positions and any(column in positions for column in address_columns) else {}
 
 
 def _with_qualified_names(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:

@@ -53,7 +53,8 @@ def main() -> None:
     settings, service = load(__file__, S7Settings), Service()
     if "block" in settings and not isinstance(settings.get("read"), str):
         raise SystemExit("'block' has no effect unless 'read' names a tag list; remove it")
-    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(address_parser, settings.get("block")))
+    dialect = functools.partial(address_parser, settings.get("block"))
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect, settings.get("columns"))
     machines = machines_of(settings, schema_of(__file__))
     links = [link_to(name, plc_name(machine), read, machine, functools.partial(S7Connection, machine)) for name, machine in machines.items()]
     run_machines(service, settings, links)

@@ -30,7 +30,7 @@ def address_parser(block: int | None, rows: Sequence[Row]) -> AddressOf:
         ):
             return address + suffix(row)
         if not type_name and "address" in row:  # may already be in the syntax of `read`, with a type
-            return row["address"] + suffix(row)
+            return (given if _SIEMENS_ADDRESS.fullmatch(given.removeprefix("%")) else row["address"]) + suffix(row)
         byte, _, bit = row.get("offset", "").replace(",", ".").partition(".")  # a spreadsheet turns 4.0 into 4
         location = row.get("address", f"DB{block}.DBX{byte}.{bit or 0}").upper().replace(" ", "").removeprefix("%")
         # For a type other than BOOL, TIA Portal may give the address of the first bit, such as DB1.DBX4.0. Convert that to a byte, word or

@@ -8,6 +8,7 @@ from addresses import parse_point
 from readymade.schema import schema_of
 from readymade.tags import addresses_to_read
 from tag_list import address_parser
+from tests.address_contract import assert_reads_only_valid_addresses
 
 TABLE = """Name;Path;Data Type;Logical Address;Comment;Hmi Visible
 Start;Default tag table;Bool;%I0.0;"green; left";True
@@ -87,3 +88,7 @@ def test_an_export_of_kepware(tmp_path, caplog, address, kind, expected):
 def test_an_array_of_bits_continues_in_the_next_byte():
     bits = parse_point("DB1.DBX4.6 BOOL[4]")
     assert (bits.start, bits.end, bits.decode(b"\x40\x02")) == (4, 6, [True, False, False, True])
+
+
+def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, None), tmp_path)

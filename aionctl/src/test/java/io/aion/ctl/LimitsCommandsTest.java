@@ -125,6 +125,46 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
+    void checkNamesSymbolicTagsAndTheAlarmsThatDependOnThem() throws IOException {
+        Files.writeString(Path.of(file()), Files.readString(Path.of(file())).replace("modbus", "s7"));
+        Files.writeString(home.resolve("tags.csv"), "Name,DataType,Address\nSpeed,Int,%MW10\nFaults,UInt,<No Value>\n");
+        Files.writeString(home.resolve("limits.csv"), "Alarm text,Trigger tag,Trigger bit\nStop,Faults,0\n");
+
+        assertThat(run("check", file()).err().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("tags.csv:3: warning", "symbolic", "opcua"),
+                        line -> assertThat(line).contains("limits.csv:2: warning", "'Faults bit 0' is not read"));
+    }
+
+    @Test
+    void checkShowsMappedRowsInWordsAndATestRunsThem() throws IOException {
+        Files.writeString(
+                Path.of(file()),
+                Files.readString(Path.of(file()))
+                        .replace("tags.csv", "tags.csv, columns: {tag: Point, address: Reg}")
+                        .replace("limits.csv", "limits.csv, columns: {tag: 1, bit: 2, delay: 3, priority: 4}"));
+        Files.writeString(home.resolve("tags.csv"), "Point,Reg\nFAULTS,40001\n");
+        Files.writeString(home.resolve("limits.csv"), "FAULTS,3,5,High\n");
+        Files.writeString(home.resolve("services.test.yml"), """
+                bit 3:
+                  given:
+                    - {from: plcs, metadata: {machine: {name: p1}, FAULTS: 8}}
+                    - {wait: 7s}
+                  expect:
+                    foreman: [{key: raised}]
+                """);
+
+        CommandResult result = run("check", "--rows", file());
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out().lines())
+                .startsWith(
+                        "tags.csv:2: FAULTS: address 40001",
+                        "limits.csv:1: FAULTS bit 3: rings while 1, after 5 s, high");
+        assertThat(run("test", file()).out()).contains("1 passed, 0 failed");
+    }
+
+    @Test
     void aTestRunsWithTheLimitsAndNotWithoutThem() throws IOException {
         Files.writeString(home.resolve("services.test.yml"), """
                 hot:

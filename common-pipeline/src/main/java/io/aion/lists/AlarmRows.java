@@ -17,6 +17,9 @@ final class AlarmRows {
     /** Marks the keys in {@link LimitColumns#HEADERS} that apply only to an alarm list. */
     static final String ALARM_LIST_PREFIX = "list ";
 
+    /** Matches the cell that TIA Portal exports in place of an empty one. */
+    static final String NO_VALUE_REGEX = "(?i)<(no value|kein wert)>";
+
     private static final String ALARM_CLASS_REGEX = "(?i)(error|warning|alarm)s?";
     private static final String S7_BIT_ADDRESS_REGEX = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
 
@@ -33,10 +36,24 @@ final class AlarmRows {
     }
 
     /** Returns whether a line with these columns is the header of an alarm list. */
-    static boolean isHeader(Set<String> columns) {
+    static boolean isHeader(Set<String> columns, ColumnMapping mapping) {
         return (columns.contains("tag") || columns.contains("list tag"))
-                && Stream.of("text", "bit", "priority", "limit", "class")
-                        .anyMatch(key -> columns.contains(ALARM_LIST_PREFIX + key));
+                && (mapping.maps("tag")
+                        || isMapped(mapping)
+                        || Stream.of("text", "bit", "priority", "limit", "class")
+                                .anyMatch(key -> columns.contains(ALARM_LIST_PREFIX + key)));
+    }
+
+    /** Returns whether a mapping has a column that only an alarm list can use to say when a row rings. */
+    static boolean isMapped(ColumnMapping mapping) {
+        return Stream.of("bit", "mode", "limit", "value").anyMatch(key -> mapping.maps(ALARM_LIST_PREFIX + key));
+    }
+
+    /** Splits a cell such as {@code heat > 80} at its operator. A cell without one is only a tag. */
+    static void splitTagFromCondition(Map<String, String> cells) {
+        String[] parts = cells.getOrDefault("tag", "").replace("`", "").split("(?=[<>=≤≥≦≧≠＜＞＝]|!=)", 2);
+        cells.put("tag", parts[0].strip());
+        cells.put("mode", parts.length > 1 ? parts[1] : "");
     }
 
     /**
@@ -60,7 +77,7 @@ final class AlarmRows {
         // value".
         cells.computeIfPresent("text", (_, text) -> text.replaceFirst("^[a-z]{2}-[A-Z]{2}=", ""));
         cells.computeIfPresent("text", (_, text) -> text.replaceAll("<field ref=[^>]*>", "…"));
-        cells.values().removeIf(cell -> cell.matches("(?i)|-|n/a|<(no value|kein wert)>"));
+        cells.values().removeIf(cell -> cell.matches("(?i)|-|n/a|" + NO_VALUE_REGEX));
         cells.computeIfPresent("bit", (_, bit) -> Numerals.plain(bit));
         // Reduces "{::[PLC]faults}" to "faults", and appends the bit number.
         cells.computeIfPresent(

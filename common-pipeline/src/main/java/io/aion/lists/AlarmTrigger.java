@@ -20,7 +20,10 @@ final class AlarmTrigger {
     private static final Pattern LEVEL_SUFFIX =
             Pattern.compile("(?i)[._-](hh?|ll?|hi_?hi|lo_?lo|high_?high|low_?low|hi|lo|high|low)(?:_?alm|_?alarm)?$");
 
-    /** Whether no cell says when the row rings. The author may have said it in a text, or in an ignored column. */
+    /**
+     * Whether no cell says when the row rings. The author may have said it in a text, or in an ignored column. A bit of
+     * a word needs no condition.
+     */
     boolean isUnstated;
 
     /** The cell under a header such as "Type" that is not a condition, and has no effect. Empty if there is none. */
@@ -117,7 +120,9 @@ final class AlarmTrigger {
             warnings.accept("AION ignores the polarity '" + cell + "', so the alarm is raised while '" + tag
                     + "' is true (to change that, add a column 'Condition' with a value such as '= 0' or '> 80')");
         }
-        isUnstated = mode.meaning() != Meaning.SET && mode.meaning() != Meaning.CLEAR;
+        isUnstated = mode.meaning() != Meaning.SET
+                && mode.meaning() != Meaning.CLEAR
+                && TagPath.of(tag).word() == null;
         cells.put("high", "0");
         return mode.meaning() == Meaning.CLEAR ? Comparison.EQUAL : Comparison.UNEQUAL;
     }

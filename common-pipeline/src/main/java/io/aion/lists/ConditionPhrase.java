@@ -96,7 +96,9 @@ record ConditionPhrase(Meaning meaning, String operand) {
                         && (meaning.isOperator() || parts.group(1).isEmpty())
                 ? new ConditionPhrase(
                         meaning,
-                        Numerals.plain(parts.group(2)).replaceFirst("(?i)^(true|on)$", "1").replaceFirst("(?i)^(false|off)$", "0"))
+                        Numerals.plain(parts.group(2))
+                                .replaceFirst("(?i)^(true|on)$", "1")
+                                .replaceFirst("(?i)^(false|off)$", "0"))
                 : new ConditionPhrase(Meaning.UNKNOWN, "");
     }
 

@@ -2,6 +2,7 @@ package io.aion.lists;
 
 import static java.util.Map.entry;
 
+import io.aion.services.TimeSpans;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -20,9 +21,9 @@ final class LimitColumns {
     private static final String HIGH_WORDS = "high hi max oben";
 
     /**
-     * The accepted headers by column key. The headers of a key are separated by spaces, in order of precedence. The
-     * headers "min" and "max" come last, because they often mean the sensor's range. A trip limit is the outer, more
-     * severe level (low-low or high-high).
+     * The built-in headers by column key. They are frozen: a list with other headers needs a {@link ColumnMapping}.
+     * The headers of a key are separated by spaces, in order of precedence. The headers "min" and "max" come last,
+     * because they often mean the sensor's range. A trip limit is the outer, more severe level (low-low or high-high).
      */
     static final Map<String, String> HEADERS = Map.ofEntries(
             entry("machine", "machine machinename device devicename plc maschine 設備名 sps gerät 設備 装置名"),
@@ -67,7 +68,8 @@ final class LimitColumns {
                     "list polarity",
                     "polarity normalstate normalvalue normal invert inverted edge contact logic trigger"),
             entry("list limit", "limit limitvalue alarmlimit setpoint alarmsetpoint threshold grenzwert 設定値 しきい値"),
-            entry("list value", "triggervalue alarmvalue alarmstate activestate value"));
+            entry("list value", "triggervalue alarmvalue alarmstate activestate value"),
+            entry("list clear at", ""));
 
     static final Map<String, String> PRIORITY_BY_WORD = indexByWord(Map.of(
             "high",
@@ -91,6 +93,14 @@ final class LimitColumns {
 
     private LimitColumns() {}
 
+    /** Returns the key that the setting {@code columns} has for a column, such as {@code tripHigh}. */
+    static String settingKey(String columnKey) {
+        String words = columnKey.replace(AlarmRows.ALARM_LIST_PREFIX, "").replace("mode", "condition");
+        return Pattern.compile(" (.)")
+                .matcher(words)
+                .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
+    }
+
     static boolean isLimitsHeader(Set<String> columns) {
         return columns.contains("tag") && hasLimitColumn(columns);
     }
@@ -99,7 +109,7 @@ final class LimitColumns {
         return columns.stream().anyMatch(LimitColumns::isLimitColumn);
     }
 
-    private static boolean isLimitColumn(String key) {
+    static boolean isLimitColumn(String key) {
         return key.endsWith("low") || key.endsWith("high");
     }
 
@@ -134,10 +144,13 @@ final class LimitColumns {
                 : ListFile.normalize(UNIT_SUFFIX.matcher(simplifyHeader(header)).replaceFirst(""));
     }
 
-    /** Returns the unit at the end of a header, or an empty text. */
+    /** Returns the unit at the end of a header, as in {@code Delay (s)} or {@code wait_minutes}, or an empty text. */
     static String unitOf(String header) {
         Matcher unit = UNIT_SUFFIX.matcher(simplifyHeader(header));
-        return unit.find() ? unit.group(1).strip() : "";
+        String lastWord = header.replaceFirst("(?s).*(?:[\\s_/,.-]|(?<=\\p{Ll})(?=\\p{Lu}))", "");
+        return unit.find()
+                ? unit.group(1).strip()
+                : TimeSpans.tryParse("1", lastWord).map(_ -> lastWord).orElse("");
     }
 
     /**

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -27,6 +28,12 @@ final class LimitFormat {
     /** The header of the condition if it may also stand for a data type or a category, as "Type" does. Else empty. */
     String categoryHeader = "";
 
+    /** Whether the tag and the condition are mapped to one column, whose cells are like {@code heat > 80}. */
+    boolean hasTagInCondition;
+
+    /** Whether the mapping says that the list has no column for a condition. */
+    boolean needsNoCondition;
+
     boolean isAlarmList;
     /** Whether the file is TIA Portal's sheet of analog alarms, whose limits are exported on another sheet. */
     boolean isAnalogSheet;
@@ -47,13 +54,20 @@ final class LimitFormat {
      *
      * @param headerKeys the normalized form of each cell of {@code header}
      */
-    void readHeader(Map<String, Integer> indexes, List<String> header, List<String> headerKeys) {
+    void readHeader(Map<String, Integer> indexes, List<String> header, List<String> headerKeys, ColumnMapping mapping) {
+        if (AlarmRows.isMapped(mapping)) {
+            indexes.keySet().removeIf(key -> LimitColumns.isLimitColumn(key) && !mapping.maps(key));
+        }
         LimitColumns.reduceToTwoLevels(indexes);
         isAlarmList = !LimitColumns.isLimitsHeader(indexes.keySet());
         AlarmRows.resolvePrefixedColumns(indexes, isAlarmList);
         indexes.forEach((key, index) -> unitByColumn.put(key, LimitColumns.unitOf(header.get(index))));
         rangeColumns = LimitColumns.rangeColumns(indexes, headerKeys);
+        rangeColumns.removeIf(mapping::maps);
+        needsNoCondition = "".equals(mapping.columnByKey().get("list mode"));
+        hasTagInCondition = mapping.maps("list mode") && Objects.equals(indexes.get("tag"), indexes.get("mode"));
         if (indexes.get("mode") instanceof Integer index
+                && !mapping.maps("list mode")
                 && headerKeys.get(index).matches("(alarm)?(type|mode)")) {
             categoryHeader = header.get(index);
         }

@@ -3,15 +3,16 @@ package io.aion.lists;
 import static io.aion.lists.LimitColumns.ENABLED_BY_WORD;
 import static io.aion.lists.LimitColumns.PRIORITY_BY_WORD;
 
-import java.time.Duration;
-import io.aion.services.TimeSpans;
 import io.aion.lists.ListFile.Row;
 import io.aion.rules.Limit;
 import io.aion.rules.LimitTerms;
 import io.aion.rules.LimitTerms.Comparison;
 import io.aion.rules.TagPath;
+import io.aion.services.TimeSpans;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,14 +35,23 @@ final class LimitRow {
     /** Matches a number such as {@code 1,500}, whose separator may mark either decimals or thousands. */
     private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[+-]?[1-9]\\d{0,2}[.,]\\d{3}");
 
+    private static final String NO_TRIGGER_WARNING =
+            "these lines have no condition or limit, so they raise an alarm while their tag is true or not 0"
+                    + " (write true, false or a comparison such as > 80 in a column named 'Condition', or map such a column"
+                    + " with 'columns'. If no row needs a condition, set columns: {condition: ''})";
+
+    private static final String UNKNOWN_TYPE_WARNING =
+            "AION ignores the words under '%s' that are not conditions. Without a limit, these lines raise an alarm while their tag is true or not 0";
+
+    private static final String UNKNOWN_CLASS_WARNING =
+            "these classes give no priority, so their lines have the rule's priority unless you add a column 'Priority'";
+
     final List<String> errors = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
     /** The row's limits, which are valid only if it has no errors. */
     final List<Limit> levels = new ArrayList<>();
-    /** Whether the row has neither a condition nor a limit. */
-    final boolean lacksTrigger;
-    /** See {@link AlarmTrigger#ignoredType}. */
-    final String ignoredType;
+    /** The warnings that many rows may share, each with the cell to quote, or an empty text. */
+    final Map<String, String> cellByGroupedWarning = new LinkedHashMap<>();
 
     private final Map<String, String> cells;
     private final LimitFormat format;
@@ -60,8 +70,11 @@ final class LimitRow {
                 ? new AlarmTrigger(cells, !format.categoryHeader.isEmpty(), errors::add, warnings::add)
                 : null;
         addLevels(tag, trigger == null ? Comparison.BEYOND : trigger.copyLimitToColumn(format.isAnalogSheet));
-        lacksTrigger = trigger != null && trigger.isUnstated;
-        ignoredType = trigger == null ? "" : trigger.ignoredType;
+        if (trigger != null && !trigger.ignoredType.isEmpty()) {
+            cellByGroupedWarning.put(UNKNOWN_TYPE_WARNING.formatted(format.categoryHeader), trigger.ignoredType);
+        } else if (trigger != null && trigger.isUnstated && !format.needsNoCondition) {
+            cellByGroupedWarning.put(NO_TRIGGER_WARNING, "");
+        }
         if (levels.size() > 1 && tripsBeforeWarning(levels.getFirst(), levels.getLast())) {
             warnings.add("'" + tag
                     + "' would reach its trip (shutdown) limit before its warning limit (swap the two limits)");
@@ -89,7 +102,8 @@ final class LimitRow {
             TagPath highTag = limitTag(level + "high");
             BigDecimal low = lowTag == null ? parseNumber(level + "low", errors::add) : null;
             BigDecimal high = highTag == null ? parseNumber(level + "high", errors::add) : null;
-            BigDecimal margin = checkRange(low, high, hysteresis);
+            BigDecimal margin = checkRange(
+                    low, high, cells.containsKey("clear at") ? parseClearMargin(low, high, comparison) : hysteresis);
             LimitTerms terms = new LimitTerms(
                     format.rangeColumns.containsAll(columns) ? Comparison.OUT_OF_RANGE : comparison,
                     condition,
@@ -123,9 +137,15 @@ final class LimitRow {
         if (level == null) {
             leaveOut("the priority '" + cell + "' is not high, medium, low or a number");
         }
-        return level == null || level.isEmpty()
-                ? PRIORITY_BY_WORD.getOrDefault(ListFile.normalize(cells.getOrDefault("class", "")), "")
-                : level;
+        if (level != null && !level.isEmpty()) {
+            return level;
+        }
+        String alarmClass = cells.getOrDefault("class", "");
+        String classLevel = PRIORITY_BY_WORD.getOrDefault(ListFile.normalize(alarmClass), "");
+        if (classLevel.isEmpty() && !alarmClass.isEmpty()) {
+            cellByGroupedWarning.put(UNKNOWN_CLASS_WARNING, alarmClass);
+        }
+        return classLevel;
     }
 
     private String parseText() {
@@ -143,6 +163,23 @@ final class LimitRow {
             leaveOut("the hysteresis is negative");
         }
         return hysteresis == null ? BigDecimal.ZERO : hysteresis.max(BigDecimal.ZERO);
+    }
+
+    /** Converts the value at which the alarm clears to a hysteresis. */
+    private BigDecimal parseClearMargin(@Nullable BigDecimal low, @Nullable BigDecimal high, Comparison comparison) {
+        // A state or fault code clears at any other value.
+        BigDecimal clearAt = comparison.isEquality() || comparison == Comparison.UNEQUAL
+                ? null
+                : parseNumber("clear at", this::leaveOut);
+        if (clearAt == null) {
+            return BigDecimal.ZERO;
+        }
+        BigDecimal margin = low != null ? clearAt.subtract(low) : high != null ? high.subtract(clearAt) : null;
+        if (margin == null || margin.signum() < 0) {
+            leaveOut("the value '" + cells.get("clear at") + "' for clearing is not within a fixed limit");
+            return BigDecimal.ZERO;
+        }
+        return margin;
     }
 
     /** Parses the tag of a condition. Any text may be a tag's name, so a cell that looks like a remark only warns. */
@@ -223,7 +260,8 @@ final class LimitRow {
                 && TimeSpans.tryParse(cell, unit.isEmpty() ? "s" : unit).orElse(null) instanceof Duration delay) {
             return delay.plusNanos(500_000).toMillis();
         }
-        leaveOut("the " + column + " '" + cell + (cell.matches(".*\\d") ? unit : "") + "' is not a duration, as in 500ms, 10s or 5m");
+        leaveOut("the " + column + " '" + cell + (cell.matches(".*\\d") ? unit : "")
+                + "' is not a duration, as in 500ms, 10s or 5m");
         return 0;
     }
 

@@ -43,13 +43,6 @@ public final class LimitsFile extends ListFile {
     /** The number of leading bytes that {@link #of} examines to tell a list of limits from an alarm list. */
     private static final int PROBE_BYTES = 8 << 10;
 
-    private static final String NO_TRIGGER_WARNING =
-            "these lines have no condition or limit, so they raise an alarm while their"
-                    + " tag is true or not 0 (write true, false or a comparison such as > 80 in a column named 'Condition')";
-
-    private static final String UNKNOWN_TYPE_WARNING =
-            "AION ignores the words under '%s' that are not conditions. Without a limit, these lines raise an alarm while their tag is true or not 0";
-
     /** The limits by machine and {@link Limit#key}. The empty machine name stands for all machines. */
     private final Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
     /** Interns equal limits, which are common among machines of the same type. */
@@ -97,28 +90,34 @@ public final class LimitsFile extends ListFile {
                 .map(Object::toString);
     }
 
-    /** Parses the content of a limits file. */
+    /** Parses the content of a limits file that has built-in headers. */
     public static LimitsFile of(String name, byte[] content) {
+        return of(name, content, ColumnMapping.NONE);
+    }
+
+    /** Parses the content of a limits file. */
+    public static LimitsFile of(String name, byte[] content, ColumnMapping columns) {
         // A title above a list of limits may look like the header of an alarm list. Therefore accept an alarm list's
         // header only if the file has no limits otherwise. Searching a whole file for a header is slow.
-        LimitsFile file = new LimitsFile(name).read(Arrays.copyOf(content, Math.min(content.length, PROBE_BYTES)));
+        LimitsFile file =
+                new LimitsFile(name).read(Arrays.copyOf(content, Math.min(content.length, PROBE_BYTES)), columns);
         if (file.hasHeader() && content.length > PROBE_BYTES) {
-            file = new LimitsFile(name).read(content);
+            file = new LimitsFile(name).read(content, columns);
         }
         if (file.sourceByLimit.isEmpty()) {
-            file = new LimitsFile(name, new LimitFormat(), true).read(content);
+            file = new LimitsFile(name, new LimitFormat(), true).read(content, columns);
         }
-        if (!file.hasHeader()) { // guess the columns from the first row
+        if (!file.hasHeader() && columns.equals(ColumnMapping.NONE)) { // guess the columns from the first row
             file = new LimitsFile(name, new LimitFormat(), true);
             file.isHeaderless = true;
-            file.read(content);
+            file.read(content, columns);
         }
         if (!file.format.needsSecondPass()) {
             return file;
         }
         LimitsFile secondPass = new LimitsFile(name, file.format.forSecondPass(), file.mayBeAlarmList);
         secondPass.isHeaderless = file.isHeaderless;
-        return secondPass.read(content);
+        return secondPass.read(content, columns);
     }
 
     /** Returns the limits of the valid rows, together with the invalid rows. */
@@ -226,15 +225,17 @@ public final class LimitsFile extends ListFile {
         return !format.unitByColumn.isEmpty();
     }
 
-    private LimitsFile read(byte[] content) {
+    private LimitsFile read(byte[] content, ColumnMapping columns) {
         Predicate<Set<String>> headerTest =
-                columns -> LimitColumns.isLimitsHeader(columns) || (mayBeAlarmList && AlarmRows.isHeader(columns));
+                keys -> LimitColumns.isLimitsHeader(keys) || (mayBeAlarmList && AlarmRows.isHeader(keys, mapping));
         if (content.length > MAX_BYTES) {
             error(1, "the file has more than " + (MAX_BYTES >> 20) + " MiB (divide it among several alarm rules)");
-        } else if (read(content, LimitColumns.HEADERS, headerTest) == 0) {
+        } else if (read(content, LimitColumns.HEADERS, columns, headerTest) == 0) {
             error(
                     1,
-                    "no line has the headers that AION needs: 'tag', and at least one of 'low', 'high' and 'text' (add them, and save the file as CSV)");
+                    describeMissingHeader(
+                            "that AION needs: 'tag', and at least one of 'low', 'high' and 'text'",
+                            List.of("list tag", "list mode", "list limit", "list text")));
         } else if (limitsByMachine.isEmpty() && errors().isEmpty()) {
             warning(1, "the file has no limits");
         }
@@ -254,13 +255,23 @@ public final class LimitsFile extends ListFile {
     }
 
     @Override
+    protected String settingKey(String columnKey) {
+        return LimitColumns.settingKey(columnKey);
+    }
+
+    @Override
     protected String headerKey(String header) {
         return LimitColumns.headerKey(header, mayBeAlarmList);
     }
 
     @Override
     protected void onHeader(Map<String, Integer> indexes, List<String> header) {
-        format.readHeader(indexes, header, header.stream().map(this::headerKey).toList());
+        format.readHeader(indexes, header, header.stream().map(this::headerKey).toList(), mapping);
+        if (!format.isAlarmList && AlarmRows.isMapped(mapping)) {
+            error(
+                    1,
+                    "'columns' can't have a low or high column beside 'bit', 'condition', 'limit' or 'value' (remove one kind)");
+        }
         if (indexes.get("hysteresis") instanceof Integer index
                 && header.get(index).contains("%")) {
             warning(
@@ -284,6 +295,9 @@ public final class LimitsFile extends ListFile {
         Map<String, String> cells = row.cells();
         boolean isAlarmList = format.isAlarmList;
         lastRowLine = row.line();
+        if (format.hasTagInCondition) {
+            AlarmRows.splitTagFromCondition(cells);
+        }
         if (isAlarmList) {
             AlarmRows.normalizeCells(cells);
         }
@@ -321,11 +335,7 @@ public final class LimitsFile extends ListFile {
         }
         parsed.warnings.forEach(message -> warning(row.line(), message));
         parsed.levels.forEach(limit -> storeLimit(row, source, limit));
-        if (!parsed.ignoredType.isEmpty()) {
-            groupedWarning(row.line(), UNKNOWN_TYPE_WARNING.formatted(format.categoryHeader), parsed.ignoredType);
-        } else if (parsed.lacksTrigger) {
-            groupedWarning(row.line(), NO_TRIGGER_WARNING, "");
-        }
+        parsed.cellByGroupedWarning.forEach((message, cell) -> groupedWarning(row.line(), message, cell));
         if (extremePriorityLine == 0 && row.cells().getOrDefault("priority", "").matches("[04]([.,]00?)?")) {
             extremePriorityLine = row.line();
         }
@@ -362,6 +372,7 @@ public final class LimitsFile extends ListFile {
             ignoreRow(row, "the same tag and limit as an earlier row");
         } else {
             sourceByLimit.putIfAbsent(keyed, source);
+            describe(row.line(), () -> LimitWords.describe(source.machine(), keyed));
         }
     }
 

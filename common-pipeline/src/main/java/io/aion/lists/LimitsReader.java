@@ -46,8 +46,8 @@ public final class LimitsReader {
         List<String> ids = new ArrayList<>();
         file.microservices()
                 .values()
-                .forEach(service -> LimitsFile.configuredPath(service).ifPresent(name -> {
-                    LimitsFile list = read(folder, name);
+                .forEach(service -> LimitsSource.of(service).ifPresent(source -> {
+                    LimitsFile list = read(folder, source);
                     list.checkTypes(TagRanges.of(folder, file, service));
                     ids.addAll(list.invalidRowIds());
                 }));
@@ -55,10 +55,11 @@ public final class LimitsReader {
     }
 
     /** Reads a limits file. If it is unreadable, the result has an error and no limits. */
-    public static LimitsFile read(Path folder, String name) {
+    public static LimitsFile read(Path folder, LimitsSource source) {
+        String name = source.name();
         try (InputStream in = Files.newInputStream(folder.resolve(name))) {
             // Read one byte beyond the maximum, so that LimitsFile can detect an oversized file.
-            return LimitsFile.of(name, in.readNBytes(LimitsFile.MAX_BYTES + 1));
+            return LimitsFile.of(name, in.readNBytes(LimitsFile.MAX_BYTES + 1), source.columns());
         } catch (IOException | InvalidPathException e) {
             LimitsFile file = new LimitsFile(name);
             file.error(1, "cannot read the file in " + folder + " (check that it exists, and that AION may read it)");

@@ -1,10 +1,7 @@
 package io.aion.lists;
 
-import io.aion.services.yaml.TextEncoding;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +27,10 @@ import java.util.stream.Stream;
 public abstract class ListFile {
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
-    private static final Pattern SURROUNDING_SPACE = Pattern.compile("(?U)^\\s+|\\s+$");
-    /**
-     * Matches a lead byte of a Shift JIS kana or common kanji that is closely followed by another non-ASCII byte.
-     * Western text rarely contains such a sequence.
-     */
-    private static final Pattern SHIFT_JIS_BYTES = Pattern.compile("(?s)[\\x81-\\x9F].?[\\x81-\\xFF]");
+    private static final int MAX_PRINTED_HEADERS = 60;
+    private static final int MAX_SIMILAR_WARNINGS = 20;
+    /** Shared by all lists, because the built-in headers have thousands of spellings. */
+    private static final Map<String, List<String>> SPLIT_HEADERS = new ConcurrentHashMap<>();
 
     /** The file name as given in {@code services.yml}. */
     protected final String name;
@@ -40,6 +39,15 @@ public abstract class ListFile {
      * Whether the file has no header, so that {@link AlarmRows#guessHeader} guesses the columns from its first row.
      */
     boolean isHeaderless;
+
+    /** The entries of the setting {@code columns} that concern this list, by column key. */
+    ColumnMapping mapping = ColumnMapping.NONE;
+
+    private Map<String, String> builtInHeaders = Map.of();
+    private CsvText likeliestText = new CsvText(List.of());
+    private final List<Map.Entry<Integer, Supplier<String>>> descriptions = new ArrayList<>();
+    /** The number of warnings that differ only in their quoted cells and numbers. */
+    private final Map<String, Integer> countByWarning = new HashMap<>();
 
     /** The errors and warnings, in the order in which they were found. */
     private final List<String> faults = new ArrayList<>();
@@ -62,9 +70,19 @@ public abstract class ListFile {
         this.name = name;
     }
 
-    /** Returns all errors and warnings, each as {@code NAME:LINE: error: TEXT} or {@code NAME:LINE: warning: TEXT}. */
+    /**
+     * Returns the errors and warnings, each as {@code NAME:LINE: error: TEXT} or {@code NAME:LINE: warning: TEXT}. Of
+     * similar warnings, only the first {@value #MAX_SIMILAR_WARNINGS} are listed, and one more counts the rest.
+     */
     public List<String> faults() {
-        return List.copyOf(faults);
+        int omitted = countByWarning.values().stream()
+                .mapToInt(count -> Math.max(0, count - MAX_SIMILAR_WARNINGS))
+                .sum();
+        return Stream.concat(
+                        faults.stream(),
+                        Stream.of(name + ": warning: " + omitted + " more warnings are like those above")
+                                .filter(_ -> omitted > 0))
+                .toList();
     }
 
     /** Returns only the errors. */
@@ -85,10 +103,16 @@ public abstract class ListFile {
                 .toList();
     }
 
-    /** Returns all cells of a CSV file without interpreting its columns. */
-    public static Stream<String> allCells(byte[] content) {
-        // Split at every possible delimiter and line break, and strip the surrounding spaces and quotes.
-        return decodings(content).stream().flatMap(Pattern.compile("[\\h\"]*[,;\\t|\\r\\n][\\h\"]*")::splitAsStream);
+    /** Returns how AION has read each row, in words, as {@code NAME:LINE: TEXT}. */
+    public List<String> describeRows() {
+        return descriptions.stream()
+                .map(row -> name + ":" + row.getKey() + ": " + row.getValue().get())
+                .toList();
+    }
+
+    /** Returns the machine and tag names that a connector takes from this list. */
+    public List<String> names() {
+        return List.of();
     }
 
     /** Validates and processes one row. */
@@ -105,29 +129,46 @@ public abstract class ListFile {
         return normalize(header);
     }
 
+    /** Returns the key that the setting {@code columns} has for a column key. */
+    protected String settingKey(String columnKey) {
+        return columnKey.equals("name") ? "tag" : columnKey;
+    }
+
     /**
      * Passes each row to {@link #onRow}. The encoding and delimiter are detected by trying them until a line parses as
      * the header.
      *
-     * @param headers the accepted headers by column key: in lower case, without punctuation, and separated by spaces
+     * @param headers the built-in headers by column key: in lower case, without punctuation, and separated by spaces
      * @param isHeader whether a line with the given columns is the header
-     * @return the line number of the header, or 0 if there is none
+     * @return the line number of the header, 1 if the list needs none, or 0 if it is not found
      */
-    protected int read(byte[] content, Map<String, String> headers, Predicate<Set<String>> isHeader) {
-        Map<String, List<String>> acceptedHeaders = new HashMap<>();
-        headers.forEach((key, words) -> acceptedHeaders.put(key, List.of(words.split(" "))));
-        for (String text : decodings(content)) {
-            // Remove NUL padding, the DOS end-of-file mark and byte order marks.
-            List<String> lines =
-                    List.of(text.replaceAll("[\\x00\\x1A\\uFEFF]", "").split("\r\n?|\n", -1));
-            for (int i = 0; i < lines.size(); i++) {
-                for (char delimiter : ",;\t|".toCharArray()) {
+    protected int read(
+            byte[] content, Map<String, String> headers, ColumnMapping columns, Predicate<Set<String>> isHeader) {
+        builtInHeaders = headers;
+        mapping = columns.select(headers.keySet(), this::settingKey);
+        List<CsvText> texts = CsvText.decodings(content);
+        likeliestText = texts.getFirst();
+        if (mapping.isHeaderless()) {
+            Map<String, Integer> indexes = mapping.indexesIn(List.of(), this::columnIndexes);
+            if (!isHeader.test(indexes.keySet())) {
+                return 0;
+            }
+            char delimiter = likeliestText.likeliestDelimiter();
+            List<String> blankHeader = Collections.nCopies(likeliestText.width(delimiter), "");
+            readRows(likeliestText.lines(), likeliestText.firstRow(), new CsvRows(delimiter), blankHeader, indexes);
+            return 1;
+        }
+        for (CsvText text : texts) {
+            for (int i = 0; i < text.lines().size(); i++) {
+                for (char delimiter : CsvText.DELIMITERS.toCharArray()) {
                     // The candidate for the header. In a file without a header, it is guessed from the first row.
-                    List<String> header = new ArrayList<>(splitCells(new CsvRows(delimiter), lines.get(i)));
+                    CsvText.Line line = text.lineAt(i, delimiter);
+                    List<String> header = new ArrayList<>(line.cells());
                     header.replaceAll(isHeaderless && i == 0 ? AlarmRows::guessHeader : cell -> cell);
-                    Map<String, Integer> indexes = columnIndexes(header, acceptedHeaders);
-                    if (isHeader.test(indexes.keySet())) {
-                        readRows(lines, isHeaderless ? 0 : i + 1, new CsvRows(delimiter), header, indexes);
+                    Map<String, Integer> indexes = mapping.indexesIn(header, this::columnIndexes);
+                    if (isHeader.test(indexes.keySet())
+                            && mapping.missingHeaders(header).isEmpty()) {
+                        readRows(text.lines(), isHeaderless ? 0 : line.end(), new CsvRows(delimiter), header, indexes);
                         return i + 1;
                     }
                 }
@@ -136,13 +177,58 @@ public abstract class ListFile {
         return 0;
     }
 
+    /**
+     * Explains why {@link #read} found no header. The text has the likeliest header, and a mapping to complete.
+     *
+     * @param neededHeaders completes the phrase "no line has the headers"
+     * @param keys the column keys to suggest
+     */
+    protected String describeMissingHeader(String neededHeaders, List<String> keys) {
+        CsvText.Line line = likeliestText.likeliestHeader();
+        List<String> missing = mapping.missingHeaders(line.cells());
+        String problem = "no line has the headers "
+                + (missing.isEmpty()
+                        ? neededHeaders
+                        : "that 'columns' names, such as " + RowGroup.quote(missing.getFirst()));
+        if (line.cells().size() < 2 || String.join("", line.cells()).matches("(?s).*[\\x01-\\x08].*")) {
+            return problem + " (add them, and save the file as CSV)";
+        }
+        Map<String, Integer> found = mapping.indexesIn(line.cells(), this::columnIndexes);
+        Map<String, String> suggestion = new LinkedHashMap<>();
+        for (String key : Stream.concat(keys.stream(), mapping.columnByKey().keySet().stream())
+                .toList()) {
+            String header = found.containsKey(key) ? CsvText.cellAt(line.cells(), found.getOrDefault(key, 0)) : "";
+            String column = header.isEmpty()
+                    ? "HEADER"
+                    : "'" + header.replace("'", "''").replace('\n', ' ') + "'";
+            String given = mapping.columnByKey().getOrDefault(key, "?");
+            suggestion.putIfAbsent(settingKey(key), given.matches("\\d*") ? "'" + given + "'" : column);
+        }
+        return problem + ". Line " + line.end() + " has "
+                + line.cells().stream()
+                        .limit(MAX_PRINTED_HEADERS)
+                        .map(RowGroup::quote)
+                        .collect(Collectors.joining(", "))
+                + ". Add this setting, with one of these for each HEADER, or with column numbers if the file has no header: "
+                + suggestion.entrySet().stream()
+                        .map(column -> column.getKey() + ": " + column.getValue())
+                        .collect(Collectors.joining(", ", "columns: {", "}"));
+    }
+
+    /** Records how a row was read. Only {@link #describeRows} builds the text. */
+    protected void describe(int line, Supplier<String> description) {
+        descriptions.add(Map.entry(line, description));
+    }
+
     protected void error(int line, String message) {
         errors.add(name + ":" + line + ": error: " + message);
         faults.add(errors.getLast());
     }
 
     protected void warning(int line, String message) {
-        faults.add(name + ":" + line + ": warning: " + message);
+        if (countByWarning.merge(message.replaceAll("(?s)'.*'|\\d+", ""), 1, Integer::sum) <= MAX_SIMILAR_WARNINGS) {
+            faults.add(name + ":" + line + ": warning: " + message);
+        }
     }
 
     /**
@@ -152,6 +238,7 @@ public abstract class ListFile {
      */
     protected void ignoreRow(Row row, String reason) {
         groupedWarning(row.line(), "AION ignores the lines with " + reason, "");
+        describe(row.line(), () -> "ignored, because the line has " + reason);
     }
 
     /**
@@ -163,35 +250,19 @@ public abstract class ListFile {
         rowsByWarning.computeIfAbsent(message, _ -> new RowGroup()).add(line, cell);
     }
 
-    /**
-     * Decodes the content in each plausible encoding, most likely first: Unicode if it is valid, otherwise the Western
-     * and Japanese code pages.
-     */
-    private static List<String> decodings(byte[] content) {
-        try {
-            return List.of(TextEncoding.decode(content));
-        } catch (CharacterCodingException e) {
-            List<String> texts = Stream.of("windows-1252", "windows-31j")
-                    .map(charset -> new String(content, Charset.forName(charset)))
-                    .toList();
-            boolean looksJapanese = !texts.getLast().contains("\uFFFD")
-                    && SHIFT_JIS_BYTES
-                            .matcher(new String(content, StandardCharsets.ISO_8859_1))
-                            .find();
-            return looksJapanese ? texts.reversed() : texts;
-        }
-    }
-
     /** Maps each column key to the index of the cell that has its most preferred header. */
-    private Map<String, Integer> columnIndexes(List<String> cells, Map<String, List<String>> headers) {
+    private Map<String, Integer> columnIndexes(List<String> cells) {
         List<String> headerKeys = cells.stream().map(this::headerKey).toList();
         List<String> exactHeaders = cells.stream().map(ListFile::normalize).toList(); // "High" wins over "High (old)"
         Map<String, Integer> indexes = new LinkedHashMap<>();
-        headers.forEach((key, accepted) -> accepted.stream()
-                .filter(headerKeys::contains)
-                .findFirst()
-                .ifPresent(header ->
-                        indexes.put(key, (exactHeaders.contains(header) ? exactHeaders : headerKeys).indexOf(header))));
+        builtInHeaders.forEach((key, words) ->
+                SPLIT_HEADERS
+                        .computeIfAbsent(words, _ -> words.isEmpty() ? List.of() : List.of(words.split(" ")))
+                        .stream()
+                        .filter(headerKeys::contains)
+                        .findFirst()
+                        .ifPresent(header -> indexes.put(
+                                key, (exactHeaders.contains(header) ? exactHeaders : headerKeys).indexOf(header))));
         return indexes;
     }
 
@@ -202,27 +273,35 @@ public abstract class ListFile {
     /** Passes the rows below the header to {@link #onRow}, and records unused columns and a truncated last row. */
     private void readRows(
             List<String> lines, int headerLine, CsvRows csv, List<String> header, Map<String, Integer> indexes) {
-        onHeader(indexes, header);
+        // A mapping may number a column beyond the header's last one.
+        int width = Math.max(header.size(), Collections.max(indexes.values()) + 1);
+        onHeader(
+                indexes,
+                IntStream.range(0, width)
+                        .mapToObj(i -> CsvText.cellAt(header, i))
+                        .toList());
         // The fewest cells in any row so far; 0 before the first row.
         int minCells = 0;
         int rowStartLine = headerLine;
         for (int i = headerLine; i < lines.size(); i++) {
             rowStartLine = csv.isInsideQuotes() ? rowStartLine : i + 1;
-            List<String> cells = splitCells(csv, lines.get(i));
+            List<String> cells = CsvText.splitCells(csv, lines.get(i));
             Map<String, String> row = new LinkedHashMap<>();
-            indexes.forEach((key, index) -> row.put(key, index < cells.size() ? cells.get(index) : ""));
+            indexes.forEach((key, index) -> row.put(key, CsvText.cellAt(cells, index)));
             row.values().removeIf(String::isEmpty);
+            if (row.values().stream().allMatch(cell -> cell.startsWith("---"))) {
+                row.clear(); // a line below the header of a text table
+            }
             // Concatenated lists repeat their header, perhaps without its optional columns.
             boolean isRepeatedHeader = row.size() > 1
                     && indexes.entrySet().stream()
                             .allMatch(column -> !(row.get(column.getKey()) instanceof String cell)
-                                    || normalize(cell).equals(normalize(header.get(column.getValue()))));
+                                    || normalize(cell).equals(normalize(CsvText.cellAt(header, column.getValue()))));
             for (int index = 0; index < cells.size() && !isRepeatedHeader; index++) {
                 if (!cells.get(index).isEmpty()
                         && !ignoredColumns.containsKey(index)
                         && !indexes.containsValue(index)) {
-                    boolean hasHeader =
-                            index < header.size() && !header.get(index).isEmpty();
+                    boolean hasHeader = !CsvText.cellAt(header, index).isEmpty();
                     ignoredColumns.put(index, hasHeader ? "'" + header.get(index) + "'" : "number " + (index + 1));
                 }
             }
@@ -232,20 +311,12 @@ public abstract class ListFile {
                     onTruncated();
                 }
                 minCells = minCells == 0 ? cells.size() : Math.min(minCells, cells.size());
-                boolean hasExtraCells = cells.stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty());
+                boolean hasExtraCells = cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty());
                 onRow(new Row(rowStartLine, row, isComment, hasExtraCells));
             }
         }
         if (csv.isInsideQuotes()) {
             error(rowStartLine, "a quote is not closed");
         }
-    }
-
-    /** Splits a line into trimmed cells. It unwraps {@code ="007"}, which Excel writes to keep a value as text. */
-    private static List<String> splitCells(CsvRows csv, String line) {
-        return csv.parseLine(line + "\n").stream()
-                .map(cell -> SURROUNDING_SPACE.matcher(cell).replaceAll(""))
-                .map(cell -> cell.startsWith("=") ? cell.replaceFirst("^=\"(.*)\"$", "$1") : cell)
-                .toList();
     }
 }

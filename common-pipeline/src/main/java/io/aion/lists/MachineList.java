@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Validates a CSV file with the name and address of each machine that a connector reads. The connector's setting
@@ -44,29 +45,36 @@ public final class MachineList extends ListFile {
     public static MachineList of(String name, byte[] content, ReadyMade connector) {
         MachineList list = new MachineList(
                 name, ReadyMadeKeys.schema(connector.name()).child("properties").child("machines"));
-        list.read(content);
+        list.read(content, ColumnMapping.of(connector.settings()));
         return list;
     }
 
-    List<String> names() {
+    @Override
+    public List<String> names() {
         return names.stream().filter(machine -> !machine.isEmpty()).distinct().toList();
     }
 
-    private void read(byte[] content) {
+    private void read(byte[] content, ColumnMapping columns) {
         Map<String, String> headers = new LinkedHashMap<>();
         schemaByColumn.forEach((key, column) -> headers.put(key, column.text("headers", "")));
-        int headerLine =
-                read(content, headers, columnKeys -> columnKeys.contains("name") && columnKeys.contains(addressKey));
+        int headerLine = read(
+                content,
+                headers,
+                columns,
+                columnKeys -> columnKeys.contains("name") && columnKeys.contains(addressKey));
         if (headerLine == 0) {
-            error(
-                    1,
-                    "no line has the headers 'name' and '" + addressKey
-                            + "' (add these headers, and save the file as CSV)");
+            error(1, describeMissingHeader("'name' and '" + addressKey + "'", List.of("name", addressKey)));
         } else if (names.isEmpty() || names.size() > MAX_MACHINES) {
             error(
                     headerLine,
                     "the list has " + names.size() + " machines, but one microservice supports 1 to " + MAX_MACHINES);
         }
+    }
+
+    /** The keys {@code tag} and {@code unit} belong to the connector's tag list. */
+    @Override
+    protected String settingKey(String columnKey) {
+        return Map.of("name", "machine", "unit", "unitId").getOrDefault(columnKey, columnKey);
     }
 
     @Override
@@ -89,6 +97,14 @@ public final class MachineList extends ListFile {
                 error(line, "the " + key + " '" + cell + "' " + problem);
             }
         });
+        String machine = row.get("name");
+        describe(
+                line,
+                () -> machine + ": "
+                        + schemaByColumn.keySet().stream()
+                                .filter(row::containsKey)
+                                .map(key -> key + " " + row.get(key))
+                                .collect(Collectors.joining(", ")));
         // The name must be unique. So must the rest of the row, which is the machine's full address.
         for (Object identity : new Object[] {row.remove("name"), row}) {
             Integer firstLine = firstLines.putIfAbsent(identity, line);

@@ -18,12 +18,16 @@ final class Numerals {
      * start with a number unchanged.
      */
     static String plain(String cell) {
-        if (cell.chars().allMatch(c -> c > ' ' && c <= '~') || !NUMBER_START.matcher(cell).lookingAt()) {
+        if (cell.chars().allMatch(c -> c > ' ' && c <= '~')
+                || !NUMBER_START.matcher(cell).lookingAt()) {
             return cell;
         }
         String ascii = FULL_WIDTH
                 .matcher(cell.replace('−', '-'))
-                .replaceAll(wide -> Matcher.quoteReplacement(Character.toString(wide.group().charAt(0) - FULL_WIDTH_OFFSET)));
-        return SPACED_THOUSANDS.matcher(ascii).replaceFirst(number -> number.group().replaceAll("\\h", ""));
+                .replaceAll(wide ->
+                        Matcher.quoteReplacement(Character.toString(wide.group().charAt(0) - FULL_WIDTH_OFFSET)));
+        return SPACED_THOUSANDS
+                .matcher(ascii)
+                .replaceFirst(number -> number.group().replaceAll("\\h", ""));
     }
 }

@@ -9,7 +9,6 @@ import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import io.aion.services.SourceGraph;
-import io.aion.services.keys.ReadyMadeKeys;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,16 +55,10 @@ public final class TagRanges extends ListFile implements TagTypes {
             if (connector.settings().get("read") instanceof Map<?, ?> inlineTags) {
                 inlineTags.forEach((tag, address) -> ranges.recordType(tag.toString(), address.toString()));
             } else if (connector.settings().get("read") instanceof String tagListFile) {
-                Map<String, String> headers = new HashMap<>();
-                ReadyMadeKeys.schema(connector.name())
-                        .child("properties")
-                        .child("read")
-                        .child("headers")
-                        .keywords()
-                        .forEach((key, words) -> headers.put(key.toString(), words.toString()));
                 ranges.read(
                         LimitsReader.readBytes(folder, tagListFile),
-                        headers,
+                        TagList.headersOf(connector),
+                        ColumnMapping.of(connector.settings()),
                         columns -> columns.contains("name") && columns.size() > 1);
             }
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the files and folders beside {@code services.yml} that a microservice reads. Paths are relative to
@@ -92,6 +93,13 @@ public final class NamedFiles {
                         && !RESERVED_PATH.matcher(normalized).matches()
                 ? Stream.of(normalized)
                 : Stream.empty();
+    }
+
+    /** Returns whether a setting's value is the path of a file, given as {@link #ofSettings} returns it or as written. */
+    public static boolean refersTo(@Nullable Object setting, String name) {
+        return setting instanceof String path
+                && (path.equals(name)
+                        || normalize(path.replace(DIR_REFERENCE, ".")).anyMatch(name::equals));
     }
 
     private static Stream<String> settingPaths(ReadyMade readyMade) {

@@ -1,11 +1,11 @@
 package io.aion.services;
 
-import java.time.Duration;
 import io.aion.catalog.NullSetting;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

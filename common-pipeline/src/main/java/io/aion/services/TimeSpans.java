@@ -41,12 +41,16 @@ public final class TimeSpans {
             + ")";
 
     /** The rule for a value that needs a unit. It refuses {@code 6M}, which as a retention period may mean months. */
-    public static final TextRule FORMAT = TextRule.of("(?!.*[0-9 ]M$)" + REGEX, 32, "a length of time", "90s, 30m, 12h or 7d")
+    public static final TextRule FORMAT = TextRule.of(
+                    "(?!.*[0-9 ]M$)" + REGEX, 32, "a length of time", "90s, 30m, 12h or 7d")
             .withReason(text -> text.matches(NUMBER) ? "has no unit" : "");
 
     /** Like {@link #FORMAT}, but refuses 0. */
     public static final TextRule POSITIVE_FORMAT = TextRule.of(
-                    "(?=.*[1-9])" + FORMAT.pattern(), FORMAT.maxLength(), "a length of time above 0", "500us, 1ms or 2.5s")
+                    "(?=.*[1-9])" + FORMAT.pattern(),
+                    FORMAT.maxLength(),
+                    "a length of time above 0",
+                    "500us, 1ms or 2.5s")
             .withReason(FORMAT.reasonFinder());
 
     private static final Pattern PATTERN = Pattern.compile(REGEX);
@@ -60,12 +64,13 @@ public final class TimeSpans {
      */
     public static Optional<Duration> tryParse(String text, String defaultUnit) {
         boolean isBare = !text.isEmpty() && Character.isDigit(text.charAt(text.length() - 1));
-        Matcher parts = PATTERN.matcher(isBare ? text + defaultUnit : text);
+        Matcher parts = PATTERN.matcher(isBare ? text + " " + defaultUnit : text);
         if (!parts.matches()) {
             return Optional.empty();
         }
         long unitMicros = MICROS_BY_UNIT.getOrDefault(parts.group(2).toLowerCase(Locale.ROOT), 0L);
-        BigDecimal seconds = new BigDecimal(parts.group(1).replace(',', '.')).multiply(BigDecimal.valueOf(unitMicros, 6));
+        BigDecimal seconds =
+                new BigDecimal(parts.group(1).replace(',', '.')).multiply(BigDecimal.valueOf(unitMicros, 6));
         long micros = seconds.remainder(BigDecimal.ONE).movePointRight(6).longValue();
         return Optional.of(Duration.ofSeconds(seconds.longValue(), micros * 1_000));
     }

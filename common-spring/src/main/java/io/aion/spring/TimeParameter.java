@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Parses a time in a query parameter: either a timestamp, or a duration before now. */
 public final class TimeParameter {

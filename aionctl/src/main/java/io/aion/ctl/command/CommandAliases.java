@@ -128,7 +128,8 @@ public final class CommandAliases {
         // aionctl also has a real `check` command, which accepts the arguments in this pattern. With any other option,
         // such as --url, `check` is an alias of `apply --dry-run`.
         if (words.getFirst().equals("check")
-                && words.stream().allMatch(word -> word.matches("[^-].*|-|-f.*|--file.*|-h|--help|-V|--version"))) {
+                && words.stream()
+                        .allMatch(word -> word.matches("[^-].*|-|-f.*|--file.*|--rows|-h|--help|-V|--version"))) {
             return;
         }
         // Try a two-word alias before a one-word alias.

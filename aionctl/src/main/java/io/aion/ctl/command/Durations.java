@@ -2,8 +2,6 @@ package io.aion.ctl.command;
 
 import io.aion.services.TimeSpans;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as {@code 500ms}, {@code 20s}, {@code 5m} and {@code 2h}. A plain number means seconds. */

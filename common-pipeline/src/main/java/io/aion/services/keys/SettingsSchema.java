@@ -1,7 +1,7 @@
 package io.aion.services.keys;
 
-import io.aion.services.TimeSpans;
 import io.aion.services.TextRule;
+import io.aion.services.TimeSpans;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -145,7 +145,9 @@ public record SettingsSchema(Map<?, ?> keywords) {
         String pattern = text("pattern", "");
         if (keywords.containsKey("format")) {
             // A length of time. Its own pattern describes what the program gets; see ReadyMade#toJson.
-            pattern = (pattern.isEmpty() ? TimeSpans.FORMAT : TimeSpans.POSITIVE_FORMAT).pattern().pattern();
+            pattern = (pattern.isEmpty() ? TimeSpans.FORMAT : TimeSpans.POSITIVE_FORMAT)
+                    .pattern()
+                    .pattern();
         }
         return TextRule.of(
                 pattern.isEmpty() ? "[^\\u0000]*" : pattern + alternative,

@@ -81,7 +81,8 @@ public final class ScalarReader {
     private Optional<ParsedItem> readDuration(ScalarNode node, WholeNumber shape, String label) {
         FilePosition position = NodeInfo.positionOf(node);
         long unitMillis = shape.unitMillis();
-        long millis = TimeSpans.tryParse(node.getValue(), "").map(Duration::toMillis).orElse(-1L);
+        long millis =
+                TimeSpans.tryParse(node.getValue(), "").map(Duration::toMillis).orElse(-1L);
         if (millis < shape.min() * unitMillis || millis > shape.max() * unitMillis) {
             String range = "from " + formatDuration(shape.min() * unitMillis) + " to "
                     + formatDuration(shape.max() * unitMillis);

@@ -1,7 +1,7 @@
 package io.aion.services.schema;
 
-import io.aion.services.TimeSpans;
 import io.aion.services.TextRule;
+import io.aion.services.TimeSpans;
 import io.aion.services.keys.MicroserviceKeys;
 import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.Key;

@@ -2,6 +2,7 @@ package io.aion.status.rules;
 
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
+import io.aion.lists.LimitsSource;
 import io.aion.rules.LimitTable;
 import io.aion.rules.LimitTable.InvalidRow;
 import io.aion.services.Microservice;
@@ -44,8 +45,8 @@ final class LimitFiles {
     }
 
     private final Path servicesDir;
-    private final Map<String, LoadedLimits> files = new ConcurrentHashMap<>();
-    private final Map<String, String> lastFingerprints = new HashMap<>();
+    private final Map<LimitsSource, LoadedLimits> files = new ConcurrentHashMap<>();
+    private final Map<LimitsSource, String> lastFingerprints = new HashMap<>();
 
     /**
      * Creates the loader.
@@ -58,8 +59,8 @@ final class LimitFiles {
 
     /** Returns a rule's current limits, loading its file on first use. */
     LimitTable limitsOf(Microservice rule) {
-        return LimitsFile.configuredPath(rule)
-                .map(name -> files.computeIfAbsent(name, _ -> load(name, LoadedLimits.NONE))
+        return LimitsSource.of(rule)
+                .map(source -> files.computeIfAbsent(source, _ -> load(source, LoadedLimits.NONE))
                         .limits())
                 .orElse(LimitTable.NONE);
     }
@@ -69,10 +70,10 @@ final class LimitFiles {
      * reloaded.
      */
     boolean reload(List<RuleDefinition> rules) {
-        files.keySet().retainAll(rules.stream().map(LimitFiles::fileNameOf).toList());
+        files.keySet().retainAll(rules.stream().map(LimitFiles::sourceOf).toList());
         boolean hasReloaded = false;
-        for (Map.Entry<String, LoadedLimits> file : files.entrySet()) {
-            String fingerprint = fingerprint(file.getKey());
+        for (Map.Entry<LimitsSource, LoadedLimits> file : files.entrySet()) {
+            String fingerprint = fingerprint(file.getKey().name());
             // Wait until the file is unchanged between two checks. Loading a half-written file would clear the alarms
             // of its missing rows.
             boolean isStable = fingerprint.equals(lastFingerprints.put(file.getKey(), fingerprint));
@@ -85,18 +86,19 @@ final class LimitFiles {
     }
 
     Optional<RuleTrouble> findTrouble(RuleDefinition rule) {
-        return Optional.ofNullable(files.get(fileNameOf(rule)))
+        return Optional.ofNullable(files.get(sourceOf(rule)))
                 .filter(file -> !file.error().isEmpty())
                 .map(file -> RuleTrouble.of(rule.instance(), RuleTrouble.Cause.FAILED, file.error()));
     }
 
-    private static String fileNameOf(RuleDefinition rule) {
-        return rule.readyMade().settings().getOrDefault("limits", "").toString();
+    private static LimitsSource sourceOf(RuleDefinition rule) {
+        return LimitsSource.of(rule.readyMade());
     }
 
-    private LoadedLimits load(String fileName, LoadedLimits previous) {
+    private LoadedLimits load(LimitsSource source, LoadedLimits previous) {
+        String fileName = source.name();
         String fingerprint = fingerprint(fileName);
-        LimitsFile file = LimitsReader.read(servicesDir, fileName);
+        LimitsFile file = LimitsReader.read(servicesDir, source);
         file.checkTruncation(previous.completeLines());
         LimitTable limits = file.limits();
         if (file.errors().isEmpty()) {

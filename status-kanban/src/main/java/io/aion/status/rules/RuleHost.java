@@ -337,7 +337,11 @@ public final class RuleHost implements AutoCloseable {
         for (RuleDefinition rule : rules) {
             if (rule.readyMade().settings().get("limits") instanceof String fileName
                     && !routes.isHeld(rule.instance().service())) {
-                limitAudit.recordChanges(fileName, rule.context().limits());
+                // With a mapping, each rule may read other limits from the file.
+                String reader = rule.readyMade().settings().containsKey("columns")
+                        ? " of " + rule.instance().service()
+                        : "";
+                limitAudit.recordChanges(fileName + reader, rule.context().limits());
             }
         }
     }

@@ -61,6 +61,21 @@ class LimitFilesTest extends HostedRules {
     }
 
     @Test
+    void anEditedMappingTakesEffectWithoutAnEditOfTheList() throws Exception {
+        try (Wires wires = new Wires("beyond");
+                Running host = new Running(wires, TestRedis.get())) {
+            save("heat,80");
+            host.follow(FILE.replace("limits.csv", "limits.csv, columns: {high: Top}"));
+            host.awaitTrouble("beyond FAILED");
+
+            host.follow(FILE.replace("limits.csv", "limits.csv, columns: {low: high}"));
+            host.awaitTrouble();
+            put(wires, "beyond", 0, Map.of("machine", Map.of("name", "p"), "heat", 70));
+            host.awaitAlarms("beyond", HEAT.replace("above", "below"));
+        }
+    }
+
+    @Test
     void aRowThatWasInvalidBeforeDoesNotHoldBackOtherRows() throws Exception {
         try (Wires wires = new Wires("beyond");
                 Running host = new Running(wires, TestRedis.get())) {

@@ -5,15 +5,18 @@ import io.aion.ctl.command.InputFile;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.Subcommand;
 import io.aion.ctl.output.Table;
+import io.aion.lists.ListFile;
 import io.aion.routes.Backpressure;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.SourceGraph;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Validates a services.yml without a running AION. */
 @Command(
@@ -27,11 +30,24 @@ public final class CheckCommand extends Subcommand {
     @Mixin
     private final ServicesFileParameter fileParameter = new ServicesFileParameter();
 
+    @Option(
+            names = "--rows",
+            description = "Prints in words how AION reads each row of the lists of limits, tags and machines.")
+    private boolean showsRows;
+
     @Override
     public Integer call() {
         LocalServicesFile file = fileParameter.read(env());
         ServicesFile services = file.parsed().splitFile().overview();
-        CsvListValidator.validate(env(), file.folder(), file.parsed().splitFile(), Set::of);
+        List<Map.Entry<String, ListFile>> lists =
+                CsvListValidator.report(env(), file.folder(), file.parsed().splitFile());
+        if (showsRows) {
+            lists.stream()
+                    .flatMap(list -> list.getValue().describeRows().stream())
+                    .distinct()
+                    .forEach(row -> env().println(Table.printable(row)));
+        }
+        CsvListValidator.refuseNewErrors(lists, Set::of);
         int serviceCount = services.microservices().size();
         env().println(Table.printable(InputFile.displayName(file.path().toString())) + " has no errors: " + serviceCount
                 + (serviceCount == 1 ? " microservice" : " microservices"));

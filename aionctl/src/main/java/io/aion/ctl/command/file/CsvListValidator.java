@@ -6,6 +6,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.engine.Wiring;
+import io.aion.lists.ColumnMapping;
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
 import io.aion.lists.ListFile;
@@ -47,7 +48,12 @@ final class CsvListValidator {
      * @throws CommandFailedException if a list has any other error
      */
     static void validate(Env env, Path folder, SplitFile splitFile, Supplier<Set<String>> knownInvalidRows) {
-        for (Map.Entry<String, ListFile> list : report(env, folder, splitFile)) {
+        refuseNewErrors(report(env, folder, splitFile), knownInvalidRows);
+    }
+
+    /** Like {@link #validate}, for the lists that {@link #report} has returned. */
+    static void refuseNewErrors(List<Map.Entry<String, ListFile>> lists, Supplier<Set<String>> knownInvalidRows) {
+        for (Map.Entry<String, ListFile> list : lists) {
             if (hasNewErrors(list.getValue(), knownInvalidRows)) {
                 throw new CommandFailedException(ExitCode.WRONG_FILE, list.getKey() + " has errors");
             }
@@ -112,7 +118,8 @@ final class CsvListValidator {
             throws IOException {
         ReadyMade readyMade = service.readyMade().orElseThrow();
         if (LimitsFile.configuredPath(service).isPresent()) {
-            LimitsFile limits = LimitsFile.of(name, Files.readAllBytes(folder.resolve(name)));
+            LimitsFile limits = LimitsFile.of(
+                    name, Files.readAllBytes(folder.resolve(name)), ColumnMapping.of(readyMade.settings()));
             namesSentTo(service, file, folder).ifPresent(limits::warnOfUnknownNames);
             limits.checkTypes(TagRanges.of(folder, file, service));
             return Optional.of(limits);
@@ -122,19 +129,17 @@ final class CsvListValidator {
         }
         byte[] content = Files.readAllBytes(folder.resolve(name));
         // The file that the setting "machines" names is the machine list. Any other file is a tag list.
-        return readyMade.settings().get("machines") instanceof String path
-                        && NamedFiles.normalize(path.replace("$(" + NamedFiles.DIR_VARIABLE + ")", "."))
-                                .anyMatch(name::equals)
+        return NamedFiles.refersTo(readyMade.settings().get("machines"), name)
                 ? Optional.of(MachineList.of(name, content, readyMade))
                 : Optional.of(TagList.of(name, content, readyMade));
     }
 
     /**
      * Returns the machine and tag names that may reach an alarm rule, to detect misspelt names in its limits. The
-     * result is a superset: it has the senders' names, their setting keys and units, and every cell of their lists.
+     * result is a superset: it has the senders' names, their setting keys and units, and the names that they take from their lists.
      *
      * <p>Returns empty if the names can't be determined: the rule has no sender, a sender is not a machine connector,
-     * or a sender's list can't be read.
+     * or a sender's list can't be read or has no rows.
      */
     private static Optional<Set<String>> namesSentTo(Microservice alarm, ServicesFile file, Path folder) {
         Set<String> names = new HashSet<>();
@@ -152,8 +157,11 @@ final class CsvListValidator {
             });
             for (String listName : NamedFiles.ofSettings(sender)) {
                 try {
-                    ListFile.allCells(Files.readAllBytes(folder.resolve(listName)))
-                            .forEach(names::add);
+                    ListFile list = parseList(folder, listName, sender, file).orElseThrow();
+                    if (list.describeRows().isEmpty()) {
+                        return Optional.empty();
+                    }
+                    names.addAll(list.names());
                 } catch (IOException e) {
                     return Optional.empty();
                 }

@@ -1,9 +1,9 @@
 package io.aion.ctl.command.logs;
 
-import io.aion.services.TimeSpans;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.json.Json;
+import io.aion.services.TimeSpans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,7 +21,8 @@ final class StoredLogs {
      * A rough check of {@code --since}. The server validates the value exactly, but its error message names a URL
      * parameter instead of the option.
      */
-    private static final Pattern TIME_PATTERN = Pattern.compile(TimeSpans.FORMAT.pattern() + "|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
+    private static final Pattern TIME_PATTERN =
+            Pattern.compile(TimeSpans.FORMAT.pattern() + "|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
 
     private StoredLogs() {}
 

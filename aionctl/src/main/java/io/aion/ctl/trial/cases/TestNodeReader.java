@@ -1,9 +1,9 @@
 package io.aion.ctl.trial.cases;
 
-import io.aion.services.TimeSpans;
 import io.aion.ctl.json.PlainValues;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
+import io.aion.services.TimeSpans;
 import io.aion.services.yaml.MappingEntries;
 import io.aion.services.yaml.MappingEntries.Entry;
 import io.aion.services.yaml.NodeInfo;
@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;

@@ -5,6 +5,7 @@ import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.ExitCode;
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
+import io.aion.lists.LimitsSource;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.routes.InstanceRoutes.Edge;
@@ -41,7 +42,7 @@ public final class Wiring {
 
     private final ServicesFile file;
     private final Set<String> workers;
-    private final Function<String, LimitTable> limitsLoader;
+    private final Function<LimitsSource, LimitTable> limitsLoader;
     private final InstanceRoutes routes;
     private final Map<String, Set<String>> receiversBySender = new HashMap<>();
     private final Map<String, Set<String>> sendersByReceiver = new HashMap<>();
@@ -56,7 +57,7 @@ public final class Wiring {
         this(file, workers, _ -> LimitTable.NONE);
     }
 
-    private Wiring(ServicesFile file, Set<String> workers, Function<String, LimitTable> limitsLoader) {
+    private Wiring(ServicesFile file, Set<String> workers, Function<LimitsSource, LimitTable> limitsLoader) {
         this.file = file;
         this.limitsLoader = limitsLoader;
         this.workers = Set.copyOf(workers);
@@ -77,8 +78,8 @@ public final class Wiring {
      * {@link CommandFailedException} for an invalid file.
      */
     public Wiring withLimits(Supplier<Path> folder) {
-        return new Wiring(file, workers, name -> {
-            LimitsFile parsed = LimitsReader.read(folder.get(), name);
+        return new Wiring(file, workers, source -> {
+            LimitsFile parsed = LimitsReader.read(folder.get(), source);
             if (!parsed.errors().isEmpty()) {
                 throw new CommandFailedException(
                         ExitCode.WRONG_FILE, parsed.errors().getFirst());
@@ -162,8 +163,7 @@ public final class Wiring {
         return ruleCache.computeIfAbsent(
                 name,
                 _ -> file.createRule(
-                        service,
-                        LimitsFile.configuredPath(service).map(limitsLoader).orElse(LimitTable.NONE)));
+                        service, LimitsSource.of(service).map(limitsLoader).orElse(LimitTable.NONE)));
     }
 
     /** Returns whether the microservice is a rule whose outputs depend on earlier kanban. */

@@ -66,7 +66,10 @@ public final class PickRulesFile {
     private static final Text PATTERN_FORMAT = new Text(
             TextRule.of("[^\\u0000]+", MAX_PATTERN_LENGTH, "a regular expression", "'no label (for|in) [0-9]+ s'"));
     private static final Text TIMES_FORMAT = new Text(TextRule.of(
-            "([2-9]|[1-9][0-9]{1,2}) in " + TimeSpans.FORMAT.pattern(), 40, "a line count and a time window", "10 in 5m"));
+            "([2-9]|[1-9][0-9]{1,2}) in " + TimeSpans.FORMAT.pattern(),
+            40,
+            "a line count and a time window",
+            "10 in 5m"));
     private static final Text SERVICE_FORMAT = new Text(
             TextRule.of("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?", 59, "the name of a microservice", "alarm"));
 
