@@ -67,6 +67,22 @@ def npm_package(package):
     return folder / "node_modules"
 
 
+def java_program(source, artifact):
+    """Returns the command that runs a Java source file with GROUP:NAME:VERSION, which it downloads once. Skips the test if Maven fails."""
+    folder = Path(os.environ["AION_READY_MADE_HOME"]) / "tests" / artifact.replace(":", "-")
+    java = require_program("java", "default-jdk-headless")
+    if not (folder / "lib").exists():
+        coordinates = "<groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version>".format
+        dependencies = f"<dependencies><dependency>{coordinates(*artifact.split(':'))}</dependency></dependencies>"
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / "pom.xml").write_text(f"<project><modelVersion>4.0.0</modelVersion>{coordinates('test', 'test', 1)}{dependencies}</project>")
+        download = [require_program("mvn", "maven"), "-q", "-B", "dependency:copy-dependencies", "-DoutputDirectory=partial"]
+        if subprocess.run(download, cwd=folder, check=False).returncode:
+            pytest.skip(f"left out: Maven can't download {artifact}")
+        (folder / "partial").rename(folder / "lib")
+    return [java, "-XX:TieredStopAtLevel=1", "-cp", folder / "lib" / "*", source]
+
+
 @contextlib.contextmanager
 def server(command, ready, stop=signal.SIGKILL, **options):
     """Runs the command during the `with` block, which starts once `ready()` is true. `stop` is the signal that ends the process."""

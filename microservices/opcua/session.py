@@ -1,11 +1,13 @@
 """Opens and secures a session on an OPC UA server. Other threads use it through `call`."""
 
 import asyncio
+import contextlib
 import functools
 import logging
 import threading
 from collections.abc import Coroutine
 from typing import Any, Literal, NotRequired, TypeVar
+from urllib.parse import urlsplit
 
 from asyncua import Client, ua
 from asyncua.crypto import security_policies
@@ -24,6 +26,8 @@ POLICIES = {
     "Aes128_Sha256_RsaOaep": security_policies.SecurityPolicyAes128Sha256RsaOaep,
     "Aes256_Sha256_RsaPss": security_policies.SecurityPolicyAes256Sha256RsaPss,
 }
+DISCOVERY_PATH = "/discovery"
+NO_DISCOVERY_ERRORS = (ua.UaError, ConnectionError)
 LOGIN_FAILURE_STATUSES = ("BadUserAccessDenied", "BadIdentityTokenRejected", "BadIdentityTokenInvalid")
 
 T = TypeVar("T")
@@ -119,13 +123,9 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
     """
     policy = POLICIES[settings["policy"]] if certificates else security_policies.SecurityPolicyNone
     mode = ua.MessageSecurityMode[settings["mode"] if certificates else "None_"]
-    endpoints = await Client(settings["url"], RESPONSE_TIMEOUT_SECONDS).connect_and_get_server_endpoints()
-    endpoint = next((candidate for candidate in endpoints if (candidate.SecurityPolicyUri, candidate.SecurityMode) == (policy.URI, mode)), None)
-    if endpoint is None:
-        offers = sorted({f"{offer.SecurityPolicyUri.rpartition('#')[2]} with {offer.SecurityMode.name.strip('_')}" for offer in endpoints})
-        raise TryLater(f"offers only {', '.join(offers)} (check 'certificate', 'policy' and 'mode')")
+    url, presented = await _find_endpoint(settings["url"], policy.URI, mode, certificates.servers if certificates else [])
     # A small PLC needs several seconds for the RSA operations of a new session.
-    client = _Client(settings["url"], TIMEOUT_SECONDS, watchdog_intervall=WATCHDOG_SECONDS)
+    client = _Client(url, TIMEOUT_SECONDS, watchdog_intervall=WATCHDOG_SECONDS)
     client.name = client.description = "AION"
     client.session_timeout = SESSION_TIMEOUT_MS
     if "username" in settings:
@@ -133,7 +133,7 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
         client.set_password(settings.get("password", ""))
     if certificates:
         # Compare by prefix, because the CA chain may follow the server's certificate.
-        server = next(filter((endpoint.ServerCertificate or b"").startswith, certificates.servers), None)
+        server = next(filter(presented.startswith, certificates.servers), None)
         if not server:
             raise TryLater("presents a certificate that differs from 'serverCertificate'")
         client.application_uri = certificates.uri
@@ -145,6 +145,38 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
         hint = " (check 'username' and 'password')" if status in LOGIN_FAILURE_STATUSES else " (it must trust 'certificate')" if certificates else ""
         raise TryLater(f"refuses the session: {status}{hint}") from None
     return client
+
+
+async def _find_endpoint(url: str, policy_uri: str, mode: ua.MessageSecurityMode, trusted: list[bytes]) -> tuple[str, bytes]:
+    """Returns the URL and the certificate of the server's endpoint with this security, or raises TryLater."""
+    try:
+        endpoints = await _discover(url)
+    except NO_DISCOVERY_ERRORS:
+        if len(trusted) != 1:
+            raise
+        return url, trusted[0]  # a secure channel needs no discovery if the server's certificate is known
+    paths = {
+        urlsplit(endpoint.EndpointUrl or url).path: endpoint.ServerCertificate or b""
+        for endpoint in endpoints
+        if (endpoint.SecurityPolicyUri, endpoint.SecurityMode) == (policy_uri, mode)
+    }
+    if not paths:
+        offers = sorted({f"{offer.SecurityPolicyUri.rpartition('#')[2]} with {offer.SecurityMode.name.strip('_')}" for offer in endpoints})
+        raise TryLater(f"offers only {', '.join(offers)} (check 'certificate', 'policy' and 'mode')")
+    # Only the path comes from the endpoint, because a server often advertises a host name that is unknown here.
+    given = urlsplit(url)
+    path = min(paths, key=lambda path: (path.rstrip("/") != given.path.rstrip("/"), path.endswith(DISCOVERY_PATH), path))
+    return url if path.rstrip("/") == given.path.rstrip("/") else given._replace(path=path).geturl(), paths[path]
+
+
+async def _discover(url: str) -> list[ua.EndpointDescription]:
+    """Asks for the endpoints without security. A server that demands security may answer only below its URL (OPC 10000-6, 7.6)."""
+    try:
+        return await Client(url, RESPONSE_TIMEOUT_SECONDS).connect_and_get_server_endpoints()
+    except NO_DISCOVERY_ERRORS:
+        with contextlib.suppress(*NO_DISCOVERY_ERRORS):
+            return await Client(url.rstrip("/") + DISCOVERY_PATH, RESPONSE_TIMEOUT_SECONDS).connect_and_get_server_endpoints()
+        raise
 
 
 async def close_session(client: Client) -> None:

@@ -10,7 +10,7 @@ from asyncua import sync, ua
 from asyncua.common import structures104
 from asyncua.common.utils import ServiceError
 from asyncua.crypto.permission_rules import User, UserRole
-from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, npm_package, require_program, simulator, until
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, java_program, npm_package, require_program, simulator, until
 from conftest import server as started
 from namespaces import Namespaces
 from tests.machine_contract import Machine, MachineContract
@@ -327,6 +327,52 @@ def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
         own = {"certificate": pems["device.pem"], "privateKey": pems["device.key"]}
         device.start("opcua", {"url": url, "read": read, "serverCertificate": (tmp_path / "pki/own/certs/certificate.pem").read_text(), **own})
         device.await_log("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")
+
+
+@pytest.fixture(scope="module")
+def milo(pems, tmp_path_factory):
+    """The ports of two Eclipse Milo servers that allow only encryption. Only the first answers discovery without it, as Ignition does."""
+    folder, ports = tmp_path_factory.mktemp("milo"), [free_port(), free_port()]
+    for name, text in pems.items():
+        (folder / name).write_text(text)
+    command = java_program(Path(__file__).parent / "tests" / "MiloServer.java", "org.eclipse.milo:milo-sdk-server:1.0.5")
+    with started([*command, *map(str, ports)], lambda: all(map(is_listening, ports)), cwd=folder):
+        yield ports
+
+
+@pytest.mark.parametrize(("server", "path"), [(0, ""), (0, "/discovery"), (1, "")])
+def test_milo_is_read_and_written_with_encryption(device, milo, pems, server, path):
+    secure = {"certificate": pems["device.pem"], "privateKey": pems["device.key"], "serverCertificate": pems["server.pem"]}
+    nodes = {"read": {"speed": "nsu=urn:press;s=Speed", "robot": "nsu=urn:press;s=Robot"}, "write": {"speed": "nsu=urn:press;s=Speed"}}
+    nodes["maxAge"] = 3600
+    device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{milo[server]}{path}", "username": "press", "password": "sesame", **secure, **nodes})
+    first = device.take()["metadata"]
+    assert first["robot"] == {"Name": "arm", "Axes": [{"Position": 1.5, "On": True}, {"Position": -90, "On": False}]}
+    device.put({"speed": first["speed"] + 7})
+    assert device.take_where(lambda values: values["speed"] != first["speed"])["speed"] == first["speed"] + 7
+
+
+def test_milo_finds_its_certificate_among_those_of_many_servers(device, milo, pems):
+    secure = {"certificate": pems["device.pem"], "privateKey": pems["device.key"], "serverCertificate": pems["device.pem"] + pems["server.pem"]}
+    machines = {"press": {"url": f"opc.tcp://127.0.0.1:{milo[0]}"}}
+    device.start("opcua", {"machines": machines, "read": {"state": "i=2259"}, "username": "press", "password": "sesame", **secure})
+    assert device.take()["metadata"]["state"] == 0
+
+
+@pytest.mark.parametrize(
+    ("changed", "sentence"),
+    [
+        (None, "offers only Basic256Sha256 with SignAndEncrypt"),
+        ({"password": "wrong"}, "check 'username' and 'password'"),
+        ({"serverCertificate": "device.pem"}, "differs from 'serverCertificate'"),
+        ({"certificate": "server.pem", "privateKey": "server.key"}, "it must trust 'certificate'"),
+    ],
+)
+def test_a_refusal_of_milo_names_the_setting(device, milo, pems, changed, sentence):
+    secure = {"certificate": "device.pem", "privateKey": "device.key", "serverCertificate": "server.pem", "username": "press", "password": "sesame"}
+    settings = {key: pems.get(value, value) for key, value in (secure | changed).items()} if changed else {}
+    device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{milo[0]}", "read": {"state": "i=2259"}, **settings})
+    device.await_log(sentence)
 
 
 def test_a_structure_that_only_its_data_type_names(device, plc):
