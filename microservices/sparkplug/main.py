@@ -5,7 +5,7 @@ it, the node and each device first send a birth message with all their metrics, 
 Hosts are the applications that read the metrics and send commands. With the setting `primaryHost`, the node publishes only while that host
 is online.
 
-`Session.advance` sends the birth and death messages that are due, and returns whether data may be published. `connect`, `subscribe`,
+`Session.advance` sends the messages that are due, and returns whether data may be published. `connect`, `subscribe`,
 `run_deferred`, `disconnect` and `handle_message` are callbacks of MqttBridge. `handle_message` must not wait for the broker. It therefore
 leaves the sending of birth and death messages to `run_deferred`, which runs several times a second.
 """
@@ -17,7 +17,8 @@ import logging
 import threading
 
 import aion
-from metrics import MetricMapping
+from backlog import Backlog
+from metrics import MetricMapping, timestamp_of
 from options import Options
 from paho.mqtt.client import MQTTMessage
 from payload import Metric, decode
@@ -48,6 +49,7 @@ class EdgeNode(MqttBridge):
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
         self._metrics = MetricMapping(settings["metrics"])
         self._values: DeviceValues = {NODE: {} if "device" in settings else self._metrics.without_values(now_ms())}
+        self._backlog = Backlog()
         self._publish_lock = threading.Lock()
         self._session: Session
         self._senders: dict[str, tuple[str, MachineId | None]] = {}  # the origin of each device's last kanban
@@ -63,6 +65,7 @@ class EdgeNode(MqttBridge):
 
     def deliver(self, batch: Batch) -> None:
         """Publishes the metrics that these kanban change, and returns once the broker has received them."""
+        self._backlog.waiting_since = timestamp_of(next(iter(batch)))
         connection, session = self.ensure_connected(), self._session
         if session.connection is not connection:
             raise connection.loss_error()
@@ -72,11 +75,12 @@ class EdgeNode(MqttBridge):
 
     def _deliver_window(self, session: Session, batch: Batch) -> None:
         """Publishes up to `session.window` kanban, and marks them as delivered once the broker has received them."""
+        window = list(itertools.islice(batch, session.window))
         if not session.advance(self._values):
             raise session.host_offline_error()
         confirmed, sent, refused = (dict(self._values), dict(self._senders)), [], []
         try:
-            for work in itertools.islice(batch, session.window):
+            for work in window:
                 try:
                     self._publish_kanban(session, work)
                     sent.append(work)
@@ -87,10 +91,12 @@ class EdgeNode(MqttBridge):
             # Roll back, so that the next birth messages contain only confirmed values. These kanban are then sent again.
             self._values, self._senders = confirmed
             raise
+        self._backlog.record_delivery(timestamp_of(window[-1]), len(batch), now_ms())
         for work in sent:
             batch.delivered(work)
         for work, reason in refused:
             batch.give_up(work, reason)
+        session.advance(self._values)  # `run_deferred` may never find a pause between kanban
 
     def _publish_kanban(self, session: Session, work: aion.Work) -> None:
         # The connection key "offline" reports that a machine is offline. Any other kanban carries values.
@@ -110,13 +116,15 @@ class EdgeNode(MqttBridge):
         if device not in self._values and len(self._values) > MAX_DEVICES:
             raise aion.GiveUp(f"'{device}' would exceed the limit of {MAX_DEVICES} devices; check the setting 'device'")
         self._senders[device] = work.sender, machine_of(work)
+        timestamp = metrics[0].timestamp
         if (current := self._values.get(device)) is None:
-            self._values[device] = self._metrics.without_values(metrics[0].timestamp) | {metric.name: metric for metric in metrics}
+            self._values[device] = self._metrics.without_values(timestamp) | {metric.name: metric for metric in metrics}
             if not session.advance(self._values):  # the device's birth message carries these values
                 raise session.host_offline_error()
+            changed = metrics if session.predates_birth(device, timestamp) else []  # the host may have ignored them in the birth
         elif changed := [metric for metric in metrics if metric.value != current[metric.name].value]:
             self._values[device] = current | {metric.name: metric for metric in changed}
-            session.publish_data(device, changed)
+        session.publish_data(device, changed, self._values[device].values(), timestamp)
 
     def _offline_devices(self, work: aion.Work) -> list[str]:
         """Returns the devices to which an `offline` kanban applies.
@@ -150,7 +158,9 @@ class EdgeNode(MqttBridge):
             self._bd_seq_file.write_text(str(bd_seq))
         self._bd_seq = (bd_seq + 1) % 256
         try:
-            self._session = Session(settings, bd_seq, lambda will: Connection(self._mqtt_settings, self._tls, self.on_message, clean=True, will=will))
+            self._session = Session(
+                settings, bd_seq, self._backlog, lambda will: Connection(self._mqtt_settings, self._tls, self.on_message, clean=True, will=will)
+            )
         except MqttUnreachableError:
             self._bd_seq = bd_seq  # bdSeq counts CONNECT packets, and none was sent
             raise

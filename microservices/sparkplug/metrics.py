@@ -31,7 +31,7 @@ class MetricMapping:
 
     def of_offline(self, work: aion.Work) -> list[Metric]:
         """Returns null metrics for the fields that an `offline` kanban contains, or for all fields if it contains none."""
-        metrics, metadata = self.without_values(_timestamp(work)), work.kanban.metadata
+        metrics, metadata = self.without_values(timestamp_of(work)), work.kanban.metadata
         mentioned = [metrics[name] for name, field in self._fields.items() if field in metadata or field.partition(".")[0] in metadata]
         return mentioned or list(metrics.values())
 
@@ -40,7 +40,7 @@ class MetricMapping:
 
         Raises GiveUp if a value does not fit its type, or if there are no metrics and the kanban is not a partial reading.
         """
-        timestamp, metrics, errors = _timestamp(work), [], []
+        timestamp, metrics, errors = timestamp_of(work), [], []
         for name, declaration in self._declared.items():
             try:
                 field = template.value(f"{{{self._fields[name]}}}", work)
@@ -73,5 +73,6 @@ class MetricMapping:
         return fields
 
 
-def _timestamp(work: aion.Work) -> int:
+def timestamp_of(work: aion.Work) -> int:
+    """Returns the start of the kanban's flow in epoch milliseconds."""
     return round(template.flow_start(work).timestamp() * 1000)

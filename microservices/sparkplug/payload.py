@@ -13,7 +13,7 @@ from readymade.values import finite_float
 
 VARINT, FIXED_64, LENGTH_DELIMITED, FIXED_32 = 0, 1, 2, 5  # wire types
 SENT_AT, METRICS, SEQ = 1, 2, 3  # fields of a payload
-NAME, TIMESTAMP, DATATYPE, IS_NULL = 1, 3, 4, 7  # fields of a metric
+NAME, TIMESTAMP, DATATYPE, IS_HISTORICAL, IS_NULL = 1, 3, 4, 5, 7  # fields of a metric
 INT, LONG, FLOAT, DOUBLE, BOOLEAN, STRING = range(10, 16)  # fields of a metric's value
 TYPE_NAMES = {number: name for name, number in DATATYPES.items()}
 
@@ -25,6 +25,7 @@ class Metric(NamedTuple):
     type: str
     value: Value
     timestamp: int
+    is_historical: bool = False
 
 
 class CommandMetric(NamedTuple):
@@ -49,7 +50,7 @@ def decode(payload: bytes) -> list[CommandMetric]:
 def _encode_metric(metric: Metric) -> bytes:
     # The specification advises omitting the data type in DATA messages, but Eclipse Tahu's JavaScript codec then reads null.
     head = _bytes_field(NAME, metric.name.encode()) + _number_field(TIMESTAMP, metric.timestamp) + _number_field(DATATYPE, DATATYPES[metric.type])
-    return head + _encode_value(metric.type, metric.value)
+    return head + (_number_field(IS_HISTORICAL, 1) if metric.is_historical else b"") + _encode_value(metric.type, metric.value)
 
 
 def _encode_value(type: str, value: Value) -> bytes:

@@ -5,10 +5,12 @@ import getpass
 import json
 import queue
 import time
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, require_program, server
+from aion import ids
+from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, java_program, require_program, server, until
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 from paho.mqtt import client as paho
 from tests.contract import Contract, Counterpart
@@ -29,7 +31,7 @@ VALUES = {
 
 def payload_class():
     kinds, file = descriptor_pb2.FieldDescriptorProto, descriptor_pb2.FileDescriptorProto(name="host.proto")
-    metric = {"name": (1, "string"), "timestamp": (3, "uint64"), "datatype": (4, "uint32"), "null": (7, "bool"), **VALUES}
+    metric = {"name": (1, "string"), "timestamp": (3, "uint64"), "datatype": (4, "uint32"), "historical": (5, "bool"), "null": (7, "bool"), **VALUES}
     for name, fields in (("Metric", metric), ("Payload", {"timestamp": (1, "uint64"), "seq": (3, "uint64")})):
         message = file.message_type.add(name=name)
         for field, (number, kind) in fields.items():
@@ -54,6 +56,7 @@ class Host:
     """Watches the node plant/line."""
 
     def __init__(self, port, proxy):
+        self.port = port
         self.proxy, self._got, self._seq, self._bd_seq, self._born = proxy, queue.Queue(), None, None, {}
         self.client = paho.Client(paho.CallbackAPIVersion.VERSION2)
         self.client.on_message = self.client.on_subscribe = lambda _client, _data, message, *_: self._got.put(message)
@@ -154,17 +157,81 @@ def test_a_partial_reading_without_a_metric_is_no_fault(device, host, start):
     assert device.count("dead") == 0
 
 
-def test_a_value_that_has_waited_keeps_its_time_also_in_a_birth(device, host, start):
+def now_ms():
+    return time.time_ns() // 1_000_000
+
+
+def put_at(device, timestamp, metadata, **fields):
+    return device.put(metadata, id=ids.first_id(timestamp * 1000), **fields)
+
+
+def summary(message):
+    """Returns the value, the timestamp and the historical flag of each metric."""
+    return {name: (message.values[name], metric.timestamp, metric.historical) for name, metric in message.metrics.items()}
+
+
+def assert_current(message, since):
+    assert all(timestamp >= since and not historical for _, timestamp, historical in summary(message).values())
+
+
+def test_values_that_have_waited_go_as_historical_and_then_as_current(device, host, start):
     for at, name in ((1000, "m"), (2000, "n")):
-        device.put({name: 1}, id=f"00000000-{at:04x}-7000-8000-000000000000")
+        put_at(device, at, {name: 1})
     start({"name": "n"}, {"name": "m"})
+    born = host.expect("NBIRTH").metrics["bdSeq"].timestamp
+    assert [summary(host.expect("NDATA")) for _ in range(2)] == [{"m": (1, 1000, True)}, {"n": (1, 2000, True)}]
+    assert_current(host.expect("NDATA", {"n": 1, "m": 1}), born)
+    put_at(device, at := now_ms() + 5, {"n": 2})
+    assert summary(host.expect("NDATA")) == {"n": (2, at, False)}
+
+
+def test_a_birth_gives_steady_values_the_present_time(device, host, start):
+    start(device="p1")
     host.expect("NBIRTH")
-    assert [host.expect("NDATA").metrics[name].timestamp for name in "mn"] == [1000, 2000]
     device.await_handled(device.put({"n": 1}))
+    host.expect("DBIRTH", {"n": 1}, "p1")
+    stale_since = now_ms()
     host.proxy.cut()
-    while (message := host.next()).verb != "NBIRTH":
-        pass
-    assert [(name, metric.timestamp) for name, metric in message.metrics.items()][:2] == [("m", 1000), ("n", 2000)]
+    host.expect("NDEATH")
+    assert_current(host.expect("NBIRTH"), stale_since)
+    assert_current(host.expect("DBIRTH", {"n": 1}, "p1"), stale_since)
+
+
+def test_a_birth_before_a_backlog_does_not_pass_old_values_as_current(device, host, start):
+    host.state(True, 1)
+    start({"name": "n"}, {"name": "steady"}, primaryHost="scada")
+    host.expect("NBIRTH")
+    device.await_handled(put_at(device, read_at := now_ms() + 5, {"n": 0, "steady": 7}))
+    host.expect("NDATA")
+    host.state(False, 1)
+    host.expect("NDEATH")
+    for n in range(1, 301):
+        put_at(device, n * 1000, {"n": n, "steady": 7})
+    device.await_outage_report("'scada' is offline")
+    host.state(True, back_at := now_ms())
+    assert summary(host.expect("NBIRTH"))["steady"] == (7, read_at, False)
+    assert [summary(host.expect("NDATA")) for _ in range(300)] == [{"n": (n, n * 1000, True)} for n in range(1, 301)]
+    assert_current(host.expect("NDATA", {"n": 300, "steady": 7}), back_at)
+
+
+def test_the_first_values_of_a_device_are_repeated_as_historical_if_they_have_waited(device, host, start):
+    put_at(device, 1000, {"n": 1})
+    start(device="p1")
+    host.expect("NBIRTH")
+    host.expect("DBIRTH", {"n": 1}, "p1")
+    assert summary(host.expect("DDATA", device="p1")) == {"n": (1, 1000, True)}
+    assert_current(host.expect("DDATA", {"n": 1}, "p1"), 2000)
+
+
+def test_a_steady_stream_from_a_sender_with_a_slow_clock_becomes_current(device, host, start):
+    start()
+    born = host.expect("NBIRTH").metrics["bdSeq"].timestamp
+
+    def send_and_receive():
+        put_at(device, now_ms() - 3_600_000, {"n": now_ms()})
+        return not (message := host.expect("NDATA")).metrics["n"].historical and message
+
+    assert_current(until(send_and_receive), born)
 
 
 def test_sequence_numbers_wrap_and_begin_anew_with_a_rebirth(device, host, start):
@@ -242,9 +309,9 @@ def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(devi
 @pytest.mark.parametrize("id", ["p1", "{press}"])
 def test_a_device_dies_with_its_machine_and_is_born_again(device, host, start, id):
     start(device=id)
+    host.expect("NBIRTH")
     for metadata, key in (({"press": "p1", "n": 1}, ""), (MACHINE_AWAY | {"press": None}, "offline"), ({"press": "p1", "n": 1}, "")):
         device.put(metadata, connectionKey=key)
-    host.expect("NBIRTH")
     for verb, values in (("DBIRTH", {"n": 1}), ("DDEATH", {}), ("DBIRTH", {"n": 1})):
         host.expect(verb, values, "p1")
 
@@ -252,19 +319,19 @@ def test_a_device_dies_with_its_machine_and_is_born_again(device, host, start, i
 @pytest.mark.parametrize(("id", "prefix"), [("{machine.name}", "ovens."), ("{label}", "")])
 def test_a_unit_dies_without_its_neighbour(device, host, start, id, prefix):
     start(device=id)
+    host.expect("NBIRTH")
     for unit, n in (("left", 1), ("right", 2), ("left", None), ("right", 3)):
         device.put({"label": n and unit, "n": n, "machine": {"source": "ovens", "unit": unit}}, connectionKey="" if n else "offline")
-    host.expect("NBIRTH")
     for verb, values, unit in (("DBIRTH", {"n": 1}, "left"), ("DBIRTH", {"n": 2}, "right"), ("DDEATH", {}, "left"), ("DDATA", {"n": 3}, "right")):
         host.expect(verb, values, prefix + unit)
 
 
 def test_the_nodes_own_metrics_become_null_with_their_machine(device, host, start):
     start({"name": "n", "field": "n.0"}, {"name": "other"})
+    host.expect("NBIRTH")
     device.put({"n": [1], "other": 2})
     device.put(MACHINE_AWAY, connectionKey="offline")
     device.put({}, connectionKey="offline")
-    host.expect("NBIRTH")
     for values in ({"n": 1, "other": 2}, {"n": None}, {"other": None}):
         host.expect("NDATA", values)
 
@@ -276,7 +343,7 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     since = time.time_ns() // 1_000_000
     host.state(True, since)
     host.expect("NBIRTH", birth(0, n=None))
-    host.expect("NDATA", {"n": 1})
+    assert [host.expect("NDATA", {"n": 1}).metrics["n"].historical for _ in range(2)] == [True, False]
 
     host.state(False, since - 1)  # the late will of an earlier session
     host.publish("STATE/scada", "OFFLINE")
@@ -290,3 +357,35 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     host.state(True, since + 1)
     host.expect("NBIRTH", birth(1, n=2))
     host.expect("NDATA", {"n": 3})
+
+
+def test_against_the_host_of_eclipse_tahu(device, host, start, tmp_path):
+    """Tahu's host is the primary host. It restarts, and a value waits meanwhile."""
+    command = java_program(Path(__file__).parent / "tests" / "TahuHost.java", "org.eclipse.tahu:tahu-host:1.0.14")
+    log = tmp_path / "events"
+
+    def events(count):
+        lines = until(lambda: len(lines := log.read_text().split("\n")[:-1] if log.exists() else []) >= count and lines, f"{count} events")
+        return [(kind, name, value, historical == "true", int(at)) for kind, name, value, historical, at in map(str.split, lines)]
+
+    def tahu():
+        log.unlink(missing_ok=True)
+        return server([*command, str(host.port), log], log.exists)
+
+    start({"name": "speed", "type": "Int16", "writable": True}, {"name": "setpoint"}, device="press", primaryHost="scada")
+    with tahu():
+        host.expect("NBIRTH")
+        device.await_handled(device.put({"speed": -5, "setpoint": 21.5}))
+        assert {event[:4] for event in events(2)} == {("birth", "speed", "-5", False), ("birth", "setpoint", "21.5", False)}
+        assert device.take()["metadata"] == {"speed": -6, "sparkplug": {"device": "press"}}
+    device.await_log("has gone offline")
+    put_at(device, 1000, {"speed": -7})
+    device.await_outage_report("'scada' is offline")
+    stale_since = now_ms()
+    with tahu():
+        *_, waited, speed, setpoint = events(5)
+        assert waited == ("data", "speed", "-7", True, 1000)
+        assert (speed[:4], setpoint[:4]) == (("data", "speed", "-7", False), ("data", "setpoint", "21.5", False))
+        assert min(speed[4], setpoint[4]) >= stale_since
+        device.stop()
+        assert {event[:2] for event in events(7)[5:]} == {("stale", "speed"), ("stale", "setpoint")}
