@@ -2,39 +2,17 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from itertools import pairwise
+from pathlib import Path
 
 import numpy as np
 from detection import Candidates
 
 SIDE = 300  # width and height of the input, in pixels
-LABELS = (
-    "",
-    "Bicycle",
-    "Boot",
-    "Laptop",
-    "Person",
-    "Chair",
-    "Cattle",
-    "Desk",
-    "Cat",
-    "Computer mouse",
-    "Computer monitor",
-    "Box",
-    "Mug",
-    "Coffee cup",
-    "Stationary bicycle",
-    "Table",
-    "Bottle",
-    "High heels",
-    "Vehicle",
-    "Footwear",
-    "Dog",
-    "Book",
-    "Camera",
-    "Car",
-)
+# Class 0 is the background. The other labels are in settings.json, so that `aionctl check` knows them too.
+LABELS = ("", *json.loads(Path(__file__).with_name("settings.json").read_text())["tfliteLabels"])
 GRIDS = (19, 10, 5, 3, 2, 1)  # cells of each layer, across and down
 SHAPES = [(1, SIDE, SIDE, 3), (1, 1917, 4), (1, 1917, len(LABELS))]
 """The shapes of the input and the outputs."""

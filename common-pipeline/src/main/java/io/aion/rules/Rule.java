@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A built-in microservice that only computes: {@code alarm}, {@code compute}, {@code schedule} or {@code window}. Its
+ * A built-in microservice that only computes, such as {@code alarm}, {@code compute}, {@code track} or {@code window}. Its
  * methods never modify the state. They return a {@link Step} with the outputs and state changes, which the caller
  * applies.
  *
@@ -47,6 +47,7 @@ public interface Rule {
             case "alarm" -> parsed.has("limits") ? new LimitRule(parsed) : new AlarmRule(parsed);
             case "compute" -> new ComputeRule(parsed);
             case "schedule" -> new ScheduleRule(parsed);
+            case "track" -> new TrackRule(parsed);
             case "window" -> new WindowRule(parsed);
             default -> throw new IllegalArgumentException("there is no rule '" + kind + "'");
         };
@@ -137,6 +138,11 @@ public interface Rule {
      */
     default Optional<String> mixingAlert(long now) {
         return Optional.empty();
+    }
+
+    /** Returns the text of a health alert about the rule's inputs. {@code now} is the wall clock. */
+    default Optional<String> healthAlert(RuleState state, long now) {
+        return mixingAlert(now);
     }
 
     /**

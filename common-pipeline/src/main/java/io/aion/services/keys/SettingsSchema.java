@@ -93,6 +93,9 @@ public record SettingsSchema(Map<?, ?> keywords) {
         if (texts("type").equals(List.of("object", "string"))) {
             return mapShape(title, textShape());
         }
+        if (texts("type").equals(List.of("array", "string"))) {
+            return new ListOf(child("items").toShape(title), number("maxItems", MAX_ENTRIES), example(), true);
+        }
         if (texts("type").equals(List.of("string", "number", "boolean", "null"))) {
             // The argument 'true' makes the scalar nullable.
             return new Shape.Scalar(true);

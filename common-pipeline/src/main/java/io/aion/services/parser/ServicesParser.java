@@ -6,6 +6,7 @@ import io.aion.services.FilePosition;
 import io.aion.services.ParsedServices;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
+import io.aion.services.check.DetectorChecks;
 import io.aion.services.check.EdgeChecks;
 import io.aion.services.check.EnvChecks;
 import io.aion.services.check.ForeignFileDetector;
@@ -55,6 +56,7 @@ public final class ServicesParser {
             new ReadyMadeChecks(),
             new PlaceholderChecks(),
             new RuleChecks(),
+            new DetectorChecks(),
             new QueueChecks(),
             new PartialReadingChecks());
 

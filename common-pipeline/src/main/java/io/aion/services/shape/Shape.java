@@ -67,8 +67,16 @@ public sealed interface Shape {
         }
     }
 
-    /** A list. Messages show {@code example} as a sample of valid YAML. */
-    record ListOf(Shape itemShape, int maxEntries, String example) implements Shape {
+    /**
+     * A list. Messages show {@code example} as a sample of valid YAML.
+     *
+     * @param allowsBareItem whether a single text may stand for a list of one
+     */
+    record ListOf(Shape itemShape, int maxEntries, String example, boolean allowsBareItem) implements Shape {
+        public ListOf(Shape itemShape, int maxEntries, String example) {
+            this(itemShape, maxEntries, example, false);
+        }
+
         @Override
         public String describe() {
             return "a list";

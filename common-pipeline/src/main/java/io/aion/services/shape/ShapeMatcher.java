@@ -138,6 +138,7 @@ public final class ShapeMatcher {
             return true;
         }
         return switch (shape) {
+            case ListOf list when list.allowsBareItem() && value instanceof ScalarNode -> true;
             case ListOf list ->
                 value instanceof SequenceNode items
                         && items.getValue().stream().limit(1).allMatch(item -> fits(item, list.itemShape()));

@@ -96,6 +96,9 @@ public final class ShapeReader {
         if (isNull(node)) {
             return Optional.of(new Items(List.of(), positionOf(node)));
         }
+        if (list.allowsBareItem() && node instanceof ScalarNode) {
+            return read(node, list.itemShape(), label).map(item -> new Items(List.of(item), positionOf(node)));
+        }
         if (!(node instanceof SequenceNode sequence)) {
             faults.error(
                     positionOf(node),

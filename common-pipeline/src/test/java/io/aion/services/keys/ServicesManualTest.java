@@ -127,7 +127,7 @@ class ServicesManualTest {
                 group.title().startsWith("'")
                         ? "list of entries, see below"
                         : "list of " + group.title().replaceFirst("an? ", "") + "s";
-            case ListOf list -> "list of texts";
+            case ListOf list -> list.allowsBareItem() ? "a text, or a list of texts" : "list of texts";
             case MapOf map
             when map.valueShape() instanceof Group group && map.textAlternative() != null ->
                 "name -> {"

@@ -165,7 +165,7 @@ public final class ServicesSchema {
                                 ? List.of("string", "number", "boolean", "null")
                                 : List.of("string", "number", "boolean"));
             case ListOf list -> {
-                types(List.of("array", "null"));
+                types(list.allowsBareItem() ? List.of("array", "string", "null") : List.of("array", "null"));
                 json.writeNumberProperty("maxItems", list.maxEntries());
                 json.writeObjectPropertyStart("items");
                 value(list.itemShape(), true, withValues);

@@ -148,16 +148,15 @@ public final class CoverageWatch {
         return nowMillis - startTimes.getOrDefault(rule, nowMillis);
     }
 
-    /** Returns a warning if an instance of the rule mixes the values of several machines. */
+    /** Returns a warning if an instance of the rule mixes the values of several machines, or gets too few frames. */
     private Optional<String> findMixingAlert(Microservice rule) {
         return IntStream.rangeClosed(1, rule.scale())
                 .boxed()
-                .flatMap(
-                        number -> ruleHost
-                                .readState(
-                                        new Instance(rule.name(), number),
-                                        (logic, _) -> logic.mixingAlert(clock.millis()))
-                                .stream())
+                .flatMap(number -> ruleHost
+                        .readState(
+                                new Instance(rule.name(), number),
+                                (logic, state) -> logic.healthAlert(state, clock.millis()))
+                        .stream())
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -1,0 +1,127 @@
+package io.aion.rules.tracking;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One object that is followed from frame to frame. Speeds are in fractions of the picture per second. */
+final class Track {
+
+    /** The time constant with which the speed and the height follow the boxes. */
+    private static final double SMOOTHING_SECONDS = 0.5;
+    /** Half the width of a line's dead band, in heights of the box. */
+    private static final double DEAD_BAND = 0.1;
+
+    /**
+     * The track's position relative to a line.
+     *
+     * @param sign where it last was outside the dead band: 1 on the right, -1 on the left
+     * @param wentThrough whether it last passed the line between its ends, and not beside them
+     */
+    record Side(int sign, boolean wentThrough) {}
+
+    /** A visit to a zone, from the first to the latest sighting there. */
+    record Stay(long since, long until) {}
+
+    final long id;
+    final Map<String, Side> sideByLine = new HashMap<>();
+    final Map<String, Stay> stayByZone = new HashMap<>();
+
+    long sightings = 1;
+    long seenAt;
+    /** When the track last had a strong box. */
+    long strongAt;
+
+    double height;
+    private Point center;
+    private Point foot;
+    private Point previousFoot;
+    private double speedX;
+    private double speedY;
+
+    Track(long id, Box box, long time) {
+        this.id = id;
+        seenAt = strongAt = time;
+        height = box.height();
+        center = box.center();
+        foot = previousFoot = box.foot();
+    }
+
+    /** Restores a track from the result of {@link #toState}. */
+    Track(List<?> state) {
+        id = Scene.number(state, 0).longValue();
+        sightings = Scene.number(state, 1).longValue();
+        seenAt = Scene.number(state, 2).longValue();
+        strongAt = Scene.number(state, 3).longValue();
+        height = Scene.number(state, 4).doubleValue();
+        center = new Point(
+                Scene.number(state, 5).doubleValue(), Scene.number(state, 6).doubleValue());
+        foot = previousFoot = new Point(
+                Scene.number(state, 7).doubleValue(), Scene.number(state, 8).doubleValue());
+        speedX = Scene.number(state, 9).doubleValue();
+        speedY = Scene.number(state, 10).doubleValue();
+        Scene.readPairs(state.get(11), sideByLine, (sign, through) -> new Side(sign.intValue(), through == 1));
+        Scene.readPairs(state.get(12), stayByZone, Stay::new);
+    }
+
+    /** Returns the track as JSON values. It is a list, because it is stored with every frame. */
+    List<Object> toState() {
+        return List.of(
+                id,
+                sightings,
+                seenAt,
+                strongAt,
+                height,
+                center.x(),
+                center.y(),
+                foot.x(),
+                foot.y(),
+                speedX,
+                speedY,
+                Scene.writePairs(sideByLine, side -> List.of((long) side.sign, side.wentThrough ? 1L : 0L)),
+                Scene.writePairs(stayByZone, stay -> List.of(stay.since, stay.until)));
+    }
+
+    /** Returns whether the track has been seen twice, so that its speed is known. */
+    boolean isConfirmed() {
+        return sightings > 1;
+    }
+
+    Point predictCenter(long time) {
+        double seconds = (time - seenAt) / 1000.0;
+        return new Point(center.x() + speedX * seconds, center.y() + speedY * seconds);
+    }
+
+    /** Continues the track with a box of a later frame. */
+    void moveTo(Box box, long time) {
+        double seconds = (time - seenAt) / 1000.0;
+        // StrictMath gives the same counts on every processor, so that a dry run agrees with the device.
+        double weight = Math.max(1 - StrictMath.exp(-seconds / SMOOTHING_SECONDS), 1.0 / sightings);
+        speedX += weight * ((box.center().x() - center.x()) / seconds - speedX);
+        speedY += weight * ((box.center().y() - center.y()) / seconds - speedY);
+        height += weight * (box.height() - height);
+        center = box.center();
+        previousFoot = foot;
+        foot = box.foot();
+        seenAt = time;
+        sightings++;
+    }
+
+    /** Records the latest move, and returns 1 if it completes a crossing to the right, -1 to the left, and else 0. */
+    int cross(String name, Line line) {
+        double offset = line.offsetOf(foot);
+        Side before = sideByLine.getOrDefault(name, new Side(0, false));
+        boolean hasPassed = (offset > 0) != (line.offsetOf(previousFoot) > 0);
+        boolean wentThrough = hasPassed ? new Line(previousFoot, foot).pointsAt(line) : before.wentThrough;
+        int sign = Math.abs(offset) > DEAD_BAND * height ? (int) Math.signum(offset) : before.sign;
+        sideByLine.put(name, new Side(sign, wentThrough));
+        return wentThrough && sign == -before.sign ? sign : 0;
+    }
+
+    /** Begins or extends a stay if the latest box is in the zone. */
+    void visit(String name, Zone zone) {
+        if (zone.contains(foot)) {
+            stayByZone.merge(name, new Stay(seenAt, seenAt), (stay, _) -> new Stay(stay.since, seenAt));
+        }
+    }
+}

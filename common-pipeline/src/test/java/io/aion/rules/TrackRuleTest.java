@@ -1,0 +1,277 @@
+package io.aion.rules;
+
+import static io.aion.rules.RuleBench.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.aion.kanban.Kanban;
+import io.aion.services.Fault;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TrackRuleTest {
+
+    private static final String SHOP =
+            "track: {label: person, lines: {door: '0.3,0.6 0.7,0.6'}," + " zones: {press: '0.7,0.4 1,0.4 1,1 0.7,1'}}";
+
+    private RuleBench bench = new RuleBench(SHOP);
+    private long time;
+
+    @Test
+    void aCrossingToTheRightHandSideIsIn() {
+        walk(0.5, 0.5, 0.55, 0.6, 0.65, 0.7);
+        assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
+
+        walk(0.5, 0.65, 0.6, 0.55, 0.5);
+        assertThat(last("door")).isEqualTo(json("{in: 1, out: 1}"));
+    }
+
+    @Test
+    void standingOnTheLineCountsNothing() {
+        walk(0.5, 0.55, 0.59, 0.62, 0.58, 0.62, 0.58, 0.61, 0.55);
+
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
+    }
+
+    @Test
+    void passingBesideTheLineCountsNothing() {
+        walk(0.28, 0.5, 0.55, 0.59, 0.61);
+        walk(0.32, 0.62, 0.65, 0.7);
+
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
+    }
+
+    @Test
+    void twoPeopleKeepTheirIdsWhenTheyPassEachOther() {
+        for (int i = 0; i < 12; i++) {
+            frame(person(0.3 + i * 0.03, 0.5), person(0.64 - i * 0.03, 0.51));
+        }
+
+        assertThat(bench.take("boxes.0.id")).containsOnly(1L);
+    }
+
+    @Test
+    void aFastCarIsCountedAlthoughItsLabelFlickers() {
+        bench = new RuleBench("track: {label: [CAR, truck], lines: {road: '0.5,1 0.5,0'}}");
+        for (int i = 0; i < 6; i++) {
+            // The car covers its own length in each frame.
+            frame(box(i % 2 == 0 ? "car" : "Truck", 0.9, 0.1 + i * 0.15, 0.5, 0.15, 0.08), person(i * 0.15, 0.9));
+        }
+
+        assertThat(bench.take().getLast().metadata())
+                .containsEntry("road", json("{in: 1, out: 0}"))
+                .satisfies(last -> assertThat(Metadata.get(last, "boxes.1.id")).isNull());
+    }
+
+    @Test
+    void aWeakBoxContinuesATrackButBeginsNone() {
+        String weak = box("person", 0.25, 0.5, 0.5, 0.06, 0.3);
+        frame(weak);
+        walk(0.5, 0.5, 0.5);
+        frame(weak);
+
+        assertThat(bench.take("boxes.0.id")).containsExactly(null, 1L, 1L, 1L);
+    }
+
+    @Test
+    void aMissOfASecondEndsNoStay() {
+        walk(0.8, 1, 1, 1);
+        empty(5);
+        assertThat(last("press")).isEqualTo(json("{count: 1, seconds: 0.4}"));
+
+        walk(0.8, 1);
+        assertThat(last("press")).isEqualTo(json("{count: 1, seconds: 1.6}"));
+
+        empty(7);
+        assertThat(last("press")).isEqualTo(json("{count: 0, seconds: 0.0}"));
+    }
+
+    @Test
+    void camerasNeverMix() {
+        for (double y : new double[] {0.5, 0.55, 0.6, 0.65}) {
+            time += 200;
+            bench.live(time, "{camera: a, boxes: [" + person(0.5, y) + "]}");
+            bench.send(RuleBench.kanban("{boxes: [" + person(0.5, 0.65) + "]}"), "own", time);
+        }
+
+        assertThat(bench.take().subList(6, 8))
+                .extracting(out -> out.metadata().get("camera"), out -> Metadata.get(out.metadata(), "door.in"))
+                .containsExactly(tuple("a", 1L), tuple("own", 0L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000", "-60000"})
+    void nothingIsCountedAcrossAGapOrAClockJump(long jump) {
+        walk(0.5, 0.55, 0.55);
+        bench.clock(jump);
+        walk(0.5, 0.64, 0.65);
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
+
+        walk(0.5, 0.6, 0.55);
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 1}"));
+    }
+
+    @Test
+    void anOvertakenFrameIsPassedOnWithoutMovingATrack() {
+        walk(0.5, 0.5, 0.55, 0.6, 0.65);
+        bench.old(time - 300, "{camera: a, boxes: [" + person(0.5, 0.56) + "]}");
+
+        assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
+    }
+
+    @Test
+    void aBlindCameraClearsNoAlarm() {
+        RuleBench alarm = new RuleBench("alarm: {when: press.seconds >= 1}");
+        Runnable forward = () -> bench.take()
+                .forEach(
+                        out -> alarm.until(out.time() - RuleBench.ZERO).old(out.time() - RuleBench.ZERO, out.kanban()));
+        walk(0.8, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7);
+        time += 60_000;
+        empty(2);
+        walk(0.8, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7);
+        forward.run();
+        assertThat(alarm.take()).extracting(RuleOutput::key).containsExactly("raised");
+
+        time += 60_000;
+        empty(8);
+        forward.run();
+        assertThat(alarm.take()).extracting(RuleOutput::key).containsExactly("cleared");
+    }
+
+    @Test
+    void anEditKeepsTheTotalsAndCountsNobodyWhoStandsStill() {
+        walk(0.5, 0.5, 0.55, 0.6, 0.65, 0.65);
+        bench.change(SHOP.replace("0.3,0.6 0.7,0.6", "0.3,0.8 0.7,0.8"));
+        walk(0.5, 0.65, 0.65);
+        assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
+
+        bench.change(SHOP.replace("door", "gate"));
+        walk(0.5, 0.65);
+        bench.change(SHOP);
+        walk(0.5, 0.65);
+        assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
+
+        bench.act(time, OperatorAction.Kind.FORGET, Map.of());
+        walk(0.5, 0.65);
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, false", "1000, true", "30000, true"})
+    void aSlowCameraRaisesAHealthAlert(long interval, boolean isRaised) {
+        for (int i = 0; i < 20; i++) {
+            bench.live(time += interval, "{camera: gate, boxes: []}");
+        }
+
+        assertThat(RuleBench.rule(SHOP)
+                        .healthAlert(bench.state, RuleBench.ZERO + time)
+                        .orElse("")
+                        .contains("'gate'"))
+                .isEqualTo(isRaised);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {camera: a}                                            | no field boxes
+            {boxes: null}                                          | boxes is null
+            {boxes: [{label: person, box: [10, 20, 110, 220]}]}    | boxes[0].box
+            {boxes: [{label: person, box: [0.5, 0.5, 0.1, 0.2]}]}  | boxes[0].box
+            {boxes: [7]}                                           | boxes[0].box
+            {boxes: [{label: a, score: 80, box: [0, 0, 1, 1]}]}    | boxes[0].score
+            {boxes: [{class: person, box: [0, 0, 1, 1]}]}          | boxes[0].label
+            """)
+    void anUnusableFrameIsRefusedAndChangesNothing(String frame, String reason) {
+        walk(0.5, 0.5, 0.55);
+        assertThatThrownBy(() -> bench.old(time + 100, frame)).hasMessageContaining(reason);
+        walk(0.5, 0.6, 0.65);
+
+        assertThat(last("door.in")).isEqualTo(1L);
+    }
+
+    @Test
+    void framesOfOneFlowNeedATimeField() {
+        bench.old(0, "{boxes: []}");
+        assertThatThrownBy(() -> bench.old(0, "{boxes: []}")).hasMessageContaining("'time'");
+
+        bench = new RuleBench(SHOP.replace("label:", "time: taken, label:"));
+        for (int i = 0; i < 4; i++) {
+            bench.old(0, "{taken: " + (RuleBench.ZERO + i * 200) + ", boxes: [" + person(0.5, 0.5 + i * 0.05) + "]}");
+        }
+        assertThat(last("door.in")).isEqualTo(1L);
+    }
+
+    @Test
+    void boxesAndTracksAreBounded() {
+        Map<String, ?> box = json(person(0.5, 0.5));
+        assertThatThrownBy(() -> bench.old(0, Kanban.of(Map.of("boxes", Collections.nCopies(301, box)))))
+                .hasMessageContaining("at most 300");
+
+        for (int row = 1; row <= 4; row++) {
+            double y = row * 0.2;
+            frame(IntStream.range(0, 300)
+                    .mapToObj(i -> box("person", 0.9, i / 300.0, y, 0.002, 0.01))
+                    .toArray(String[]::new));
+        }
+        assertThat((List<?>) bench.state.value("a").get("tracks")).hasSize(600);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            lines: {a: '0.1,0.1 320,200'}                      | '320,200'   | 34
+            lines: {a: '0.1,0.1'}                              | 2 different | 26
+            lines: {a: '0.1,0.1 0.10,0.1'}                     | 2 different | 26
+            zones: {a: '0,0 1,1'}                              | has 2       | 26
+            zones: {a: '0,0 1,1 1,0 0,1'}                      | cross       | 26
+            zones: {a: '0,0 0.5,0.5 1,1'}                      | no area     | 26
+            lines: {boxes: '0,0 1,1'}                          | 'boxes'     | 30
+            zones: {a: '0,0 1,0 1,1'}, lines: {a: '0,0 1,1'}   | both        | 26
+            """)
+    void aBadShapeIsAnErrorWithItsPlace(String settings, String words, int column) {
+        List<Fault> faults = RuleBench.parse("track: {" + settings + "}").faults();
+
+        assertThat(faults).singleElement().asString().contains(words);
+        assertThat(faults.getFirst().column()).isEqualTo(column);
+    }
+
+    private void walk(double x, double... ys) {
+        for (double y : ys) {
+            frame(person(x, y));
+        }
+    }
+
+    private void empty(int frames) {
+        IntStream.range(0, frames).forEach(_ -> frame());
+    }
+
+    private void frame(String... boxes) {
+        bench.live(time += 200, "{camera: a, boxes: [" + String.join(", ", boxes) + "]}");
+    }
+
+    private @Nullable Object last(String path) {
+        return Metadata.get(bench.take().getLast().metadata(), path);
+    }
+
+    private static String person(double x, double y) {
+        return box("Person", 0.9, x, y, 0.06, 0.3);
+    }
+
+    private static String box(String label, double score, double x, double y, double width, double height) {
+        return String.format(
+                Locale.ROOT,
+                "{label: %s, score: %.2f, box: [%.4f, %.4f, %.4f, %.4f]}",
+                label,
+                score,
+                x - width / 2,
+                y - height,
+                x + width / 2,
+                y);
+    }
+}
