@@ -100,6 +100,21 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
+    void referencesToPayloadsAreNoDifference() throws IOException {
+        Path day = home.resolve("day.jsonl");
+        Files.write(
+                day,
+                Files.readAllLines(day).stream()
+                        .map(line -> line.contains("\"press\"")
+                                ? line.replace("{\"raw\"", "{\"aion-payloads\": {\"frame\": {\"bytes\": 5}}, \"raw\"")
+                                : line)
+                        .toList());
+
+        assertThat(day).content().contains("aion-payloads");
+        assertThat(tried("to-bar", "raw / 100", "").out()).contains("finished 60, and would produce the same outputs");
+    }
+
+    @Test
     void aSpanWithoutKanbanAndAFileThatIsNoRecordingAreRefused() throws IOException {
         assertThat(tried("to-bar", "raw", "", "--since", "10m").err())
                 .contains("there is no kanban in this time range");

@@ -20,6 +20,7 @@ import io.aion.ctl.trial.programs.ProgramChanges;
 import io.aion.ctl.trial.programs.ProgramManager;
 import io.aion.ctl.trial.recording.LogRangeReader;
 import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.RecordingEntries;
 import io.aion.ctl.trial.recording.RecordingFile;
 import io.aion.ctl.trial.recording.RecordingWriter;
 import io.aion.ctl.trial.recording.SpanStart;
@@ -157,6 +158,8 @@ public final class TryCommand extends AionCommand {
         Recording recording = recordingFile == null
                 ? new LogRangeReader(deviceOption.targetApi(api), "", start.readFrom(), to)
                 : new RecordingFile(recordingFile, newWiring.file().timeZone()).between(from, to);
+        // References to payloads say nothing about a result, and a running rule drops or rewrites them.
+        ignoredFields.add(RecordingEntries.PAYLOADS_KEY);
         FindingsCollector collector = new FindingsCollector(
                 oldWiring, newWiring, scope, new Tolerance(ignoredFields, tolerance.abs()), start, from);
         try (ProgramManager programs = waitOption.createProgramManager(env(), newWiring, changedFile.folder())) {
