@@ -43,6 +43,8 @@ class DetectorPlan:
     """Whether a picture with a different aspect ratio is padded. Otherwise it is stretched."""
     decode: Callable[[Sequence[np.ndarray]], Candidates]
     """Decodes the model's outputs. The corners are fractions of the model's input size."""
+    preselect: Callable[[np.ndarray, float], np.ndarray] = lambda output, _: output
+    """Removes the boxes that can't reach a score from an output. Converting and decoding all boxes takes milliseconds."""
 
 
 def fixed_length(length: int | str | None, default: int) -> int:

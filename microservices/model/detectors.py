@@ -20,9 +20,12 @@ ScaledPicture = Callable[[int, int], np.ndarray]
 class OnnxDetector:
     """Runs an ONNX export of YOLO, PeopleNet or TrafficCamNet. A DetectorPlan describes the model's input and outputs."""
 
-    def __init__(self, session: Any) -> None:
-        """Wraps an ONNX Runtime session. Raises ValueError for an unsupported model. The caller puts the model's name before the message."""
-        self._session = session
+    def __init__(self, session: Any, min_score: float = 0) -> None:
+        """Wraps an ONNX Runtime session. Raises ValueError for an unsupported model. The caller puts the model's name before the message.
+
+        `find` may omit the boxes below `min_score`.
+        """
+        self._session, self._min_score = session, min_score
         inputs, outputs = (
             [Tensor(tensor.name, tensor.shape, tensor.type) for tensor in nodes] for nodes in (session.get_inputs(), session.get_outputs())
         )
@@ -42,6 +45,8 @@ class OnnxDetector:
         if plan is None:
             raise ValueError(f"is not a supported model: found {signature}; expected {yolo.SUPPORTED_MODELS}, or {detectnet.SUPPORTED_MODELS}")
         self._plan = plan
+        # The model's input value for each byte. A lookup is several times faster than converting to float16.
+        self._shades = (np.arange(256, dtype=np.float32) / 255).astype(self._type)
         self.labels, self.width, self.height = plan.labels, plan.width, plan.height
 
     def find(self, width: int, height: int, scaled: ScaledPicture) -> Candidates:
@@ -51,18 +56,21 @@ class OnnxDetector:
         if self._plan.keeps_aspect_ratio:
             factor = min(scaled_width / width, scaled_height / height)
             scaled_width, scaled_height = max(round(width * factor), 1), max(round(height * factor), 1)
-        planes = np.full((1, 3, self.height, self.width), PADDING_GREY, np.float32)
-        planes[0, :, :scaled_height, :scaled_width] = scaled(scaled_width, scaled_height).transpose(2, 0, 1)
-        found = self._plan.decode(self._run(planes / 255))
+        planes = np.full((1, 3, self.height, self.width), self._shades[PADDING_GREY], self._type)
+        pixels = scaled(scaled_width, scaled_height)
+        for channel in range(3):
+            planes[0, channel, :scaled_height, :scaled_width] = self._shades.take(pixels[:, :, channel])
+        outputs = (self._plan.preselect(output, self._min_score) if index == 0 else output for index, output in enumerate(self._run(planes)))
+        found = self._plan.decode([output.astype(np.float32, copy=False) for output in outputs])
         # Convert the corners from fractions of the padded input to fractions of the picture.
         return Candidates(found.corners * ((self.width / scaled_width, self.height / scaled_height) * 2), found.scores, found.classes)
 
     def _run_blank(self, height: int, width: int) -> list[np.ndarray]:
         """Returns the model's outputs for a black picture."""
-        return self._run(np.zeros((1, 3, height, width), np.float32))
+        return [output.astype(np.float32, copy=False) for output in self._run(np.zeros((1, 3, height, width), self._type))]
 
     def _run(self, pictures: np.ndarray) -> list[np.ndarray]:
-        return [output.astype(np.float32, copy=False) for output in self._session.run(None, {self._input: pictures.astype(self._type, copy=False)})]
+        return list(self._session.run(None, {self._input: pictures}))
 
 
 class SsdDetector:

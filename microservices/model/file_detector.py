@@ -12,7 +12,7 @@ from PIL import Image
 from providers import Runtime
 from readymade.retry import one_line
 from settings import ModelSettings
-from tiles import merge_boxes, tiles
+from tiles import merge_boxes, tiles, without_parts
 from zones import Point
 
 
@@ -26,19 +26,23 @@ class FileDetector:
         if is_tflite and settings["provider"] != "cpu":
             raise UnusableModelError("runs only on the CPU; remove 'provider', or use an ONNX file")
         try:
-            self._detector = SsdDetector(file, settings["threads"]) if is_tflite else OnnxDetector(runtime.open(file))
+            self._detector = (
+                SsdDetector(file, settings["threads"]) if is_tflite else OnnxDetector(runtime.open(file, keep_memory=True), self._min_score)
+            )
         except ValueError as problem:
             raise UnusableModelError(f"{problem}; a model for sensor readings needs 'fields'") from None
         except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
             raise UnusableModelError(f"can't be opened: {one_line(error)}; use a detector that is exported to ONNX") from None
+        self.labels = self._detector.labels
 
     def __call__(self, picture: Image.Image) -> dict[str, Any]:
         # The detector scales its input down, which loses small objects. So search both the whole picture and enlarged sections (tiles) of
         # the watched zone, and merge the results.
         by_tile = {tile: self._find(picture.crop(tile)) for tile in tiles(picture.size, (self._detector.width, self._detector.height), self._zone)}
-        found = merge_boxes(self._find(picture), by_tile, picture.size)
+        found, looks = merge_boxes(self._find(picture), by_tile, picture.size)
         rows, _ = best_rows(found, self._min_score)
-        corners, labels = np.clip(found.corners, 0, 1), self._detector.labels
+        rows = without_parts(rows, found, looks, self._min_score)
+        corners, labels = np.clip(found.corners, 0, 1), self.labels
         return {
             "boxes": [
                 {"label": labels[found.classes[row]], "score": round(float(found.scores[row]), 3), "box": [round(float(x), 4) for x in corners[row]]}

@@ -3,8 +3,9 @@
 A payload is binary data that is stored outside the kanban. It is deleted once each of its readers, the next services, has freed it.
 """
 
-import io
 import os
+import time
+import uuid
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
@@ -12,12 +13,12 @@ from typing import Any
 import aion
 from aion import payloads
 from aion.store import Seldom
-from PIL import Image, ImageDraw
+from drawing import Shape, snapshot
+from PIL import Image
 from readymade.model_input import SNAPSHOT_PAYLOAD
 from readymade.payload_window import FREED_BY_ALL, SentPayloads, reader_count
-from zones import Point
 
-MAX_SNAPSHOT_SIDE = 1280  # pixels
+LIVE_SECONDS = 10  # how long the cache keeps a picture for the web page
 MAX_STREAMED = 64  # payloads kept for a next service that lags behind the others
 
 
@@ -28,8 +29,8 @@ class OutgoingPayloads:
     alarms belong on disk. They go to a file only if Redis does not take them.
     """
 
-    def __init__(self, here: aion.Environment, zone: Sequence[Point]) -> None:
-        self._zone, self._write_log = zone, Seldom()
+    def __init__(self, here: aion.Environment, shapes: Sequence[Shape]) -> None:
+        self._shapes, self._write_log = shapes, Seldom()
         self._sent = SentPayloads(replace(here, in_memory=(("default", True),)))
         self._streamed: list[aion.PayloadReference] = []
 
@@ -48,7 +49,7 @@ class OutgoingPayloads:
         # AION sets this variable if the results lead to an alarm rule.
         if image and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
             try:
-                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, snapshot(image, result.get("boxes", ()), self._zone))
+                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, snapshot(image, result.get("boxes", ()), self._shapes))
             except OSError as error:
                 self._write_log.warning("alarms get no snapshot, because it could not be stored in the cache or on disk: %s", error)
         return outgoing
@@ -68,25 +69,32 @@ class OutgoingPayloads:
         return written
 
 
+class LivePicture:
+    """Shows the frames on AION's web page, through the cache keys that LiveFrames.java reads. Stores nothing while nobody watches."""
+
+    def __init__(self, here: aion.Environment, shapes: Sequence[Shape]) -> None:
+        self._instance, self._cache, self._shapes = f"{here.service}_{here.number}", aion.Cache(here), shapes
+        self._next_check_at = 0.0
+
+    def show(self, image: Image.Image, boxes: Sequence[dict[str, Any]]) -> None:
+        """Stores the picture if somebody watches. Blocks on the cache."""
+        if time.monotonic() < self._next_check_at:
+            return
+        try:
+            if self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
+                # The metadata is empty, because the boxes are part of the picture.
+                value = f"{uuid.uuid4()}\n{{}}\n".encode() + snapshot(image, boxes, self._shapes)
+                self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", LIVE_SECONDS)
+            else:
+                self._next_check_at = time.monotonic() + 1
+        except aion.CacheError:
+            self._next_check_at = time.monotonic() + LIVE_SECONDS  # The page reports the missing frames, and detection continues.
+
+
 def is_streamed(work: aion.Work) -> bool:
     """Returns whether the frame comes from a camera's continuous stream, in which case a newer frame will follow."""
     # A streamed frame is the first kanban of its flow. A frame that another kanban requested is not.
     return "camera" in work.kanban.metadata and work.flow == work.id
-
-
-def snapshot(image: Image.Image, boxes: Sequence[dict[str, Any]], zone: Sequence[Point]) -> bytes:
-    """Returns a JPEG with the zone in yellow and the boxes in red."""
-    # The double negation rounds the factor up.
-    reduced = image.reduce(-(-max(image.size) // MAX_SNAPSHOT_SIDE))
-    draw = ImageDraw.Draw(reduced)
-    draw.line([(x * (reduced.width - 1), y * (reduced.height - 1)) for x, y in (*zone, *zone[:1])], "yellow", 3)
-    for box in boxes:
-        corners = [share * side for share, side in zip(box["box"], reduced.size * 2, strict=True)]
-        draw.rectangle(corners, outline="red", width=3)
-        label_position = corners[0] + 3, max(corners[1] - 18, 3)
-        draw.text(label_position, f"{box['label']} {box['score']:.0%}", "white", font_size=14, stroke_width=2, stroke_fill="black")
-    reduced.save(jpeg := io.BytesIO(), "JPEG", quality=80)
-    return jpeg.getvalue()
 
 
 def is_blank(image: Image.Image) -> bool:

@@ -16,9 +16,10 @@ import zones
 from aion.payloads import MEMBER
 from aion.store import Seldom
 from estimator import Estimator
+from expectations import Expectations
 from file_detector import FileDetector
 from files import UnusableModelError
-from frames import OutgoingPayloads, is_blank, is_streamed
+from frames import LivePicture, OutgoingPayloads, is_blank, is_streamed
 from network import Network
 from PIL import Image
 from providers import Runtime
@@ -46,7 +47,10 @@ class Inference:
         self._settings = settings
         self._has_logged_skipping, self._skip_log = False, Seldom()
         self._zone = zones.points(settings.get("zone", ""), "zone", 0, MAX_CORNERS)
-        self._payloads = OutgoingPayloads(service.here, self._zone)
+        expectations = Expectations()
+        shapes = [("", self._zone), *expectations.shapes]
+        self._payloads = OutgoingPayloads(service.here, shapes)
+        self._live = LivePicture(service.here, shapes) if expectations.is_tracked else None
         self._blank_sources: set[str] = set()  # the senders whose latest picture was blank
         self.runtime = Runtime(settings["provider"], settings["threads"], service.here.data_path / "engines")
         self.task = "readings" if "fields" in settings else "detecting" if "file" in settings else files.task_of(files.config_of(path))
@@ -55,6 +59,11 @@ class Inference:
         if "file" in settings and not path.is_file():
             raise UnusableModelError(f"is missing; copy it to {path}")
         self._run: Any = self._from_file(path) if "file" in settings else self._from_folder(path)
+        self._label_fault = ""
+        if self.task == "detecting":
+            labels = self._run.labels if isinstance(self._run, FileDetector) else list(files.config_of(path).get("id2label", {}).values())
+            log.info("the model's labels are: %s", ", ".join(filter(None, labels)))
+            self._label_fault = expectations.missing_label(labels) if labels else ""
 
     def _from_file(self, file: Path) -> FileDetector | ReadingsTask:
         if not (fields := self._settings.get("fields")):
@@ -88,7 +97,7 @@ class Inference:
         """Returns the problem that an operator needs to know about, or an empty string."""
         if self.task == "readings" and (trouble := str(self._run.trouble())):
             return trouble
-        return f"{', '.join(sources)}: {BLANK_FAULT}" if (sources := sorted(self._blank_sources)) else self.runtime.trouble()
+        return f"{', '.join(sources)}: {BLANK_FAULT}" if (sources := sorted(self._blank_sources)) else self._label_fault or self.runtime.trouble()
 
     def handle(self, work: aion.Work) -> None:
         """Sends one output kanban for each input in this kanban."""
@@ -117,6 +126,8 @@ class Inference:
             if self._zone:  # An object's position is the bottom centre of its box, kept just inside the picture's lower edge.
                 feet = (((box["box"][0] + box["box"][2]) / 2, min(box["box"][3], 0.9999)) for box in result["boxes"])
                 result["boxes"] = [box for box, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
+            if image and self._live:
+                self._live.show(image, result.get("boxes", ()))
             outgoing = {} if is_last_service else self._payloads.for_output(work, image, result)
             work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path, payloads=outgoing)
         # Dead-letter a kanban whose pictures were all blank, unless it is from a camera, whose frames would flood the dead-letter queue.
@@ -196,7 +207,7 @@ def main() -> None:
         raise SystemExit(f"the model {name} {error}") from None
     log.info("%s is ready for %s, and needs %d MiB of memory", name, inference.task, memory.peak_mib())
     log.info("the model runs on %s", inference.runtime.active_provider())
-    if trouble := inference.runtime.trouble():
+    if trouble := inference.trouble():
         log.warning("%s", trouble)
     service.outage = inference.trouble
     service.run(deliver=inference.handle)

@@ -29,15 +29,15 @@ class Runtime:
         # The reason that `trouble` reports for a fallback, unless `open` finds a more specific one.
         self._fallback_reason = "its driver or libraries are missing, or it has failed; the log has the error from ONNX Runtime"
 
-    def open(self, file: Path) -> Any:
-        """Returns an ONNX Runtime session for the file."""
+    def open(self, file: Path, keep_memory: bool = False) -> Any:
+        """Returns an ONNX Runtime session for the file. `keep_memory` reuses the buffers of each run, which suits inputs of one size."""
         onnxruntime = self._import_onnxruntime()
         options = onnxruntime.SessionOptions()
         options.intra_op_num_threads = self._threads
         options.log_severity_level = 4  # Errors are also raised as exceptions, so don't log them.
         # Otherwise idle threads keep their cores busy, and memory stays at its peak.
         options.add_session_config_entry("session.intra_op.allow_spinning", "0")
-        options.enable_cpu_mem_arena = False
+        options.enable_cpu_mem_arena = keep_memory
         providers: list[Any] = [(name, self._options(name)) for name in self._provider_names]
         if self._provider_names[0] not in onnxruntime.get_available_providers():
             providers, self._fallback_reason = [CPU_PROVIDER], f"its package is missing; run: microservices/run --accelerator '{self._package}'"

@@ -3,7 +3,9 @@
 import base64
 import contextlib
 import io
+import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -12,9 +14,11 @@ import numpy as np
 import onnx
 import onnxruntime
 import pytest
+import redis
 from aion import ids
-from conftest import WAIT_SECONDS, until
+from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
 from detectors import OnnxDetector
+from expectations import Expectations
 from PIL import Image
 
 OPENVINO = "onnxruntime-openvino==1.24.1"
@@ -74,6 +78,33 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
             assert [tuple(shade > 127 for shade in shown.getpixel(at)) for at in ((101, 100), (40, 83), (9, 9))] == [(1, 0, 0), (1, 1, 0), (1, 1, 1)]
     until(file.with_name(f"{file.name}.a_1").exists)
     device.await_outage_report("")
+
+
+@pytest.mark.parametrize(
+    ("label", "any_case", "nearest"), [("Person", False, "person"), ("cars", True, "car"), ("PERSON", True, ""), ("car", False, "")]
+)
+def test_a_label_that_the_model_lacks_is_reported_with_the_nearest(monkeypatch, label, any_case, nearest):
+    monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": label, "anyCase": any_case}]}))
+    fault = Expectations().missing_label(["person", "car"])
+    assert re.findall("'(.*?)'", fault) == (["shop", label, nearest] if nearest else [])
+
+
+def test_a_watcher_sees_the_lines_and_zones_of_track_and_a_wrong_label_stops_nothing(device, yolo, monkeypatch, tmp_path):
+    shapes = {"door": "0.5,0.3 0.9,0.3", "press": "0,0.7 0.4,0.7 0.4,1"}
+    monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": "persn", "anyCase": True}], "tracks": [shapes]}))
+    monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
+    monkeypatch.setenv("REDIS_PORT", str(port := free_port()))
+    command = [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+    with server(command, lambda: is_listening(port), cwd=tmp_path):
+        cache = redis.Redis("127.0.0.1", port)
+        device.start("model", {"file": yolo})
+        device.await_outage_report("'persn'")
+        assert boxes_in(device, "red") == FOUND and not cache.exists("aion:live:a_1")
+        cache.set("aion:watched:a_1", "")
+        until(lambda: boxes_in(device, "red") and cache.exists("aion:live:a_1"))
+        with Image.open(io.BytesIO(cache.get("aion:live:a_1").split(b"\n", 2)[2])) as shown:
+            line, arrow, opposite, zone = (shown.getpixel(at)[1] > 127 for at in ((270, 71), (223, 84), (223, 58), (100, 167)))
+    assert line and arrow and zone and not opposite
 
 
 def test_payloads_of_a_stream_do_not_pile_up_for_an_absent_next_service(device, yolo, monkeypatch):

@@ -10,7 +10,7 @@ import pytest
 from detection import Candidates
 from file_detector import FileDetector
 from PIL import Image
-from tiles import merge_boxes, tiles
+from tiles import merge_boxes, tiles, without_parts
 
 EXAMPLE = Path(__file__).parents[2] / "examples/camera-watch"
 
@@ -37,4 +37,21 @@ def test_the_number_of_tiles_is_bounded():
 def test_a_person_whom_a_tile_cuts_off_does_not_stand_at_its_border():
     nothing = Candidates(np.zeros((0, 4)), np.zeros(0), np.zeros(0, int))
     two = Candidates(np.array([[0.2, 0.5, 0.4, 1], [0.8, 0, 1, 0.5]]), np.ones(2), np.zeros(2, int))
-    assert merge_boxes(nothing, {(500, 0, 1000, 500): two}, (1000, 1000)).corners.tolist() == [[0.9, 0, 1, 0.25]]
+    assert merge_boxes(nothing, {(500, 0, 1000, 500): two}, (1000, 1000))[0].corners.tolist() == [[0.9, 0, 1, 0.25]]
+
+
+BODY, LEGS, DISTANT = [0.4, 0.1, 0.6, 0.9], [0.42, 0.55, 0.58, 0.9], [0.41, 0.2, 0.44, 0.3]
+
+
+@pytest.mark.parametrize(
+    ("corners", "classes", "looks", "kept"),
+    [
+        pytest.param([BODY, LEGS], [0, 0], [0, 1], [0], id="legs"),
+        pytest.param([BODY, DISTANT], [0, 0], [0, 1], [0, 1], id="a distant person"),
+        pytest.param([BODY, LEGS], [0, 1], [0, 1], [0, 1], id="a dog"),
+        pytest.param([BODY, LEGS, LEGS], [0, 0, 0], [0, 1, 0], [0, 1], id="a child that both looks find"),
+    ],
+)
+def test_only_a_part_of_a_larger_object_is_dropped(corners, classes, looks, kept):
+    found = Candidates(np.array(corners), np.ones(len(corners)), np.array(classes))
+    assert without_parts([0, 1], found, np.array(looks), 0.4) == kept

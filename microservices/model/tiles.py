@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from math import ceil
 
 import numpy as np
-from detection import Candidates
+from detection import SAME, Candidates
 from zones import Point
 
 TILE_SCALE = 2  # the size of a tile as a multiple of the model's input size
@@ -12,6 +12,7 @@ MIN_TILE_PIXELS = 600  # a tiny model is chosen for speed, so it must not get ma
 OVERLAP = 0.25  # fraction of a tile; any smaller object lies entirely within at least one tile
 MARGIN, HEADROOM = 0.05, 0.2  # fractions of the picture added around and above a zone, because the zone may contain only a person's feet
 EDGE_MARGIN = 0.02  # fraction of a tile; a box this close to the border counts as cut off
+INSIDE, PART_SPAN = 0.8, 0.4  # a part lies this far inside its object's box, and spans this fraction of that box's width or height
 
 Tile = tuple[int, int, int, int]
 """Left, top, right and bottom in pixels."""
@@ -43,8 +44,11 @@ def _starts(begin: float, end: float, length: int, side: int) -> list[int]:
     return [round(start) for start in np.linspace(first, last, ceil((last - first) / (side * (1 - OVERLAP))) + 1)]
 
 
-def merge_boxes(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[int, int]) -> Candidates:
-    """Merges all boxes into picture coordinates. Drops boxes cut off by a tile, whose bottom centre would be misplaced."""
+def merge_boxes(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[int, int]) -> tuple[Candidates, np.ndarray]:
+    """Merges all boxes into picture coordinates. Drops boxes cut off by a tile, whose bottom centre would be misplaced.
+
+    Also returns the look that found each box: 0 for the whole picture, and from 1 for the tiles.
+    """
     parts = [(whole.corners, whole.scores, whole.classes)]
     for (left, top, right, bottom), found in by_tile.items():
         # Only a tile's inner borders cut boxes off, not those on the picture's edge. Multiplying a tuple by 2 repeats it for both corners.
@@ -52,4 +56,24 @@ def merge_boxes(whole: Candidates, by_tile: dict[Tile, Candidates], size: tuple[
         kept = ~(touches & (left > 0, top > 0, right < size[0], bottom < size[1])).any(axis=1)
         corners = (found.corners * ((right - left, bottom - top) * 2) + (left, top) * 2) / (size * 2)
         parts.append((corners[kept], found.scores[kept], found.classes[kept]))
-    return Candidates(*map(np.concatenate, zip(*parts, strict=True)))
+    looks = np.repeat(range(len(parts)), [len(scores) for _, scores, _ in parts])
+    return Candidates(*map(np.concatenate, zip(*parts, strict=True))), looks
+
+
+def without_parts(rows: list[int], found: Candidates, looks: np.ndarray, min_score: float) -> list[int]:
+    """Returns the rows without each tile's box that shows only a part of another row's object, such as a person's legs.
+
+    A box stays if it is small in both directions, like a distant person behind a near one, or if the larger box's look has found it too.
+    """
+    corners = np.clip(found.corners, 0, 1)
+    sides = corners[:, 2:] - corners[:, :2]
+    areas = sides.prod(axis=1)
+
+    def is_part(row: int) -> bool:
+        overlap = (np.minimum(corners[:, 2:], corners[row, 2:]) - np.maximum(corners[:, :2], corners[row, :2])).clip(0).prod(axis=1)
+        alike = (found.classes == found.classes[row]) & (found.scores >= min_score)
+        finders = looks[alike & (overlap > SAME * (areas[row] + areas - overlap))]
+        encloses = alike & (areas > areas[row]) & (overlap > INSIDE * areas[row]) & (sides[row] > PART_SPAN * sides).any(axis=1)
+        return bool((encloses & ~np.isin(looks, finders))[rows].any())
+
+    return [row for row in rows if not (looks[row] and is_part(row))]

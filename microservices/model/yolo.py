@@ -57,7 +57,7 @@ def plan(
         names = dict(enumerate(COCO))
     labels = [names.get(number, f"class {number}") for number in range(classes)]
     # True: keep the picture's aspect ratio, and pad it.
-    return DetectorPlan(labels, width, height, True, lambda outputs: decode(outputs[0][0], width, height))
+    return DetectorPlan(labels, width, height, True, lambda outputs: decode(outputs[0][0], width, height), PRESELECTORS[decode])
 
 
 def _layout(shape: Sequence[int], name_count: int) -> tuple[Decode, int] | None:
@@ -104,6 +104,14 @@ def _candidates(boxes: np.ndarray, scores: np.ndarray, width: int, height: int) 
     middle, half = boxes[:, :2], boxes[:, 2:] / 2
     corners = np.concatenate([middle - half, middle + half], axis=1) / (width, height, width, height)
     return Candidates(corners, scores.max(axis=1), scores.argmax(axis=1))
+
+
+# The score of v5 is at most the objectness. The factor allows for a class score that rounding has put above 1.
+PRESELECTORS: dict[Decode, Callable[[np.ndarray, float], np.ndarray]] = {
+    decode_v5: lambda output, score: output[:, output[0, :, 4] >= 0.98 * score],
+    decode_v8: lambda output, score: output[:, :, output[0, 4:].astype(np.float32, copy=False).max(axis=0) >= score],
+    decode_nms_free: lambda output, _: output,
+}
 
 
 def _export_size(metadata: Mapping[str, str]) -> tuple[int, int]:

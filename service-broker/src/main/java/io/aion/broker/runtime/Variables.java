@@ -2,6 +2,7 @@ package io.aion.broker.runtime;
 
 import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
+import io.aion.services.DetectorUse;
 import io.aion.services.Masker;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
@@ -142,6 +143,12 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
             }
             if (service.has(Trait.LOADS_MODELS) && feedsAlarm(file, service, new HashSet<>())) {
                 env.put("AION_SEND_SNAPSHOT", "true");
+            }
+        }
+        if (service.has(Trait.LOADS_MODELS)) {
+            Map<String, List<?>> use = new DetectorUse(file).forModel(service);
+            if (!use.isEmpty()) {
+                env.put("AION_DETECTOR_USE", JsonMapper.shared().writeValueAsString(use));
             }
         }
         if (service.sendsBatches()) {

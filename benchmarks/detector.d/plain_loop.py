@@ -1,0 +1,34 @@
+"""plain_loop.py MODEL VIDEO: prints the time of a YOLO (v5 or v8, 640 pixels) for a JPEG, with its usual pre- and post-processing."""
+
+import statistics
+import sys
+import time
+
+import cv2
+import numpy as np
+import onnxruntime
+
+SIDE, FRAMES, MIN_SCORE = 640, 200, 0.5
+
+cv2.setNumThreads(1)
+options = onnxruntime.SessionOptions()
+options.intra_op_num_threads = 1
+session, video, millis = onnxruntime.InferenceSession(sys.argv[1], options), cv2.VideoCapture(sys.argv[2]), []
+[model_input] = session.get_inputs()
+for _ in range(FRAMES):
+    jpeg = cv2.imencode(".jpg", video.read()[1], [cv2.IMWRITE_JPEG_QUALITY, 90])[1]
+    start = time.perf_counter()
+    picture = np.asarray(cv2.imdecode(jpeg, cv2.IMREAD_COLOR))
+    picture = cv2.resize(picture, None, fx=SIDE / max(picture.shape), fy=SIDE / max(picture.shape))
+    padded = cv2.copyMakeBorder(picture, 0, SIDE - picture.shape[0], 0, SIDE - picture.shape[1], cv2.BORDER_CONSTANT, value=(114, 114, 114))
+    planes = cv2.dnn.blobFromImage(padded, 1 / 255, swapRB=True).astype(np.float16 if "16" in model_input.type else np.float32, copy=False)
+    rows = session.run(None, {model_input.name: planes})[0][0]
+    if len(rows) > rows.shape[1]:  # v5
+        rows = rows[rows[:, 4] >= MIN_SCORE]
+        scores = rows[:, 4] * rows[:, 5:].max(axis=1)
+    else:
+        rows = rows[:, rows[4:].max(axis=0) >= MIN_SCORE].T
+        scores = rows[:, 4:].max(axis=1)
+    cv2.dnn.NMSBoxes(np.hstack([rows[:, :2] - rows[:, 2:4] / 2, rows[:, 2:4]]).tolist(), scores.tolist(), MIN_SCORE, 0.5)
+    millis.append(1000 * (time.perf_counter() - start))
+print(f"| a plain loop | | {statistics.median(millis):.1f} |")
