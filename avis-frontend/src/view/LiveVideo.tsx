@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from "react";
+import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { sendRequest } from "../api/calls";
 import type { Service } from "../api/records";
 import { escapeHidden } from "../model/safeText";
@@ -22,8 +22,8 @@ interface VideoState {
   isStale: boolean;
 }
 
-/** Shows the frames that a built-in `browser` connector receives, with their bounding boxes. */
-export function LiveVideo({ service }: { service: Service }) {
+/** Shows the frames that a built-in `browser` connector receives, or a `model` has drawn on. `overlay` lies on the picture. */
+export function LiveVideo({ service, overlay, children }: { service: Service; overlay?: ReactNode; children?: ReactNode }) {
   const words = useWords();
   const instanceNumbers = [...new Set(service.instances.map(({ number }) => number))];
   const [selectedNumber, setSelectedNumber] = useState(1);
@@ -42,15 +42,16 @@ export function LiveVideo({ service }: { service: Service }) {
   );
   return (
     <PanelSection title={words.liveVideo} aside={instanceSelect}>
-      {value?.picture && <FrameCanvas picture={value.picture} boxes={value.boxes} isStale={problem !== undefined} />}
+      {value?.picture && <FrameCanvas picture={value.picture} boxes={value.boxes} isStale={problem !== undefined} overlay={overlay} />}
       <p className="quiet" role="status">
         {problem ?? (!value?.picture && words.loading)}
       </p>
+      {value?.picture && children}
     </PanelSection>
   );
 }
 
-function FrameCanvas({ picture, boxes, isStale }: { picture: ImageBitmap; boxes: readonly BoundingBox[]; isStale: boolean }) {
+function FrameCanvas({ picture, boxes, isStale, overlay }: { picture: ImageBitmap; boxes: readonly BoundingBox[]; isStale: boolean; overlay: ReactNode }) {
   const words = useWords();
   const canvas = useRef<HTMLCanvasElement>(null);
   useLayoutEffect(() => {
@@ -70,6 +71,7 @@ function FrameCanvas({ picture, boxes, isStale }: { picture: ImageBitmap; boxes:
             {text && <span>{escapeHidden(text)}</span>}
           </div>
         ))}
+      {overlay}
     </div>
   );
 }

@@ -25,6 +25,7 @@ import { ALARMS_URL, cycleUrl, edgeUrl, fileUrl, flowUrl, queueUrl, kanbanSearch
 import { nodeText, stateText, waitingText } from "./statusText";
 import { ServiceCurve } from "./ServiceCurve";
 import { PolledCapacityAdvice } from "./CapacityAdvice";
+import { TrackPictures } from "./TrackPictures";
 import { usePolled } from "./usePolled";
 import { ServiceDiagnosis } from "./ServiceDiagnosis";
 
@@ -92,6 +93,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
       )}
       {(node.queue === "growing" || node.queue === "steady") && <PolledCapacityAdvice service={service} services={services} live={live} />}
       {service.readyMade === "browser" && receivesKanban && <LiveVideo service={service} />}
+      {service.readyMade === "track" && <TrackPictures rule={id} services={services} graph={graph} />}
       {cycle && (
         <PanelSection
           title={`${words.cycle.title} ${words.format.shortDuration(cycle.cycleMs)}`}

@@ -131,6 +131,8 @@ export const en = {
   latestKanban: "Latest kanban",
   latestPicture: "Latest picture",
   liveVideo: "Live video",
+  pickPoints: "Click two points for a line, or the corners of a zone. Then paste the coordinates into services.yml.",
+  clearPoints: "Clear",
   noFrames: "The camera is not sending pictures.",
   noKanban: "No kanban found in the log.",
   keys: (connectionKeys: string) => `connection key ${connectionKeys}`,

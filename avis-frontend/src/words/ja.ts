@@ -119,6 +119,8 @@ export const ja: Words = {
   latestKanban: "最新のかんばん",
   latestPicture: "最新の画像",
   liveVideo: "ライブ映像",
+  pickPoints: "線の両端、またはゾーンの頂点をクリックし、座標を services.yml に貼り付けてください。",
+  clearPoints: "クリア",
   noFrames: "現在、カメラから映像が届いていません。",
   noKanban: "ログにありません。",
   keys: (keys) => `接続キー ${keys}`,
