@@ -19,7 +19,7 @@ def commands(project: Path) -> Iterator[str]:
         if command.split()[-1] not in in_code:
             continue
         yield command
-        usage = re.split(r"\n(?! )", text)[0]
+        usage = re.split(r"\n(?! )", text)[0].replace("[CONNECTION]", "--url --status-url --log-url --token-file --timeout")
         table = re.findall(r"^ +(-\w), (--[\w-]+)", text, re.MULTILINE)
         options = set(re.findall(r"(?<![\w-])--[\w-]+", usage)) | {name for pair in table for name in pair}
         options |= {"-" + letter for group in re.findall(r"(?<![\w-])-(\w+)", usage) for letter in group}

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code docs/reference/aionctl.md}: its exit codes and commands are those of the program. */
@@ -27,6 +28,10 @@ class ManualTest {
     private static final Path MANUAL = Path.of("..", "docs", "reference", "aionctl.md");
     /** The usage line with those that continue it. */
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: .*\\R(?: .*\\R)*");
+
+    /** The manual shows these options as {@code [CONNECTION]}. */
+    private static final List<String> CONNECTION =
+            List.of("--url", "--status-url", "--log-url", "--token-file", "--timeout");
 
     @Test
     void itsExitCodesAreTheProgramsOwn() throws IOException {
@@ -107,11 +112,17 @@ class ManualTest {
     }
 
     private static String synopsis(CommandLine line) {
-        return SYNOPSIS.matcher(line.getUsageMessage(Ansi.OFF))
+        CommandSpec command = line.getCommandSpec();
+        boolean connects = CONNECTION.stream().allMatch(command.optionsMap()::containsKey);
+        if (connects) {
+            CONNECTION.forEach(name -> command.remove(command.findOption(name)));
+        }
+        String synopsis = SYNOPSIS.matcher(line.getUsageMessage(Ansi.OFF))
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group();
+        return connects ? synopsis.stripTrailing() + " [CONNECTION]\n" : synopsis;
     }
 
     /** Those that each command has which talks to AION, or shows something. */
