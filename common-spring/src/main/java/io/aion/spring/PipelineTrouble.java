@@ -34,7 +34,7 @@ public enum PipelineTrouble {
     NO_ROUTES(
             "warn",
             "is waiting for its new routes in RabbitMQ",
-            "Check RabbitMQ and fix any reported cause, or undo the change to services.yml with: aionctl rollback"),
+            "Fix any reported cause, or undo the change to services.yml with: aionctl rollback"),
     DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files the cleanup will not delete."),
     BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
     /** A service or server does not respond, so its state is unknown. */

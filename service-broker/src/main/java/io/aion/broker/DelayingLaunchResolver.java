@@ -26,7 +26,8 @@ import java.util.function.Function;
  * because RabbitMQ drops messages to a missing queue.
  *
  * <p>Third, RabbitMQ may still lack the routes that the file gives the instance's outputs. A process or pod that
- * already runs keeps its previous definition meanwhile.
+ * already runs keeps its previous definition meanwhile. If the wait is long, one that has ended starts again with that
+ * definition.
  *
  * @param bridgeWaitReason returns why the intermediate queues are not ready, or empty if they are
  */
@@ -35,7 +36,8 @@ record DelayingLaunchResolver(
         OwnRabbit ownRabbit,
         Function<Bridges, Optional<String>> bridgeWaitReason,
         BatchGates batchGates,
-        RoutesInPlace routes)
+        RoutesInPlace routes,
+        PreviousFiles previousFiles)
         implements LaunchResolver {
 
     @Override
@@ -53,7 +55,8 @@ record DelayingLaunchResolver(
             }
         }
         if (resolved.launch().isPresent() && !routes.has(file, service)) {
-            return ResolvedLaunch.notReady(Launchable.NotYet.NO_ROUTES, resolved.queue());
+            return resolvePrevious(service, number)
+                    .orElse(ResolvedLaunch.notReady(Launchable.NotYet.NO_ROUTES, resolved.queue()));
         }
         if (!service.traced() || resolved.launch().isEmpty()) {
             return resolved;
@@ -70,6 +73,17 @@ record DelayingLaunchResolver(
         } catch (IOException e) {
             return ResolvedLaunch.notReady(new Launchable.Invalid(String.valueOf(e.getMessage())), resolved.queue());
         }
+    }
+
+    /** Returns the launch from the file whose routes RabbitMQ has, if that file had the same instance as a program. */
+    private Optional<ResolvedLaunch> resolvePrevious(Microservice service, int number) {
+        return routes.outdatedRoutes(service.name())
+                .flatMap(fingerprint -> previousFiles.withRoutes(service.name(), fingerprint))
+                .flatMap(file -> file.microservice(service.name())
+                        .filter(old -> !old.isRule() && number <= old.scale() && old.hasQueue() == service.hasQueue())
+                        .flatMap(old -> resolve(file, old, number).launch()))
+                .map(launch -> new ResolvedLaunch(
+                        new Launchable.Ready(launch.fingerprint(), true), Optional.of(launch), launch.queue()));
     }
 
     @Override

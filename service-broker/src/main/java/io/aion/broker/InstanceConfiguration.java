@@ -224,7 +224,8 @@ class InstanceConfiguration {
                         NamedQueuesReconciler.ownRabbitAt(address),
                         namedQueues::bridgeWaitReason,
                         topology.batchGates(),
-                        topology.routes()),
+                        topology.routes(),
+                        new PreviousFiles(home.config().resolve("revisions"))),
                 runtime,
                 new RabbitInstanceQueues(
                         address,

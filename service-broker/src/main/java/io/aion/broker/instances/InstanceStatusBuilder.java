@@ -156,6 +156,7 @@ final class InstanceStatusBuilder {
         }
         return new InstanceState.Running(
                 switch (desired.launch()) {
+                    case Launchable.Ready ready when ready.isPrevious() -> Launchable.NotYet.NO_ROUTES.reason();
                     case Launchable.Ready ready -> run.note().isEmpty() ? skippedNote() : run.note();
                     case Launchable.NoCommand(String reason) -> "runs with its previous definition; " + reason;
                     case Launchable.Invalid(String reason) -> "runs with its previous definition; " + reason;

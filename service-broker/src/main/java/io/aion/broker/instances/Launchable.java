@@ -7,8 +7,14 @@ public sealed interface Launchable {
      * The instance can be started.
      *
      * @param fingerprint a digest of everything whose change requires a restart: command, environment and folder
+     * @param isPrevious whether the definition is from an earlier services.yml, because the new one lacks its routes.
+     *     Such a definition starts an instance, but never replaces a running one
      */
-    record Ready(String fingerprint) implements Launchable {}
+    record Ready(String fingerprint, boolean isPrevious) implements Launchable {
+        public Ready(String fingerprint) {
+            this(fingerprint, false);
+        }
+    }
 
     /** Neither services.yml nor the microservice's folder provides a command. */
     record NoCommand(String reason) implements Launchable {}

@@ -243,6 +243,7 @@ final class SingleInstancePlan {
                 actions.add(new Action.Stop(
                         run.id(), run.runId(), "the instance has more parallel runs than maxInstances allows"));
             } else if (desired.launch() instanceof Launchable.Ready ready
+                    && !ready.isPrevious()
                     && !ready.fingerprint().equals(run.fingerprint())) {
                 // Ensures a new start even if services.yml is reverted before this run has exited.
                 state.lastFingerprint = Optional.empty();

@@ -123,8 +123,13 @@ public final class KanbanMover {
      * @param count the number of kanban moved
      * @param incompleteReason why the move is incomplete. An empty string means that only new arrivals remain, or that the queue
      *     was skipped because it has a consumer
+     * @param hasBacklog whether the move is incomplete because the destination took too few kanban
      */
-    public record MoveResult(int count, String incompleteReason) {}
+    public record MoveResult(int count, String incompleteReason, boolean hasBacklog) {
+        public MoveResult(int count, String incompleteReason) {
+            this(count, incompleteReason, false);
+        }
+    }
 
     /**
      * Moves the waiting kanban of a queue.
@@ -228,7 +233,7 @@ public final class KanbanMover {
             emptyPolls = 0;
             String error = publish(channel, batch, to, returnedMessage);
             if (!error.isEmpty()) {
-                return new MoveResult(kanbanCount, from + " was not moved: " + error);
+                return new MoveResult(kanbanCount, from + " was not moved: " + error, returnedMessage.get() == null);
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             if (messageCount < prefetchedCount) {
@@ -250,7 +255,7 @@ public final class KanbanMover {
                 isBypassOpen = true;
             }
         }
-        return new MoveResult(kanbanCount, from + " is being moved (" + kanbanCount + " kanban so far)");
+        return new MoveResult(kanbanCount, from + " is being moved (" + kanbanCount + " kanban so far)", true);
     }
 
     /**

@@ -34,7 +34,7 @@ final class PlanSummary {
                         case TopologyAction.Bind(Binding binding) -> "+>" + binding.destination();
                         case TopologyAction.Unbind(Binding binding) -> "->" + binding.destination();
                         case TopologyAction.DeleteQueue(Queue queue, boolean _) -> "-" + queue.name();
-                        case TopologyAction.HandOver(List<TopologyAction.Move> moves, List<TopologyAction> _) ->
+                        case TopologyAction.HandOver(var _, List<TopologyAction.Move> moves, var _, var _) ->
                             moves.getFirst().from() + " => " + moves.getFirst().to();
                         case TopologyAction.Switch _ -> "switched routes";
                         case TopologyAction.DeleteExchange(String name) -> "-" + name;

@@ -25,11 +25,15 @@ public final class RoutesInPlace {
 
     /** A longer wait raises a health alert. New routes normally take 2 s. */
     private static final Duration REPORT_AFTER = Duration.ofSeconds(30);
+    /** After this wait, an instance that does not run starts with its previous definition. */
+    private static final Duration FALL_BACK_AFTER = Duration.ofSeconds(10);
 
     private final RoutesFile store;
     private final InstantSource clock;
     private final DeduplicatingLogger warnings = new DeduplicatingLogger(RoutesInPlace.class, "routes");
     private final Map<String, Instant> waitingSince = new HashMap<>();
+    /** The moves of kanban that the routes of a microservice wait for. */
+    private Map<String, String> waitReasons = Map.of();
     /** The fingerprints of the routes in services.yml, by microservice. */
     private Map<String, String> wanted = Map.of();
     /** The fingerprints of the routes in RabbitMQ. Empty until this service broker has observed them. */
@@ -46,6 +50,18 @@ public final class RoutesInPlace {
                 || InstanceRoutes.of(file)
                         .fingerprint(service)
                         .equals(observed.orElse(Map.of()).get(service.name()));
+    }
+
+    /** Returns the fingerprint of a microservice's routes in RabbitMQ, if it has waited unusually long for new ones. */
+    public synchronized Optional<String> outdatedRoutes(String service) {
+        return Optional.ofNullable(waitingSince.get(service))
+                .filter(since -> since.plus(FALL_BACK_AFTER).isBefore(clock.instant()))
+                .flatMap(_ -> observed)
+                .map(fingerprints -> fingerprints.get(service));
+    }
+
+    synchronized void setWaitReasons(Map<String, String> reasonsBySender) {
+        waitReasons = reasonsBySender;
     }
 
     synchronized void setDesired(ServicesFile file) {
@@ -83,7 +99,7 @@ public final class RoutesInPlace {
         for (String name : waiting) {
             Instant since = waitingSince.computeIfAbsent(name, _ -> clock.instant());
             if (since.plus(REPORT_AFTER).isBefore(clock.instant())) {
-                overdue.put(name, describeWait(status));
+                overdue.put(name, describeWait(status, waitReasons.getOrDefault(name, "")));
             }
         }
         try {
@@ -106,9 +122,9 @@ public final class RoutesInPlace {
         return observed.or(() -> store.read().map(RoutesFile.State::fingerprints));
     }
 
-    private static String describeWait(TopologyStatus status) {
+    private static String describeWait(TopologyStatus status, String ownWait) {
         return "the new services.yml takes effect for this microservice only when its routes exist in RabbitMQ"
-                + Stream.of(List.of(status.trouble()), status.refused(), status.pending())
+                + Stream.of(List.of(status.trouble(), status.alarm(), ownWait), status.refused())
                         .flatMap(List::stream)
                         .filter(cause -> !cause.isEmpty())
                         .findFirst()

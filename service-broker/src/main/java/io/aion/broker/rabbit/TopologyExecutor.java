@@ -14,6 +14,7 @@ import io.aion.messaging.connection.QueueDepths.Depth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +69,10 @@ final class TopologyExecutor {
      * @param changeCount the number of actions that changed something
      * @param faults the failed actions, with their reasons
      * @param waitReasons the reasons why kanban could not be moved yet
+     * @param waitsBySender the reason for each microservice whose bindings wait for such a move
      */
-    record TopologyResult(int changeCount, List<String> faults, List<String> waitReasons) {}
+    record TopologyResult(
+            int changeCount, List<String> faults, List<String> waitReasons, Map<String, String> waitsBySender) {}
 
     /**
      * Executes the actions.
@@ -82,13 +85,17 @@ final class TopologyExecutor {
         int changeCount = 0;
         List<String> faults = new ArrayList<>();
         List<String> waitReasons = new ArrayList<>();
+        Map<String, String> waitsBySender = new HashMap<>();
         for (TopologyAction action : actions) {
             if (!mayAct.getAsBoolean() || (!faults.isEmpty() && isRemoval(action))) {
                 break;
             }
             try {
                 if (action instanceof TopologyAction.HandOver handOver) {
-                    changeCount += handOver(handOver, waitReasons);
+                    List<String> reasons = new ArrayList<>();
+                    changeCount += handOver(handOver, reasons);
+                    waitReasons.addAll(reasons);
+                    waitsBySender.put(handOver.sender(), String.join("; ", reasons));
                 } else if (execute(action)) {
                     changeCount++;
                 }
@@ -103,7 +110,7 @@ final class TopologyExecutor {
                 faults.add(action + ": " + rootReason(e));
             }
         }
-        return new TopologyResult(changeCount, faults, waitReasons);
+        return new TopologyResult(changeCount, faults, waitReasons, waitsBySender);
     }
 
     /** Deletes the broken queues left by failed declarations, and returns whether there were any. */
@@ -117,23 +124,24 @@ final class TopologyExecutor {
 
     /**
      * Moves the kanban, and performs the follow-up actions as soon as the queues are empty apart from new arrivals.
+     * If a backlog prevents that, performs the interim actions instead.
      * Returns the number of steps that changed something.
      */
     private int handOver(TopologyAction.HandOver handOver, List<String> waitReasons)
             throws IOException, InterruptedException {
         int changeCount = 0;
-        boolean areAllEmpty = true;
+        boolean hasBacklog = false;
         for (TopologyAction.Move move : handOver.moves()) {
             KanbanMover.MoveResult result =
                     mover.move(move.from(), new KanbanMover.QueueDestination(move.to()), move.leaveToReader());
             changeCount += result.count() > 0 ? 1 : 0;
             if (!result.incompleteReason().isEmpty()) {
                 waitReasons.add(result.incompleteReason());
-                areAllEmpty = false;
+                hasBacklog |= result.hasBacklog();
             }
         }
-        if (areAllEmpty) {
-            for (TopologyAction action : handOver.then()) {
+        if (waitReasons.isEmpty() || hasBacklog) {
+            for (TopologyAction action : hasBacklog ? handOver.meanwhile() : handOver.then()) {
                 changeCount += execute(action) ? 1 : 0;
             }
         }

@@ -241,6 +241,7 @@ final class TopologyPasses {
                 return false;
             }
             state.markDeclared(desired);
+            routes.setWaitReasons(result.waitsBySender());
             if (result.changeCount() > 0) {
                 log.info("topology: {} changes: {}", result.changeCount(), PlanSummary.of(plan.actions()));
             }

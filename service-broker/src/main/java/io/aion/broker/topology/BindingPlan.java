@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  *
  * <p>A new sender gets its edges before the move, so that RabbitMQ has them even if the sender is removed during the
  * move. Only the bindings of its {@code after} exchange wait for the move.
+ *
+ * <p>A move into a slow receiver's queue may never end. The path then gets its new routes anyway, but they lead to the
+ * move's source queue, so new kanban stay behind the backlog.
  */
 final class BindingPlan {
 
@@ -135,12 +138,60 @@ final class BindingPlan {
                     dueMoves.stream().filter(move -> leadsTo(path, move.to())).toList();
             plannedMoves.addAll(pathMoves);
             actions.add(new TopologyAction.HandOver(
-                    pathMoves, bindingChanges(binding -> pathOf(binding).equals(path) && !isEdgeOfNewSender(binding))));
+                    Ownership.publisherOf(path).orElse(""),
+                    pathMoves,
+                    bindingChanges(binding -> pathOf(binding).equals(path) && !isEdgeOfNewSender(binding)),
+                    changesBehindBacklog(path, pathMoves)));
         });
         dueMoves.stream()
                 .filter(move -> !plannedMoves.contains(move) && holdsKanban(move.from()))
-                .forEach(move -> actions.add(new TopologyAction.HandOver(List.of(move), List.of())));
+                .forEach(move -> actions.add(new TopologyAction.HandOver("", List.of(move), List.of(), List.of())));
         return actions;
+    }
+
+    /** Returns the changes that give a path its desired routes, with the sources of the moves in place of their targets. */
+    private List<TopologyAction> changesBehindBacklog(String path, List<Move> pathMoves) {
+        Predicate<Binding> isOnPath = binding -> pathOf(binding).equals(path);
+        List<Binding> awaited = inactiveBindings()
+                .filter(isOnPath.and(binding -> !obsolete.contains(binding)))
+                .toList();
+        List<TopologyAction> actions = new ArrayList<>();
+        List<Binding> additions = new ArrayList<>();
+        List<Binding> removals = new ArrayList<>(obsolete);
+        removals.removeIf(isOnPath.negate().or(this::isEdgeOfNewSender));
+        for (Binding binding : awaited) {
+            Binding interim = toSourceOfMove(binding, pathMoves);
+            boolean staysBound = observed.bindings().contains(interim) && !obsolete.contains(interim);
+            if (!isEdgeOfNewSender(binding)) {
+                // An obsolete binding to a source already leads behind the backlog, so it stays.
+                if (!removals.removeIf(old -> afterMove(old).equals(binding)) && !staysBound) {
+                    additions.add(interim);
+                }
+            } else if (!interim.equals(binding)) {
+                // The edge is bound by now, but carries no kanban yet.
+                if (!staysBound) {
+                    actions.add(new TopologyAction.Bind(interim));
+                }
+                actions.add(new TopologyAction.Unbind(binding));
+            }
+        }
+        actions.addAll(bindingChanges(additions, removals));
+        return actions;
+    }
+
+    /**
+     * Redirects a binding from the target of a move to its source, preferably one that still gets kanban. A source that
+     * is unbound and empty does not count, because the same plan may delete it.
+     */
+    private Binding toSourceOfMove(Binding binding, List<Move> pathMoves) {
+        Set<String> boundQueues = observed.boundQueues();
+        return pathMoves.stream()
+                .filter(move -> binding.toQueue() && move.to().equals(binding.destination()))
+                .map(Move::from)
+                .filter(source -> boundQueues.contains(source) || holdsKanban(source))
+                .max(Comparator.comparing(boundQueues::contains))
+                .map(source -> Binding.queue(binding.source(), binding.key(), source))
+                .orElse(binding);
     }
 
     /** Returns the bindings that carry no kanban yet, which are the missing ones and the edges of new senders. */
@@ -184,8 +235,12 @@ final class BindingPlan {
      * those that must change atomically.
      */
     private List<TopologyAction> bindingChanges(Predicate<Binding> filter) {
-        List<Binding> additions = missing.stream().filter(filter).toList();
-        List<Binding> removals = obsolete.stream().filter(filter).toList();
+        return bindingChanges(
+                missing.stream().filter(filter).toList(),
+                obsolete.stream().filter(filter).toList());
+    }
+
+    private List<TopologyAction> bindingChanges(List<Binding> additions, List<Binding> removals) {
         List<RouteSwitch> switches = RouteSwitch.of(desired, observed, additions, removals, moves);
         Set<Binding> switchedBindings = switches.stream()
                 .flatMap(

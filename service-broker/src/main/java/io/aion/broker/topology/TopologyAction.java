@@ -39,13 +39,18 @@ public sealed interface TopologyAction {
      * Moves kanban between queues and then changes bindings. The bindings change only after all waiting kanban have
      * moved. Kanban on the new route can therefore overtake only kanban that arrive during the change itself.
      *
+     * @param sender the microservice whose bindings change, or an empty string
      * @param moves the moves
      * @param then the binding changes, in order
+     * @param meanwhile replaces {@code then} while a backlog keeps a move from ending. It makes the same changes, but
+     *     leads to the sources of the moves instead of their targets
      */
-    record HandOver(List<Move> moves, List<TopologyAction> then) implements TopologyAction {
+    record HandOver(String sender, List<Move> moves, List<TopologyAction> then, List<TopologyAction> meanwhile)
+            implements TopologyAction {
         public HandOver {
             moves = List.copyOf(moves);
             then = List.copyOf(then);
+            meanwhile = List.copyOf(meanwhile);
         }
     }
 
@@ -146,8 +151,7 @@ public sealed interface TopologyAction {
         private static boolean isAddition(TopologyAction action) {
             return switch (action) {
                 case DeclareExchange _, DeclareQueue _, PutPolicy _, Bind _, Switch _ -> true;
-                case HandOver(List<Move> _, List<TopologyAction> bindingChanges) ->
-                    bindingChanges.stream().anyMatch(Plan::isAddition);
+                case HandOver handOver -> handOver.then().stream().anyMatch(Plan::isAddition);
                 case Unbind _, DeleteQueue _, DeleteExchange _, DeletePolicy _ -> false;
             };
         }

@@ -119,10 +119,13 @@ public final class TopologyPlan {
                     && declarations.remove(binding.source()) instanceof TopologyAction declaration) {
                 result.add(declaration);
             }
-            result.add(
-                    change instanceof TopologyAction.HandOver(List<Move> moves, List<TopologyAction> bindingChanges)
-                            ? new TopologyAction.HandOver(moves, withDeclarations(declarations, bindingChanges))
-                            : change);
+            if (change instanceof TopologyAction.HandOver(String sender, List<Move> moves, var then, var meanwhile)) {
+                // Only one of the two lists is executed, so each needs the declarations.
+                List<TopologyAction> interim = withDeclarations(new HashMap<>(declarations), meanwhile);
+                result.add(new TopologyAction.HandOver(sender, moves, withDeclarations(declarations, then), interim));
+            } else {
+                result.add(change);
+            }
         }
         return result;
     }

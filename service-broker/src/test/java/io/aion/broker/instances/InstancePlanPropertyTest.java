@@ -300,7 +300,7 @@ class InstancePlanPropertyTest {
                 assertThat(backlog.readyCount()).as("drained: %s", stop).isZero();
                 return;
             }
-            boolean other = wanted.launch() instanceof Launchable.Ready(String fingerprint)
+            boolean other = wanted.launch() instanceof Launchable.Ready(String fingerprint, boolean _)
                     && !fingerprint.equals(run.fingerprint());
             boolean commandRemoved = wanted.launch() instanceof Launchable.NoCommand;
             assertThat(other || commandRemoved || stop.id().copy() > wanted.maxCopies())

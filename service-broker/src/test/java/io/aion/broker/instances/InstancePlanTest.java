@@ -197,6 +197,23 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
+    void aPreviousDefinitionStartsAnInstanceButReplacesNone() {
+        wanted = alwaysWith(new Launchable.Ready("v1", true));
+        assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
+        live(ID, 0);
+        plan();
+
+        wanted = alwaysWith(new Launchable.Ready("v0", true));
+        assertThat(plan().actions()).isEmpty();
+        wanted = alwaysWith(new Launchable.Ready("v2"));
+        assertThat(plan().actions()).singleElement().isInstanceOf(Action.Stop.class);
+    }
+
+    private DesiredInstance alwaysWith(Launchable launch) {
+        return wanted(StartMode.ALWAYS, true, 1).withLaunch(launch);
+    }
+
+    @Test
     void aScheduledStartFollowsWhenTheRoutesAreThere() {
         Optional<Duration> hourly = Optional.of(Duration.ofHours(1));
         wanted = new DesiredInstance(

@@ -9,6 +9,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Delivery;
 import io.aion.broker.SetClock;
 import io.aion.broker.topology.Files;
+import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
@@ -112,6 +113,41 @@ class HandOverOnRabbitTest {
                     .isEqualTo(IntStream.range(0, 300).boxed().toList());
             assertThat(got.stream().distinct().sorted().toList())
                     .isEqualTo(IntStream.range(0, sent.get()).boxed().toList());
+        }
+    }
+
+    @Test
+    void aNewReceiverGetsKanbanWhileTheBacklogOfARenamedOneCannotMove() throws Exception {
+        Microservice sender = Files.startup("a", 1, Map.of("default", List.of(Files.to("new"), Files.to("history"))));
+        ServicesFile edited = Files.file(
+                sender, Files.renamed(Files.startup("new", 1, Map.of()), "old"), Files.startup("history", 1, Map.of()));
+        String limit = "/policies/" + host.name() + "/limit";
+        try (TopologyReconciler owner = Owners.open(host, home)) {
+            apply(owner, OLD);
+            for (int i = 0; i < 300; i++) {
+                publish(channel, i);
+            }
+            host.api()
+                    .put(
+                            limit,
+                            Map.of(
+                                    "pattern",
+                                    "^before.new",
+                                    "priority",
+                                    1000,
+                                    "definition",
+                                    Map.of("max-length", 10, "overflow", "reject-publish")));
+
+            owner.setDesired(edited);
+            soon(() -> owner.routes().has(edited, sender));
+            publish(channel, 300);
+            assertThat(drain("before.history.001", 1)).containsExactly(300);
+            assertThat(owner.status().pending()).anyMatch(reason -> reason.contains("before.new.001 is full"));
+
+            host.api().delete(limit);
+            soon(() -> owner.status().inPlace());
+            assertThat(drain("before.new.001", 301).stream().distinct())
+                    .containsExactlyElementsOf(IntStream.range(0, 301).boxed().toList());
         }
     }
 

@@ -3,6 +3,7 @@ package io.aion.broker.rabbit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.broker.topology.Files;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
@@ -42,7 +43,13 @@ class RoutesInPlaceTest {
         assertThat(routes.has(NEW, SENDER)).isFalse();
         assertThat(store.read().orElseThrow().overdue()).isEmpty();
 
+        assertThat(routes.outdatedRoutes("a")).isEmpty();
+
         now = now.plusSeconds(31);
+        assertThat(routes.outdatedRoutes("a")).contains(InstanceRoutes.of(OLD).fingerprint(ALONE));
+        routes.setWaitReasons(Map.of("a", "before.c.001 still has a consumer", "other", "before.d.001 is full"));
+        routes.publish(TopologyStatus.UNKNOWN);
+        assertThat(store.read().orElseThrow().overdue().get("a")).endsWith("before.c.001 still has a consumer");
         routes.publish(TopologyStatus.UNKNOWN.asUnreachable(now, "connection refused", ""));
         assertThat(store.read().orElseThrow().overdue()).containsOnlyKeys("a");
         assertThat(store.read().orElseThrow().overdue().get("a")).endsWith("connection refused");

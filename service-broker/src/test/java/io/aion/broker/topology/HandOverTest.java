@@ -30,6 +30,11 @@ class HandOverTest {
             Files.file(SENDER, Files.service("b", 2, true, true, true, false, Map.of()));
 
     private static final ServicesFile FAST = Files.file(SENDER, Files.fast(Files.startup("b", 2, Map.of())));
+    private static final ServicesFile RENAMED_WITH_NEIGHBOURS = Files.file(
+            Files.startup("a", 2, Map.of("default", List.of(Files.to("new"), Files.to("history")))),
+            Files.startup("scanner", 1, Map.of("default", List.of(Files.to("new")))),
+            Files.startup("history", 1, Map.of()),
+            Files.renamed(Files.startup("new", 1, Map.of()), "b"));
 
     private World world = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
 
@@ -119,6 +124,33 @@ class HandOverTest {
                 later(3);
             }
         }
+    }
+
+    @Test
+    void newRoutesLeadBehindABacklogThatCannotMove() {
+        Topology desired = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
+        world.messages.put("before.b.001", 3);
+        world.full.add("before.new.001");
+        round(desired);
+        later(2);
+        round(desired);
+
+        assertThat(round(desired).unroutedSenders()).isEmpty();
+        assertThat(world.reach("after.a", "default.1"))
+                .contains("before.b.001", "before.history.001")
+                .doesNotContain("before.new.001");
+        assertThat(world.reach("after.scanner", "default.1"))
+                .as("a new sender does not overtake the backlog")
+                .containsExactlyInAnyOrder("before.b.001", Names.LOG_STREAM);
+        List<TopologyAction> changes = new ArrayList<>();
+        world.carryOut(
+                TopologyPlan.plan(desired, world.observe(), world.now, PAUSES).actions(), desired, changes::add);
+        assertThat(changes).allMatch(TopologyAction.HandOver.class::isInstance);
+
+        world.full.clear();
+        end(desired);
+        assertThat(world.bindings).isEqualTo(desired.bindings());
+        assertThat(world.messages).containsEntry("before.new.001", 3);
     }
 
     @Test
@@ -240,7 +272,7 @@ class HandOverTest {
     @Test
     @Tag("more")
     void losesNothingWhateverHappensInBetween() {
-        List<ServicesFile> files = List.of(OLD, RENAMED, MULTIPLE, FAST);
+        List<ServicesFile> files = List.of(OLD, RENAMED, RENAMED_WITH_NEIGHBOURS, MULTIPLE, FAST);
         Seeds.forEach(200, random -> run(random, files));
     }
 
@@ -259,6 +291,8 @@ class HandOverTest {
             if (random.nextBoolean()) {
                 world.messages.merge(queue, random.nextInt(3), Integer::sum);
             }
+            world.full.clear();
+            queues.stream().filter(_ -> random.nextBoolean()).forEach(world.full::add);
             Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
             int before = waiting();
             int stop = random.nextInt(plan.actions().size() + 1);
@@ -268,11 +302,19 @@ class HandOverTest {
         }
         world.consumers.replaceAll((name, count) -> 0);
         int before = waiting();
-        Topology last = TopologyCompiler.compile(RENAMED, Files.LIMITS);
+        Topology last = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
+        world.full.addAll(last.queues().keySet());
+        for (int i = 0; i < 4; i++) {
+            round(last);
+            later(2);
+        }
+        assertThat(round(last).unroutedSenders()).as("behind full queues").doesNotContain("a", "scanner");
+        world.full.clear();
         end(last);
         assertThat(waiting()).isEqualTo(before);
         assertThat(world.messages.keySet().stream().filter(Ownership::isInputQueue))
-                .containsExactlyInAnyOrder("before.a.001", "before.a.002", "before.new.001");
+                .containsExactlyInAnyOrder(
+                        "before.a.001", "before.a.002", "before.new.001", "before.scanner.001", "before.history.001");
         assertThat(world.bindings).isEqualTo(last.bindings());
     }
 

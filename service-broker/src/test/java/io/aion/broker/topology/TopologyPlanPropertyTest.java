@@ -105,6 +105,10 @@ class TopologyPlanPropertyTest {
         for (int round = 0; round < 400; round++) {
             Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
             assertAddsBeforeRemoves(plan.actions());
+            world.full.clear();
+            if (round < 8) {
+                world.queues.keySet().stream().filter(_ -> random.nextBoolean()).forEach(world.full::add);
+            }
             try {
                 world.carryOut(plan.actions(), desired, check::after);
             } catch (CancellationException killed) {

@@ -33,6 +33,9 @@ final class World {
     final Map<String, Instant> declared = new LinkedHashMap<>();
     final Set<Binding> bindings = new LinkedHashSet<>();
     final Map<String, Policy> policies = new LinkedHashMap<>();
+    /** The queues that refuse the kanban of a move. */
+    final Set<String> full = new HashSet<>();
+
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     static World of(Topology topology) {
@@ -65,14 +68,19 @@ final class World {
     /** Carries out a whole plan, step by step. */
     void carryOut(List<TopologyAction> actions, Topology desired, Consumer<TopologyAction> after) {
         for (TopologyAction action : actions) {
-            if (action instanceof TopologyAction.HandOver(List<Move> moves, List<TopologyAction> then)) {
+            if (action instanceof TopologyAction.HandOver(var _, List<Move> moves, var then, var meanwhile)) {
                 boolean empty = true;
+                boolean hasBacklog = false;
                 for (Move move : moves) {
-                    empty &= move(move);
+                    boolean isStuck = full.contains(move.to())
+                            && consumers.getOrDefault(move.from(), 0) == 0
+                            && messages.getOrDefault(move.from(), 0) > 0;
+                    hasBacklog |= isStuck;
+                    empty &= !isStuck && move(move);
                 }
                 after.accept(action);
-                if (empty) {
-                    carryOut(then, desired, after);
+                if (empty || hasBacklog) {
+                    carryOut(empty ? then : meanwhile, desired, after);
                 }
             } else if (action instanceof TopologyAction.Switch(List<List<TopologyAction>> phases)) {
                 phases.forEach(steps -> carryOut(steps, desired, after));
