@@ -51,11 +51,13 @@ final class Engine {
         file = parsed.file().orElseThrow(() -> new IllegalArgumentException(parsed.faults().toString()));
         List<String> machines = new SourceGraph(file).expectedMachines(file.microservices().get(ALARM), _ -> List.of());
         List<Object> seen = new ArrayList<>();
+        boolean isWarned = false;
         for (Map<String, Object> second : (List<Map<String, Object>>) plant.get("seconds")) {
             sent = new ArrayList<>();
             if (second.get("csv") instanceof String csv) {
                 limits = LimitsFile.of("limits.csv", csv.getBytes(StandardCharsets.UTF_8)).limits();
                 file.microservices().values().stream().filter(Microservice::isRule).forEach(this::start);
+                isWarned = !new SourceGraph(file).badValueWarnings(_ -> limits.tags()).isEmpty();
             }
             for (Map<String, Object> one : (List<Map<String, Object>>) second.get("readings")) {
                 send(one.get("sender").toString(), Kanban.of((Map<String, Object>) one.get("metadata")), now);
@@ -66,7 +68,7 @@ final class Engine {
             }
             boolean mixing = rules.values().stream().anyMatch(rule -> rule.mixingAlert(now).isPresent());
             Object blind = Coverage.of(limits, rules.get(ALARM).lastReadings(states.get(ALARM)), machines, _ -> List.of(), now).blind().stream().map(one -> Map.of("machine", one.machine(), "tag", one.tag())).toList();
-            seen.add(Map.of("sent", sent, "blind", blind, "mixing", mixing));
+            seen.add(Map.of("sent", sent, "blind", blind, "mixing", mixing, "warned", isWarned, "lacking", rules.values().stream().anyMatch(rule -> !rule.blindFields(now).isEmpty())));
             now += 1_000;
         }
         return seen;

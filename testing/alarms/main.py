@@ -1,11 +1,13 @@
 """Compares the alarms of generated plants with the reference model. Arguments: plants, seed, and the command that runs Engine.java."""
 
 import json
+import os
 import subprocess
 import sys
 from collections import Counter
 from multiprocessing import Process
 
+import isolation
 import origin_model
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from model import TagModel
@@ -52,13 +54,21 @@ def compare_all(half: str, count: int, start: int, command: list[str]) -> None:
                 for tag in sorted({*TAGS, *(row.tag for rows in plant.lists.values() for row in rows)}):
                     TagModel(plant, number, tag).check(seen)
 
-        {"shapes": compare_origins, "plants": compare}[half]()
+        @seed(start)
+        @configured
+        @given(isolation.lines())
+        def compare_failures(line: isolation.Line) -> None:
+            healthy = run("lines", line.request("none"))
+            totals["warned lines"] += healthy[0]["warned"]
+            isolation.check(line, healthy, run("broken", line.request("broken")), run("unplugged", line.request("unplugged")))
+
+        {"shapes": compare_origins, "plants": compare, "lines": compare_failures}[half]()
     print("no violation:", ", ".join(f"{number} {what}" for what, number in totals.items()), flush=True)
 
 
 def main(count: int, start: int, command: list[str]) -> None:
     print(f"seed {start}", flush=True)
-    halves = [Process(target=compare_all, args=(half, count, start, command)) for half in ("shapes", "plants")]
+    halves = [Process(target=compare_all, args=(half, count, start, command)) for half in os.environ.get("WHAT", "shapes plants lines").split()]
     for half in halves:
         half.start()
     for half in halves:

@@ -33,6 +33,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
     final OriginResolver origins;
     final MixingDetector mixingDetector;
     private final AlarmSeries allSeries;
+    private final BlindFields blindFields;
 
     AlarmRule(RuleSettings ruleSettings) {
         settings = new AlarmSettings(ruleSettings);
@@ -40,6 +41,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         sources = ruleSettings.context.sources();
         origins = new OriginResolver(sources, settings.comparedPaths.data());
         mixingDetector = ruleSettings.createMixingDetector(settings.comparedPaths.data());
+        blindFields = new BlindFields(sources);
         allSeries = new AlarmSeries(
                 settings,
                 origins,
@@ -132,7 +134,26 @@ sealed class AlarmRule implements Rule permits LimitRule {
                         .filter(received.metadata()::containsKey)
                         .toList(),
                 received);
+        recordBadFields(match.group(), input);
         return new AlarmReading(settings, state, entryName, input).evaluateCondition(match.group(), now);
+    }
+
+    private void recordBadFields(Map<String, Object> group, RuleInput input) {
+        Map<String, @Nullable Object> metadata = input.metadata();
+        if (!blindFields.isEmpty() || !BadValues.all(metadata).isEmpty()) {
+            blindFields.record(
+                    group.values().stream().map(Metadata::toText).collect(Collectors.joining(", ")),
+                    input,
+                    settings.neededPaths.stream()
+                            .filter(path -> BadValues.reasonOf(metadata, path) != null)
+                            .toList(),
+                    path -> Metadata.has(metadata, path));
+        }
+    }
+
+    @Override
+    public List<Coverage.BlindSpot> blindFields(long now) {
+        return blindFields.list(now);
     }
 
     /**
@@ -209,6 +230,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
      */
     @Override
     public Step erase(RuleState state, ErasureFilter erasure) {
+        blindFields.clear();
         return state.planRewrite((name, entry) -> {
             AlarmEntry alarm = new AlarmEntry(entry);
             Map<String, @Nullable Object> group = Metadata.nest(groupOfEntry(AlarmTransition.seriesNameOf(name)));

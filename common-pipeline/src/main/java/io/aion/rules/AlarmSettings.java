@@ -48,6 +48,9 @@ final class AlarmSettings {
     /** The top-level fields that {@code when} reads. */
     final Set<String> whenFields;
 
+    /** The paths that {@code when} can't be judged without. */
+    final Set<String> neededPaths;
+
     final ComparedPaths comparedPaths;
 
     private final Optional<Expression> when;
@@ -67,6 +70,7 @@ final class AlarmSettings {
         when = settings.parseExpression("when");
         until = settings.parseExpression("until");
         whenFields = when.map(Expression::fields).orElse(Set.of());
+        neededPaths = when.map(Expression::neededPaths).orElse(Set.of());
         comparedPaths = ComparedPaths.of(settings.text("when"), settings.text("until"));
         untilFields = until.map(Expression::fields).orElse(Set.of());
         thresholdFields = TagValues.limitsInCondition(settings.text("until")).stream()

@@ -23,8 +23,9 @@ final class BadValues {
      * A bad value that an expression has read.
      *
      * @param isOnlyTested whether the expression only tested it for null, so that the result does not depend on it
+     * @param isUnreadable whether it is a null among readable values, as opposed to a doubtful value or an absent machine
      */
-    record Read(Object reason, boolean isOnlyTested) {}
+    record Read(Object reason, boolean isOnlyTested, boolean isUnreadable) {}
 
     private BadValues() {}
 
@@ -78,8 +79,10 @@ final class BadValues {
                 Metadata.put(watched, path, (Supplier<@Nullable Object>) () -> {
                     // Nobody knows whether the value of an absent machine is null.
                     boolean isAbsent = reason.equals("") && hasUnmarkedNulls(metadata);
-                    listener.accept(new Read(reason, !isAbsent && isInNullTest.getAsBoolean()));
-                    return Metadata.get(metadata, path);
+                    Object value = Metadata.get(metadata, path);
+                    listener.accept(
+                            new Read(reason, !isAbsent && isInNullTest.getAsBoolean(), !isAbsent && hasNull(value)));
+                    return value;
                 });
             }
         });
@@ -94,6 +97,13 @@ final class BadValues {
         Map<String, @Nullable Object> reasons = new HashMap<>(recorded(metadata));
         addNulls("", metadata, reasons);
         return reasons;
+    }
+
+    /** In an array or a structure, only the broken part is null. */
+    private static boolean hasNull(@Nullable Object value) {
+        return value == null
+                || Stream.concat(Metadata.asList(value).stream(), Metadata.asObject(value).values().stream())
+                        .anyMatch(BadValues::hasNull);
     }
 
     private static boolean hasUnmarkedNulls(Map<String, @Nullable Object> metadata) {

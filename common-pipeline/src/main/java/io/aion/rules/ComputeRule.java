@@ -3,6 +3,7 @@ package io.aion.rules;
 import io.aion.kanban.Kanban;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class ComputeRule implements Rule {
     private final Optional<Expression> where;
     private final FieldEdits edits;
     private final Optional<Expression> keyExpression;
+    private final BlindFields blindFields;
 
     ComputeRule(RuleSettings settings) {
         splitPath = settings.text("split");
@@ -44,6 +46,7 @@ final class ComputeRule implements Rule {
         keyExpression = settings.parseExpression("key");
         zone = settings.context.zone();
         keeper = new FieldKeeper(settings);
+        blindFields = new BlindFields(settings.context.sources());
     }
 
     @Override
@@ -71,17 +74,21 @@ final class ComputeRule implements Rule {
         ExpressionScope scope = new ExpressionScope(input.time(), input.sender(), zone, input.budget());
         FieldKeeper.Changes changes = keeper.new Changes(state);
         List<RuleOutput> outputs = new ArrayList<>(1);
+        Set<String> failedFields = new HashSet<>();
         long allowanceBytes = Metadata.estimateSize(input.metadata());
         for (Map<String, @Nullable Object> part : splitIntoParts(input.metadata(), input.budget())) {
             Map<String, Object> group = keeper.series.groupIn(part);
             Map<String, @Nullable Object> metadata = changes.mergeReading(group, part, input.sender());
             if (where.isEmpty() || where.get().isTrue(metadata, scope)) {
-                metadata = edits.setFields(metadata, scope);
+                metadata = edits.setFields(metadata, scope, failedFields);
                 allowanceBytes = charge(input.budget(), Metadata.estimateSize(metadata), allowanceBytes);
                 outputs.add(RuleOutput.of(input.kanban(), evaluateKey(metadata, scope), metadata, input.time()));
                 // Also remember the values that the expressions have given to kept fields.
-                changes.merge(group, outputs.getLast().metadata());
+                changes.storeResults(group, outputs.getLast().metadata(), !failedFields.isEmpty());
             }
+        }
+        if (!outputs.isEmpty() && !(failedFields.isEmpty() && blindFields.isEmpty())) {
+            blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), input, failedFields, _ -> true);
         }
         // Record which machine the kept values came from, for the health alert about mixed machines.
         changes.recordOrigin(input);
@@ -90,7 +97,13 @@ final class ComputeRule implements Rule {
 
     @Override
     public Step erase(RuleState state, ErasureFilter erasure) {
+        blindFields.clear();
         return keeper.erase(state, erasure);
+    }
+
+    @Override
+    public List<Coverage.BlindSpot> blindFields(long now) {
+        return blindFields.list(now);
     }
 
     @Override

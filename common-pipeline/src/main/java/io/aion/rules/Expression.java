@@ -16,7 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,16 @@ final class Expression {
         return FieldsRead.analyze(text).all();
     }
 
+    /** Returns the paths without whose values the result is not trustworthy. A path ends before its first index. */
+    Set<String> neededPaths() {
+        Set<String> tested = nullTests.stream().map(SyntaxTree::fieldPath).collect(Collectors.toSet());
+        return SyntaxTree.nodes(jsonata).stream()
+                .map(SyntaxTree::fieldPath)
+                .filter(path -> !path.isEmpty() && !tested.contains(path))
+                .map(path -> path.replaceFirst("\\[.*", ""))
+                .collect(Collectors.toSet());
+    }
+
     /** Evaluates the expression as a condition, using JSONata's {@code $boolean}. An undefined result is false. */
     boolean isTrue(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
         return isTrue(jsonata, metadata, scope, new ArrayList<>(0));
@@ -76,12 +87,13 @@ final class Expression {
     /** Also collects the reasons of the bad values on which the result depends. */
     private boolean isTrue(
             Jsonata expression, Map<String, @Nullable Object> metadata, ExpressionScope scope, List<Object> reasons) {
-        Object result = evaluate(expression, metadata, scope, read -> {
-            if (!read.isOnlyTested()) {
-                reasons.add(read.reason());
-            }
-        });
-        return result != null && Jsonata.boolize(result);
+        List<BadValues.Read> reads = new ArrayList<>(0);
+        try {
+            Object result = evaluate(expression, metadata, scope, reads, () -> false);
+            return result != null && Jsonata.boolize(result);
+        } finally {
+            reads.stream().filter(read -> !read.isOnlyTested()).forEach(read -> reasons.add(read.reason()));
+        }
     }
 
     /**
@@ -139,14 +151,27 @@ final class Expression {
     /** Evaluates the expression to a JSON value. */
     @Nullable
     Object evaluateToJson(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        return evaluateToJson(metadata, scope, _ -> {});
+        return requireJson(evaluate(jsonata, metadata, scope, new ArrayList<>(0), () -> false));
     }
 
-    /** Also tells the listener of each bad value that the expression reads. */
-    @Nullable
-    Object evaluateToJson(
-            Map<String, @Nullable Object> metadata, ExpressionScope scope, Consumer<BadValues.Read> listener) {
-        Object result = evaluate(jsonata, metadata, scope, listener);
+    /**
+     * The value of a field.
+     *
+     * @param badReads the bad values that the expression has read
+     * @param hasFailed whether the value is null because an unreadable value left the expression without a result
+     */
+    record Result(@Nullable Object value, List<BadValues.Read> badReads, boolean hasFailed) {}
+
+    /** Works like {@link #evaluateToJson}, but does not reject the kanban for an unreadable value. */
+    Result evaluateField(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+        List<BadValues.Read> reads = new ArrayList<>(0);
+        BooleanSupplier hasReadNull = () -> reads.stream().anyMatch(BadValues.Read::isUnreadable);
+        Object result = evaluate(jsonata, metadata, scope, reads, hasReadNull);
+        boolean hasFailed = result == null && hasReadNull.getAsBoolean();
+        return new Result(hasFailed ? null : requireJson(result), reads, hasFailed);
+    }
+
+    private @Nullable Object requireJson(@Nullable Object result) {
         if (result == null) {
             throw new RuleRefusalException(
                     "'" + settingName + "' has no value for this kanban; add a default with ??, as in: a[0] ?? null");
@@ -154,18 +179,23 @@ final class Expression {
         return toJson(result, new int[1]);
     }
 
+    /** Adds the bad values that it reads to the list. Returns null for JSONata's undefined, and for a failure that is allowed. */
     private @Nullable Object evaluate(
             Jsonata expression,
             Map<String, @Nullable Object> metadata,
             ExpressionScope scope,
-            Consumer<BadValues.Read> listener) {
+            List<BadValues.Read> reads,
+            BooleanSupplier mayFail) {
         EvaluationGuard guard = new EvaluationGuard(optionalNodes, metadata.keySet(), scope.budget());
-        Map<String, @Nullable Object> watched = BadValues.watch(metadata, () -> guard.isInside(nullTests), listener);
+        Map<String, @Nullable Object> watched = BadValues.watch(metadata, () -> guard.isInside(nullTests), reads::add);
         try {
             return new CallContext(scope.time(), scope.zone())
                     .run(() -> expression.evaluate(
                             JsonataCorrections.toLibraryValue(watched), guard.newFrame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
+            if (!guard.hasAborted() && mayFail.getAsBoolean()) {
+                return null;
+            }
             throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");
         }
     }

@@ -1,9 +1,9 @@
 package io.aion.rules;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,17 +22,26 @@ final class FieldEdits {
         fieldsToDrop = settings.getList("drop");
     }
 
-    /** Sets the fields in order. Each expression sees the results of the earlier ones. A field that is computed from a bad value is bad too. */
-    Map<String, @Nullable Object> setFields(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+    /**
+     * Sets the fields in order. Each expression sees the results of the earlier ones. A field that is computed from a bad
+     * value is bad too.
+     *
+     * @param failedFields collects the fields that became null, because they can't be computed from an unreadable value
+     */
+    Map<String, @Nullable Object> setFields(
+            Map<String, @Nullable Object> metadata, ExpressionScope scope, Set<String> failedFields) {
         Map<String, @Nullable Object> copy = expressionByField.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
         expressionByField.forEach((field, expression) -> {
-            List<BadValues.Read> reads = new ArrayList<>(0);
-            Object value = expression.evaluateToJson(copy, scope, reads::add);
-            Metadata.put(copy, field, value);
-            if (value != null && !reads.isEmpty() && reads.stream().allMatch(BadValues.Read::isOnlyTested)) {
+            Expression.Result result = expression.evaluateField(copy, scope);
+            List<BadValues.Read> reads = result.badReads();
+            Metadata.put(copy, field, result.value());
+            if (result.value() != null && !reads.isEmpty() && reads.stream().allMatch(BadValues.Read::isOnlyTested)) {
                 BadValues.clear(copy, field); // A spare value may replace the broken one under the same name.
             } else {
                 reads.forEach(read -> BadValues.record(copy, field, read.reason()));
+            }
+            if (result.hasFailed()) {
+                failedFields.add(field);
             }
         });
         return copy;

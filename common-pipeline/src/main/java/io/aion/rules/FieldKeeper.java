@@ -264,16 +264,13 @@ final class FieldKeeper {
         }
 
         /** Stores the kept fields that the metadata contains, and returns the metadata with the missing ones added. */
-        Map<String, @Nullable Object> merge(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
-            Map<String, @Nullable Object> keptValues =
-                    valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
+        private Map<String, @Nullable Object> merge(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
+            Map<String, @Nullable Object> keptValues = keptValuesOf(group);
             Map<String, @Nullable Object> merged = initialValues.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
             for (String field : initialValues.keySet()) {
                 if (Metadata.has(metadata, field)) {
                     keptValues.put(field, Metadata.get(metadata, field));
-                    // A total that 'set' computes from its own last value would stay bad forever.
-                    Object reason = computedFields.contains(field) ? null : BadValues.reasonOf(metadata, field);
-                    keptValues.compute(FAULT_PREFIX + field, (_, _) -> reason);
+                    keptValues.compute(FAULT_PREFIX + field, (_, _) -> BadValues.reasonOf(metadata, field));
                 } else {
                     Metadata.put(merged, field, keptValues.get(field));
                     if (keptValues.get(FAULT_PREFIX + field) instanceof Object reason) {
@@ -282,6 +279,29 @@ final class FieldKeeper {
                 }
             }
             return merged;
+        }
+
+        /**
+         * Stores the kept fields of an output.
+         *
+         * @param hasFailed whether an expression has failed on an unreadable value. A computed null is then not stored,
+         *     because a total could never recover from it
+         */
+        void storeResults(Map<String, Object> group, Map<String, @Nullable Object> output, boolean hasFailed) {
+            Map<String, @Nullable Object> keptValues = keptValuesOf(group);
+            for (String field : initialValues.keySet()) {
+                Object reason = BadValues.reasonOf(output, field);
+                if (Metadata.has(output, field)
+                        && !(hasFailed && reason != null && Metadata.get(output, field) == null)) {
+                    keptValues.put(field, Metadata.get(output, field));
+                    // A total that 'set' computes from its own last value would stay bad forever.
+                    keptValues.compute(FAULT_PREFIX + field, (_, _) -> computedFields.contains(field) ? null : reason);
+                }
+            }
+        }
+
+        private Map<String, @Nullable Object> keptValuesOf(Map<String, Object> group) {
+            return valuesByEntry.computeIfAbsent(entryName(group), name -> currentValues(state.value(name)));
         }
 
         /**

@@ -57,6 +57,16 @@ final class FieldTally {
         aggregates.merge(hasValue ? "doubt" : "fault", reason, (old, added) -> added.equals("") ? old : added);
     }
 
+    /** Records that a kanban had the value null. */
+    void recordNull() {
+        aggregates.put("null", true);
+    }
+
+    /** Returns whether any kanban has had the field. */
+    boolean hasKanban() {
+        return aggregates.containsKey("count") || aggregates.containsKey("null");
+    }
+
     /**
      * Returns why the results are unreliable, or null if they are reliable. A failed read counts only if the window has
      * no value at all.

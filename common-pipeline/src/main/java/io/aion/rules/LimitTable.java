@@ -72,6 +72,14 @@ public final class LimitTable {
         return byMachine;
     }
 
+    /** Returns the tag of each limit. */
+    public List<String> tags() {
+        return byMachine.values().stream()
+                .flatMap(rows -> rows.values().stream())
+                .map(Limit::tag)
+                .toList();
+    }
+
     /** Returns the rows with errors, in the order in which they were found. */
     public List<InvalidRow> invalidRows() {
         return invalidRows;

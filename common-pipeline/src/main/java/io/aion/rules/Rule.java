@@ -133,6 +133,14 @@ public interface Rule {
     }
 
     /**
+     * Returns, for each machine or other subject, the bad fields of an alarm's {@code when}, or the fields that a
+     * {@code compute} can't compute from an unreadable value. {@code now} is the wall clock.
+     */
+    default List<Coverage.BlindSpot> blindFields(long now) {
+        return List.of();
+    }
+
+    /**
      * Returns the text of a health alert if the rule has mixed values from two origins, such as two machines.
      * {@code now} is the wall clock.
      */

@@ -37,6 +37,12 @@ public record RuleSources(
     /** The inherited field that stands for the sender, if several alarms send to one. */
     public static final String SENDING_ALARM = "alarm.rule";
 
+    /**
+     * Extra time before a machine counts as silent. It covers a restart of the connector, or a delay caused by another,
+     * slow machine on the same connector.
+     */
+    private static final long GRACE_MILLIS = 15_000;
+
     /** The value for a rule without known sources. */
     public static final RuleSources NONE =
             new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
@@ -47,6 +53,23 @@ public record RuleSources(
      */
     public static boolean areMerged(Collection<String> fields, Map<String, String> groupingByField) {
         return !fields.isEmpty() && fields.stream().map(groupingByField::get).allMatch(""::equals);
+    }
+
+    /** Returns after how many milliseconds without a kanban a machine with this sending interval counts as silent. */
+    public static long maxGapOf(long intervalMillis) {
+        return 2 * intervalMillis + GRACE_MILLIS;
+    }
+
+    /** The inverse of {@link #maxGapOf}. */
+    static long intervalOf(long maxGapMillis) {
+        return (maxGapMillis - GRACE_MILLIS) / 2;
+    }
+
+    /** Returns the longest gap of all senders in milliseconds, or 0 if one of them has no known interval. */
+    public long maxGapOfAllSenders() {
+        return maxGapMillisBySender.keySet().containsAll(sourceBySender.keySet())
+                ? maxGapMillisBySender.values().stream().reduce(0L, Math::max)
+                : 0;
     }
 
     /** Returns the only source behind a sender, or else the sender. */

@@ -177,6 +177,7 @@ final class WindowEntry {
             }
             // A machine sends null for a value that it could not read.
             if (value == null) {
+                window.tally(field).recordNull();
                 return;
             }
             if (!(value instanceof Number) && !NON_NUMERIC_FUNCTIONS.containsAll(functions)) {

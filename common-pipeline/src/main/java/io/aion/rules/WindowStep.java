@@ -252,7 +252,22 @@ final class WindowStep {
                     .filter(path -> fields.get(path) == null)
                     .forEach(path -> BadValues.record(metadata, path, ""));
         }
+        if (isMachineAbsent(window, until)) {
+            settings.functionsByField.forEach((field, functions) -> functions.stream()
+                    .map(function -> field + "." + function)
+                    .filter(path -> fields.get(path) != null)
+                    .forEach(path -> BadValues.record(metadata, path, "")));
+        }
         outputs.add(RuleOutput.of(
                 Kanban.empty(), isInterim ? WindowSettings.INTERIM_KEY : Kanban.DEFAULT_KEY, metadata, until - 1));
+    }
+
+    /** Returns whether a window is empty although a reading was due. Its zeros then do not show that all is well. */
+    private boolean isMachineAbsent(WindowEntry.Window window, long until) {
+        long maxGapMillis = windows.maxGapMillis > 0 ? windows.maxGapMillis : settings.sources.maxGapOfAllSenders();
+        return maxGapMillis > 0
+                && until - Math.min(window.start(), windows.latestEventTime + 1) >= RuleSources.intervalOf(maxGapMillis)
+                && settings.functionsByField.keySet().stream()
+                        .noneMatch(field -> window.tally(field).hasKanban());
     }
 }

@@ -41,12 +41,6 @@ import java.util.stream.Stream;
  */
 public record SourceGraph(ServicesFile file) {
 
-    /**
-     * Extra time before a machine counts as silent. It covers a restart of the connector, or a delay caused by another,
-     * slow machine on the same connector.
-     */
-    private static final long GRACE_MILLIS = 15_000;
-
     /** A warning that a rule mixes values, and what to write instead. */
     public record MixingWarning(String message, String hint) {}
 
@@ -66,6 +60,18 @@ public record SourceGraph(ServicesFile file) {
             Function<Microservice, Collection<String>> tagsInFile) {
         return file.microservices().values().stream()
                 .flatMap(rule -> new SharedMachines(this, rule).warning(namesInFile, tagsInFile).stream())
+                .toList();
+    }
+
+    /**
+     * Returns a warning for each rule through which a broken sensor or an unreachable machine hides or clears an alarm.
+     *
+     * @param tagsOfLimits returns the tags in an alarm's list of limits
+     */
+    public List<Fault> badValueWarnings(Function<Microservice, Collection<String>> tagsOfLimits) {
+        BadValueWarnings warnings = new BadValueWarnings(this, tagsOfLimits);
+        return file.microservices().values().stream()
+                .flatMap(rule -> warnings.first(rule).stream())
                 .toList();
     }
 
@@ -194,7 +200,7 @@ public record SourceGraph(ServicesFile file) {
             if ((hasLimits || holdsValues)
                     && intervals[0] >= 0
                     && senderOrigins.stream().noneMatch(Microservice::isRule)) {
-                maxGapMillisBySender.put(sender.name(), 2 * intervals[intervals.length - 1] + GRACE_MILLIS);
+                maxGapMillisBySender.put(sender.name(), RuleSources.maxGapOf(intervals[intervals.length - 1]));
             }
         }
         origins.stream()

@@ -4,6 +4,7 @@ import io.aion.kanban.Kanban;
 import io.aion.lists.LimitsFile;
 import io.aion.services.ParsedServices;
 import io.aion.services.ServicesFile;
+import io.aion.services.SourceGraph;
 import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -227,6 +228,13 @@ final class GeneratedPipeline {
     /** Returns whether {@code aionctl check} warns that the rule at this position, or one before it, mixes values. */
     boolean isWarnedUpTo(int position) {
         return parse().faults().stream().anyMatch(fault -> fault.message().matches("'r[0-" + position + "]' mixes .*"));
+    }
+
+    /** Returns whether {@code aionctl check} warns that an absent machine may clear an alarm. */
+    boolean isWarnedOfEmptyWindows() {
+        return !new SourceGraph(parse().file().orElseThrow())
+                .badValueWarnings(_ -> List.of())
+                .isEmpty();
     }
 
     /** Runs the readings of each step through new rules. */

@@ -76,8 +76,7 @@ class PipelinePropertyTest {
             for (int alarm : pipeline.alarms()) {
                 // The reason for a bad value is lost with the field 'machine'.
                 boolean isExempt = pipeline.usesUpTo(alarm, "silence") || pipeline.dropsMachine();
-                // Behind a filter, an empty window is a valid result.
-                isExempt |= pipeline.usesUpTo(alarm, "empty") && pipeline.usesUpTo(alarm, "where");
+                isExempt |= pipeline.isWarnedOfEmptyWindows();
                 if (run.activeAt(alarm, start) > 0 && !isExempt) {
                     assertThat(run.clearedAfter(alarm, start))
                             .as("alarms of r%d that %s clears in %s", alarm, bad, pipeline)

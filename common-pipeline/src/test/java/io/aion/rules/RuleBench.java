@@ -106,6 +106,12 @@ final class RuleBench {
         return rule.mixingAlert(ZERO + now);
     }
 
+    List<String> blindFields() {
+        return rule.blindFields(ZERO + now).stream()
+                .map(Coverage.BlindSpot::text)
+                .toList();
+    }
+
     List<KeptFields> kept() {
         return rule.keptFields(state);
     }

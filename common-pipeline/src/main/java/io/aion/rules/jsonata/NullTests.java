@@ -3,9 +3,11 @@ package io.aion.rules.jsonata;
 import static io.aion.rules.jsonata.SyntaxTree.children;
 import static io.aion.rules.jsonata.SyntaxTree.fieldPath;
 
+import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the places at which an expression only asks whether a field has a value. */
@@ -40,6 +42,37 @@ public final class NullTests {
             }
         }
         return harmless;
+    }
+
+    /**
+     * Returns the paths whose null makes a valid filter false or lets it fail, as in {@code a != null} or
+     * {@code a > 0}. The filters {@code a = null or a > 0}, {@code $exists(a)} and {@code a != 0} let a null pass.
+     */
+    public static List<String> rejectedIfNull(String filter) {
+        Set<Symbol> nodes = SyntaxTree.nodes(Jsonata.jsonata(filter));
+        Set<String> paths = new TreeSet<>();
+        Set<Symbol> tolerant = SyntaxTree.subtree(null);
+        for (Symbol node : nodes) {
+            List<Symbol> operands = children(node, "lhs", "rhs", "arguments");
+            if (SyntaxTree.calledName(node).equals("exists")
+                    || (SyntaxTree.operator(node).equals("!=")
+                            && operands.stream().noneMatch(NullTests::isNull))) {
+                tolerant.addAll(operands);
+            }
+        }
+        nodes.stream()
+                .filter(node -> !tolerant.contains(node))
+                .map(SyntaxTree::fieldPath)
+                .forEach(paths::add);
+        // With an alternative, a test for null handles the null.
+        nodes.stream()
+                .filter(node -> SyntaxTree.operator(node).equals("or")
+                        || SyntaxTree.type(node).equals("condition"))
+                .flatMap(node -> SyntaxTree.subtree(node).stream())
+                .flatMap(NullTests::testedPath)
+                .forEach(path -> paths.remove(fieldPath(path)));
+        paths.remove("");
+        return List.copyOf(paths);
     }
 
     /** Returns the {@code a} of {@code a = null}, {@code null != a}, {@code $exists(a)} or {@code $type(a)}. */

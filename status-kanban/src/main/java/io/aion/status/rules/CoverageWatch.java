@@ -1,11 +1,13 @@
 package io.aion.status.rules;
 
+import io.aion.catalog.Trait;
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
 import io.aion.lists.TagRanges;
 import io.aion.rules.Coverage;
 import io.aion.rules.LastReading;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
 import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
 import io.aion.services.SourceGraph;
@@ -22,9 +24,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Computes the {@link Coverage} of each alarm rule: which of its {@code limits} are actually being checked. Reports a
@@ -68,7 +72,7 @@ public final class CoverageWatch {
 
     /**
      * Returns the coverage by rule name, at most 3 s old. A rule whose state has not been loaded counts as checking
-     * nothing.
+     * nothing. An alarm with {@code when} is listed only while it is blind, with one limit for each blind machine.
      */
     public synchronized Map<String, Coverage> current() {
         if (Math.abs(clock.millis() - computedAtMillis) >= CACHE_TTL_MILLIS) {
@@ -76,6 +80,8 @@ public final class CoverageWatch {
             coverageByRule = new TreeMap<>(services.current().microservices().values().stream()
                     .filter(service -> LimitsFile.configuredPath(service).isPresent())
                     .collect(Collectors.toMap(Microservice::name, this::computeCoverage)));
+            blindFieldsByRule(true)
+                    .forEach((rule, spots) -> coverageByRule.put(rule, new Coverage(spots.size(), spots, Set.of())));
             rangesByRule.keySet().retainAll(coverageByRule.keySet());
             uncheckedSinceMillis.keySet().retainAll(coverageByRule.keySet());
             warningSinceMillis.keySet().retainAll(coverageByRule.keySet());
@@ -112,13 +118,24 @@ public final class CoverageWatch {
         return all;
     }
 
-    /** Returns the findings that only warn, by rule: mixed origins, and {@linkplain Coverage#isWarning some blind spots}. */
+    /** Returns the findings that only warn, by rule: mixed origins, fields that can't be computed, and {@linkplain Coverage#isWarning some blind spots}. */
     public synchronized Map<String, String> warnings() {
         Map<String, String> warnings = new TreeMap<>();
         // The setting 'by' names the field that tells machines apart. Only a rule without it can mix their values.
         services.current().microservices().values().stream()
                 .filter(rule -> rule.isRule() && rule.setting("by").isEmpty())
                 .forEach(rule -> findMixingAlert(rule).ifPresent(text -> warnings.put(rule.name(), text)));
+        blindFieldsByRule(false)
+                .forEach((rule, spots) -> warnings.merge(
+                        rule,
+                        "an input has no valid value, so these fields are null: "
+                                + spots.stream()
+                                        .limit(3)
+                                        .map(spot ->
+                                                spot.tag() + (spot.machine().isEmpty() ? "" : " of " + spot.machine()))
+                                        .collect(Collectors.joining("; "))
+                                + ". Check the sensor; machine.faults in the rule's kanban has the reason",
+                        (mixing, blind) -> mixing + ". " + blind));
         current().forEach((rule, coverage) -> {
             String text = summarize(coverage, coverage::isWarning);
             if (millisSince(warningSinceMillis, rule, !text.isEmpty()) >= REPORT_AFTER_MILLIS) {
@@ -126,6 +143,26 @@ public final class CoverageWatch {
             }
         });
         return warnings;
+    }
+
+    /** Returns the {@linkplain Rule#blindFields blind fields} of either the alarms or the other rules that have some. */
+    private Map<String, List<Coverage.BlindSpot>> blindFieldsByRule(boolean ofAlarms) {
+        Map<String, List<Coverage.BlindSpot>> spots = new TreeMap<>();
+        services.current().microservices().values().stream()
+                .filter(rule -> rule.isRule() && rule.has(Trait.RAISES_ALARMS) == ofAlarms)
+                .forEach(rule -> spots.put(
+                        rule.name(),
+                        readInstances(rule, (logic, _) -> logic.blindFields(clock.millis()))
+                                .flatMap(List::stream)
+                                .toList()));
+        spots.values().removeIf(List::isEmpty);
+        return spots;
+    }
+
+    private <T> Stream<T> readInstances(Microservice rule, BiFunction<Rule, RuleState, T> reader) {
+        return IntStream.rangeClosed(1, rule.scale())
+                .boxed()
+                .flatMap(number -> ruleHost.readState(new Instance(rule.name(), number), reader).stream());
     }
 
     /** Names up to three matching blind spots that deserve a health alert. Returns an empty text if there is none. */
@@ -150,22 +187,14 @@ public final class CoverageWatch {
 
     /** Returns a warning if an instance of the rule mixes the values of several machines, or gets too few frames. */
     private Optional<String> findMixingAlert(Microservice rule) {
-        return IntStream.rangeClosed(1, rule.scale())
-                .boxed()
-                .flatMap(number -> ruleHost
-                        .readState(
-                                new Instance(rule.name(), number),
-                                (logic, state) -> logic.healthAlert(state, clock.millis()))
-                        .stream())
+        return readInstances(rule, (logic, state) -> logic.healthAlert(state, clock.millis()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
     private Coverage computeCoverage(Microservice rule) {
-        List<LastReading> readings = IntStream.rangeClosed(1, rule.scale())
-                .mapToObj(number -> ruleHost.readState(new Instance(rule.name(), number), Rule::lastReadings))
-                .flatMap(instanceReadings -> instanceReadings.orElse(List.of()).stream())
-                .toList();
+        List<LastReading> readings =
+                readInstances(rule, Rule::lastReadings).flatMap(List::stream).toList();
         List<String> expectedMachines = new SourceGraph(services.current())
                 .expectedMachines(rule, reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader));
         return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule), computedAtMillis);

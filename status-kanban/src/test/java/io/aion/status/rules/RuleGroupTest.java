@@ -65,6 +65,31 @@ class RuleGroupTest extends HostedRules {
     }
 
     @Test
+    void aBrokenSensorIsAWarningOfItsComputeAndMakesItsConditionBlind() throws Exception {
+        try (Wires wires = new Wires("first", "high");
+                Running host = new Running(wires, TestRedis.get())) {
+            CoverageWatch watch = new CoverageWatch(host.host, host.file, Clock.systemUTC());
+            Map<String, Object> broken =
+                    new HashMap<>(Map.of("machine", Map.of("name", "p1", "faults", Map.of("raw", "it is NaN"))));
+            broken.put("raw", null);
+            put(wires, "first", 0, broken);
+            host.follow("""
+                      first: {readyMade: {compute: {set: {bar: raw * 2}}}, nextService: {default: [{name: high}]}}
+                      high: {readyMade: {alarm: {when: bar != null and bar > 180}}}
+                    """);
+
+            await().atMost(SOON).until(() -> watch.current().containsKey("high"));
+            assertThat(watch.current().get("high").checkedCount()).isZero();
+            assertThat(watch.warnings()).containsOnlyKeys("first").asString().contains("bar of p1");
+
+            put(wires, "first", 1, Map.of("raw", 1, "machine", Map.of("name", "p1", "faults", Map.of())));
+
+            await().atMost(SOON)
+                    .until(() -> watch.current().isEmpty() && watch.warnings().isEmpty());
+        }
+    }
+
+    @Test
     void theStateAndTheWaitingKanbanOfTheLastReleaseGoOn() throws Exception {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get());

@@ -66,6 +66,7 @@ final class CsvListValidator {
         Set<String> messages = new LinkedHashSet<>();
         Map<String, List<String>> ignoredColumns = new LinkedHashMap<>();
         List<Map.Entry<String, ListFile>> lists = new ArrayList<>();
+        Map<String, List<String>> tagsByAlarm = new LinkedHashMap<>();
         for (Microservice service : file.microservices().values()) {
             for (String name : NamedFiles.ofSettings(service)) {
                 try {
@@ -79,6 +80,9 @@ final class CsvListValidator {
                                 .computeIfAbsent(name, _ -> new ArrayList<>(list.ignoredColumns()))
                                 .retainAll(list.ignoredColumns());
                         lists.add(Map.entry(name, list));
+                        if (list instanceof LimitsFile limits) {
+                            tagsByAlarm.put(service.name(), limits.limits().tags());
+                        }
                     }
                 } catch (IOException e) {
                     messages.add(name + ": warning: this file can't be read on this machine, so it was not checked");
@@ -93,6 +97,9 @@ final class CsvListValidator {
                         reader -> LimitsReader.readMachineNames(folder, reader),
                         reader -> TagList.readUnits(folder, reader.readyMade().orElseThrow())
                                 .keySet())
+                .forEach(warning -> messages.add(warning.toString()));
+        new SourceGraph(file)
+                .badValueWarnings(alarm -> tagsByAlarm.getOrDefault(alarm.name(), List.of()))
                 .forEach(warning -> messages.add(warning.toString()));
         splitFile.masterFile().ifPresent(masterFile -> messages.addAll(new ScreenWarnings(folder, masterFile).list()));
         splitFile

@@ -1,0 +1,188 @@
+package io.aion.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.services.SourceGraph;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A bad value stays with its tag, and stays visible. */
+class BrokenSensorTest {
+
+    private static final String GOOD = ", machine: {source: m1, faults: {}}}";
+    private static final String BROKEN = ", raw: null, machine: {source: m1, faults: {raw: it is NaN}}}";
+    private static final String PRESS = "modbus: {host: h, read: {raw: 40001, heat: 40002}}";
+    private static final String WINDOW = "window: {every: 10s, empty: yes, fields: {n: [increase, count]}}";
+
+    private static String service(String name, String readyMade, String next) {
+        return "\n  " + name + ": {readyMade: {" + readyMade + "}, nextService: {default: [{name: " + next + "}]}}";
+    }
+
+    private static String warnings(String alarm, String senders, String... tagsOfLimits) {
+        return new SourceGraph(RuleBench.parse("alarm: {" + alarm + "}" + senders)
+                        .file()
+                        .orElseThrow())
+                .badValueWarnings(_ -> List.of(tagsOfLimits))
+                .toString();
+    }
+
+    private static String filter(String settings) {
+        return service("press", PRESS, "f") + service("f", "compute: {set: {bar: raw * 2}, " + settings + "}", "a");
+    }
+
+    @Test
+    void aFieldThatNeedsABrokenSensorIsNullAndBad() {
+        for (String expression : List.of("raw * 2", "$round(raw)", "raw > 5", "heat / raw", "raw != null ? raw * 2")) {
+            RuleBench bench = new RuleBench("compute: {set: {bar: '" + expression + "', psi: bar * 14, f: heat + 1}}")
+                    .live(0, "{heat: 1" + BROKEN);
+
+            assertThat(bench.take().getFirst().metadata())
+                    .as(expression)
+                    .containsEntry("bar", null)
+                    .containsEntry("psi", null)
+                    .containsEntry("f", 2L)
+                    .matches(output -> "it is NaN".equals(BadValues.reasonOf(output, "psi")))
+                    .matches(output -> BadValues.reasonOf(output, "f") == null);
+            assertThat(bench.blindFields()).containsExactly("m1, bar, psi: no valid value");
+        }
+    }
+
+    @Test
+    void otherFailuresStillGoToTheDeadLetterQueue() {
+        Map.of(
+                        "{heat: 1, raw: null" + GOOD,
+                        "raw * 2",
+                        "{heat: 1" + BROKEN,
+                        "[raw, typo]",
+                        "{heat: x" + BROKEN,
+                        "heat * 2",
+                        "{raw: x, machine: {faults: {raw: it is uncertain}}}",
+                        "raw * 2",
+                        "{raw: null, machine: {faults: {}, offline: no answer}}",
+                        "raw * 2")
+                .forEach((reading, expression) -> assertThatThrownBy(
+                                () -> new RuleBench("compute: {set: {bar: '" + expression + "'}}").live(0, reading))
+                        .as(reading)
+                        .isInstanceOf(RuleRefusalException.class));
+    }
+
+    @Test
+    void keptResultsSurviveABrokenSensor() {
+        RuleBench bench = new RuleBench(
+                        "compute: {keep: {total: 0, last: 0, n: 0}, set: {total: total + raw, step: raw - last, last: raw, n: n + 1}}")
+                .live(0, "{raw: 5" + GOOD)
+                .live(1, "{heat: 1" + BROKEN)
+                .live(2, "{raw: 7" + GOOD);
+
+        assertThat(bench.take().getLast().metadata())
+                .containsAllEntriesOf(RuleBench.json("{total: 12, step: 2, n: 3, machine: {source: m1, faults: {}}}"));
+        assertThat(bench.blindFields()).isEmpty();
+    }
+
+    @Test
+    void aConditionIsBlindWhileOneOfItsFieldsIsBad() {
+        RuleBench bench = new RuleBench("alarm: {when: raw > 5 or heat > 80}");
+        assertThatThrownBy(() -> bench.live(0, "{heat: 1" + BROKEN)).isInstanceOf(RuleRefusalException.class);
+        assertThat(bench.blindFields()).containsExactly("m1, raw: no valid value");
+
+        bench.live(1, "{raw: 1, heat: 1, machine: {source: m2, faults: {}}}");
+        assertThat(bench.blindFields()).hasSize(1);
+        assertThat(bench.live(2, "{raw: 1, heat: 1" + GOOD).blindFields()).isEmpty();
+        assertThat(bench.live(3, "{heat: 90" + BROKEN).erase("m1").blindFields())
+                .isEmpty();
+
+        for (String when : List.of("heat > 80", "raw = null", "(raw != null ? raw : heat) > 80")) {
+            assertThat(new RuleBench("alarm: {when: '" + when + "'}")
+                            .live(0, "{heat: 1" + BROKEN)
+                            .blindFields())
+                    .as(when)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void theZerosOfAnAbsentMachineRaiseAnAlarmButClearNone() {
+        List<RuleOutput> results = new RuleBench(WINDOW + service("m1", PRESS, "a"))
+                .live(0, "{n: 0" + GOOD)
+                .live(9_000, "{n: 9" + GOOD)
+                .live(30_500, "{n: 9" + GOOD)
+                .until(42_000)
+                .take();
+        RuleBench many = new RuleBench("alarm: {when: n.increase > 2}");
+        RuleBench listed = new RuleBench(WINDOW).change("alarm: {limits: l.csv}", "tag,high\nn.increase,2\n");
+        RuleBench none = new RuleBench("alarm: {when: n.count = 0}");
+        for (RuleOutput result : results) {
+            List.of(many, listed, none).forEach(alarm -> alarm.old(result.time() - RuleBench.ZERO, result.kanban()));
+        }
+
+        assertThat(results)
+                .extracting(result -> Metadata.get(result.metadata(), "n.increase"))
+                .containsExactly(9L, 0L, 0L, 0L);
+        assertThat(many.takeKeys()).containsExactly("raised 9999", "cleared 39999");
+        assertThat(listed.takeKeys()).containsExactly("raised 9999", "cleared 39999");
+        assertThat(none.takeKeys()).containsExactly("raised 19999", "cleared 39999");
+    }
+
+    @Test
+    void theZerosOfAHealthyMachineAreGood() {
+        for (String senders : List.of(
+                service("m1", PRESS.replace("host", "every: 60000, host"), "a"),
+                service("m1", PRESS.replace("host", "onlyChanges: yes, host"), "a"),
+                service("press", PRESS, "m1") + service("m1", "compute: {where: raw > 0}", "a"))) {
+            RuleBench bench =
+                    new RuleBench(WINDOW + senders).live(0, "{n: 1" + GOOD).until(35_000);
+
+            assertThat(bench.take())
+                    .as(senders)
+                    .hasSize(3)
+                    .allMatch(result -> BadValues.reasonOf(result.metadata(), "n") == null);
+        }
+        RuleBench nulls = new RuleBench(WINDOW + service("m1", PRESS, "a"))
+                .live(0, "{n: null" + GOOD)
+                .until(12_000);
+        assertThat(BadValues.reasonOf(nulls.take().getFirst().metadata(), "n.count"))
+                .isNull();
+    }
+
+    @Test
+    void checkWarnsOfAFilterThatHidesOtherTags() {
+        for (String settings : List.of(
+                "where: raw != null", "where: $exists(raw) and raw > 0", "key: \"bar > 5 ? 'a' : 'default'\"")) {
+            assertThat(warnings("when: heat > 80", filter(settings)))
+                    .as(settings)
+                    .contains("of 'f'", "'a' misses");
+            assertThat(warnings("when: bar > 9 or heat > 80", filter(settings))).contains("'a' misses");
+            assertThat(warnings("limits: l.csv", filter(settings), "bar", "heat"))
+                    .contains("'a' misses");
+
+            assertThat(warnings("limits: l.csv", filter(settings), "bar")).isEqualTo("[]");
+            assertThat(warnings("when: bar > heat", filter(settings))).isEqualTo("[]");
+            assertThat(warnings("silence: 30s", filter(settings))).isEqualTo("[]");
+        }
+        for (String where : List.of(
+                "$exists(raw)",
+                "raw = null or raw > 0",
+                "raw != 0",
+                "machine.name = 'p1'",
+                "raw != null or heat != null")) {
+            assertThat(warnings("when: heat > 80", filter("where: " + where)))
+                    .as(where)
+                    .isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void checkWarnsOfEmptyWindowsBehindAFilterUntilTheOutageIsReported() {
+        String window = service("w", WINDOW, "a");
+        String filtered = service("f", "compute: {where: $exists(raw)}", "w") + window;
+        String reader = service("press", PRESS, "f");
+
+        assertThat(warnings("when: n.count > 2", reader + filtered)).contains("'w'", "may clear the alarm 'a'");
+        assertThat(warnings("when: n.count > 2", reader.replace("default", "offline: [], default") + filtered))
+                .isEqualTo("[]");
+        assertThat(warnings("when: n.count > 2", service("press", PRESS, "w") + window))
+                .isEqualTo("[]");
+    }
+}
