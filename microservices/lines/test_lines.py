@@ -82,6 +82,15 @@ def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected
     assert [device.take_dead()[0] for _ in refused] == refused
 
 
+def test_a_null_of_a_broken_sensor_is_not_sent(device, connected):
+    valve = connected(send="SET {bar},{note?}", maxAge=3600)
+    refused = [device.put({"bar": None, "machine": {key: {"bar": "it is NaN"}}}) for key in ("faults", "derivedFaults")]
+    # A doubtful number, an ordinary null and a broken tag that the command does not use are no reason to refuse.
+    device.await_handled(device.put({"bar": 5, "note": None, "oil": None, "machine": {"faults": {"bar": "uncertain", "oil": "it is NaN"}}}))
+    assert valve.recv(99) == b"SET 5,\r\n"
+    assert [device.take_dead()[0] for _ in refused] == refused
+
+
 def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path):
     pattern = r"ST,(?<lot>\d+),(?<grams>[-+ \d.]+) g"
     device.start("lines", {"serial": str(tmp_path / "tty"), "dataBits": 7, "ask": "Q", "every": 50, "pattern": pattern, "numbers": ["grams"]})

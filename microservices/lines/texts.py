@@ -49,6 +49,8 @@ class LineCodec:
 
     def command(self, work: aion.Work) -> bytes:
         """Builds the framed command for a kanban. Raises aion.GiveUp if a value can't be sent safely."""
+        if name := template.unreadable_field(self._settings["send"], work):
+            raise aion.GiveUp(f"nothing was sent: '{name}' has no valid value; check its sensor")
         try:
             return self._frame(template.fill(self._settings["send"], work, self._require_safe))
         except UnicodeEncodeError as error:

@@ -39,6 +39,14 @@ def value(template: str, work: aion.Work) -> Any:
     return field
 
 
+def unreadable_field(template: str, work: aion.Work) -> str:
+    """Returns the first placeholder whose field is null and marked as bad by a reader or a rule, or ''."""
+    machine = work.kanban.metadata.get("machine")
+    faults = machine.get("faults", machine.get("derivedFaults")) if isinstance(machine, Mapping) else None
+    bad = tuple(f"{path}{step}" for path in faults for step in ".[") if isinstance(faults, Mapping) else ()
+    return next((match[1] for match in PLACEHOLDER.finditer(template) if f"{match[1]}.".startswith(bad) and _look_up(match, work) is None), "")
+
+
 def json_body(fields: Mapping[str, str] | None, work: aion.Work) -> bytes:
     """Returns a JSON object of the given field templates or, without any, of the whole metadata."""
     body = {name: value(template, work) for name, template in fields.items()} if fields else value("{$metadata}", work)

@@ -51,6 +51,13 @@ final class BadValues {
                 .orElse(null);
     }
 
+    /** Returns whether the path leads into an array or a structure that is null, because it can't be read as a whole. */
+    static boolean isPartOfUnreadable(Map<String, @Nullable Object> metadata, String path) {
+        return !Metadata.has(metadata, path)
+                && recorded(metadata).containsKey(PartialReadings.rootField(path))
+                && metadata.getOrDefault(PartialReadings.rootField(path), "") == null;
+    }
+
     /** Records the reason in a map that the caller owns, unless {@code machine} is a field of the user. */
     static void record(Map<String, @Nullable Object> target, String field, Object reason) {
         if (target.getOrDefault("machine", Map.of()) instanceof Map<?, ?> machine) {

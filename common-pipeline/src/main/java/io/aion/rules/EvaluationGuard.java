@@ -90,11 +90,6 @@ final class EvaluationGuard {
         return openNodes.stream().anyMatch(nodes::contains);
     }
 
-    /** Returns whether this guard has aborted the evaluation, as for a missing field or an exceeded limit. */
-    boolean hasAborted() {
-        return !failureReason.isEmpty();
-    }
-
     /** Explains to the user why the evaluation threw the given exception. */
     String explainFailure(Throwable thrown) {
         if (!failureReason.isEmpty()) {

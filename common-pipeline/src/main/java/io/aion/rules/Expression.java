@@ -193,7 +193,7 @@ final class Expression {
                     .run(() -> expression.evaluate(
                             JsonataCorrections.toLibraryValue(watched), guard.newFrame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
-            if (!guard.hasAborted() && mayFail.getAsBoolean()) {
+            if (mayFail.getAsBoolean()) {
                 return null;
             }
             throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");

@@ -169,7 +169,7 @@ final class WindowEntry {
         settings.functionsByField.forEach((field, functions) -> {
             Object value = PartialReadings.isUnchanged(metadata, field)
                     ? previousValues.get(field)
-                    : Metadata.get(metadata, field);
+                    : BadValues.isPartOfUnreadable(metadata, field) ? null : Metadata.get(metadata, field);
             Object fault =
                     faults.getOrDefault(field, value == null ? faults.get(PartialReadings.rootField(field)) : null);
             if (fault != null) {

@@ -34,7 +34,7 @@ class BrokenSensorTest {
 
     @Test
     void aFieldThatNeedsABrokenSensorIsNullAndBad() {
-        for (String expression : List.of("raw * 2", "$round(raw)", "raw > 5", "heat / raw", "raw != null ? raw * 2")) {
+        for (String expression : List.of("raw * 2", "$round(raw)", "raw > 5", "heat / raw", "raw != null ? raw * 2", "raw.a + 1", "raw[1] / 2")) {
             RuleBench bench = new RuleBench("compute: {set: {bar: '" + expression + "', psi: bar * 14, f: heat + 1}}")
                     .live(0, "{heat: 1" + BROKEN);
 
@@ -55,7 +55,7 @@ class BrokenSensorTest {
                         "{heat: 1, raw: null" + GOOD,
                         "raw * 2",
                         "{heat: 1" + BROKEN,
-                        "[raw, typo]",
+                        "[typo, raw]",
                         "{heat: x" + BROKEN,
                         "heat * 2",
                         "{raw: x, machine: {faults: {raw: it is uncertain}}}",
@@ -66,6 +66,17 @@ class BrokenSensorTest {
                                 () -> new RuleBench("compute: {set: {bar: '" + expression + "'}}").live(0, reading))
                         .as(reading)
                         .isInstanceOf(RuleRefusalException.class));
+    }
+
+    @Test
+    void aWindowKeepsTheOtherTagsWhileAWholeStructureIsUnreadable() {
+        RuleBench bench = new RuleBench("window: {every: 1s, fields: {raw.a: [max], 'raw[0]': [max], heat: [max]}}")
+                .live(0, "{heat: 90" + BROKEN);
+        assertThatThrownBy(() -> bench.live(1, "{heat: 1, raw: null" + GOOD)).hasMessageContaining("no field raw");
+
+        assertThat(bench.until(3_000).take().getFirst().metadata())
+                .containsEntry("heat", Map.of("max", 90L))
+                .matches(output -> "it is NaN".equals(BadValues.reasonOf(output, "raw.a.max")));
     }
 
     @Test
