@@ -1,6 +1,7 @@
 package io.aion.rules;
 
 import io.aion.rules.AlarmEntry.Phase;
+import io.aion.rules.LimitEntryKey.Machine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * connector is renamed, or when a second machine joins an unnamed one.
  *
  * @param machineGroup the field that identifies the machine, with its current value
- * @param formerSuffixes the entry name suffixes that the machine had under its former names
+ * @param formerKeys the keys that the machine had under its former names
  * @param result the reading's step, to which the changes are added
  */
 record FormerNames(
@@ -19,7 +20,7 @@ record FormerNames(
         RuleState state,
         RuleInput input,
         Map<String, Object> machineGroup,
-        List<String> formerSuffixes,
+        List<Machine> formerKeys,
         Step result) {
 
     /**
@@ -28,12 +29,14 @@ record FormerNames(
      * {@link #adoptAlarm}.
      */
     void retire(long now) {
-        formerSuffixes.forEach(formerSuffix -> retire(formerSuffix, now));
+        formerKeys.forEach(former -> retire(former, now));
     }
 
-    private void retire(String formerSuffix, long now) {
+    private void retire(Machine former, long now) {
         state.entries().forEach((name, entry) -> {
-            if (name.endsWith(formerSuffix) && name.equals(AlarmTransition.seriesNameOf(name))) {
+            if (LimitEntryKey.parse(name)
+                    .filter(key -> key.machine().equals(former))
+                    .isPresent()) {
                 if (AlarmEntry.hasPhase(entry.value(), Phase.RAISED)) {
                     AlarmEntry alarm = new AlarmEntry(entry.value());
                     // The alarm may belong to another machine that sends less often, so wait for at least the maximum
@@ -53,16 +56,17 @@ record FormerNames(
      * Moves a raised alarm from a former name of the machine to its current name, if the value violates the same side.
      * The alarm then stays acknowledged or shelved, and is not raised again. Returns whether an alarm was moved.
      */
-    boolean adoptAlarm(Limit limit, Object value, String entryName) {
-        for (String formerSuffix : formerSuffixes) {
-            String formerName = LimitRule.ALARM_PREFIX + limit.key() + formerSuffix;
+    boolean adoptAlarm(Limit limit, Object value, LimitEntryKey key) {
+        for (Machine former : formerKeys) {
+            LimitEntryKey formerKey = former.alarm(limit.key());
+            String formerName = formerKey.name();
             String side = AlarmEntry.sideOf(state.value(formerName));
             if (AlarmEntry.hasPhase(state.value(formerName), Phase.RAISED)
                     && (state.value(formerName).containsKey(Expiry.KEY)
                             || result.written().containsKey(formerName))
                     && limit.sideOf(value, side).equals(side)) {
-                moveEntry(formerName, entryName, limit);
-                moveEntry(AlarmTransition.SHELF_PREFIX + formerName, AlarmTransition.SHELF_PREFIX + entryName, limit);
+                moveEntry(formerName, key.name(), limit);
+                moveEntry(formerKey.shelfName(), key.shelfName(), limit);
                 return true;
             }
         }
@@ -73,21 +77,22 @@ record FormerNames(
      * Moves a shelf from the machine's former name, for an alarm that was not raised when the name changed. Returns a
      * temporary state with only that shelf, or the unchanged state if there is no shelf to move.
      */
-    RuleState moveShelf(Limit limit, String entryName) {
-        for (String formerSuffix : formerSuffixes) {
-            String formerName = LimitRule.ALARM_PREFIX + limit.key() + formerSuffix;
-            String formerClockName = LimitRule.clockEntryPrefix(input) + formerSuffix;
+    RuleState moveShelf(Limit limit, LimitEntryKey key) {
+        for (Machine former : formerKeys) {
+            LimitEntryKey formerKey = former.alarm(limit.key());
+            String formerName = formerKey.name();
+            String formerClockName = former.clock(input).name();
             if (state.value(formerName).isEmpty()
                     && (state.value(formerClockName).isEmpty()
                             || result.removed().contains(formerClockName))) {
-                moveEntry(AlarmTransition.SHELF_PREFIX + formerName, AlarmTransition.SHELF_PREFIX + entryName, limit);
+                moveEntry(formerKey.shelfName(), key.shelfName(), limit);
             }
         }
-        if (!(result.written().get(AlarmTransition.SHELF_PREFIX + entryName) instanceof StateEntry shelf)) {
+        if (!(result.written().get(key.shelfName()) instanceof StateEntry shelf)) {
             return state;
         }
         RuleState stateWithShelf = new RuleState();
-        stateWithShelf.put(AlarmTransition.SHELF_PREFIX + entryName, shelf);
+        stateWithShelf.put(key.shelfName(), shelf);
         return stateWithShelf;
     }
 

@@ -2,6 +2,8 @@ package io.aion.rules;
 
 import io.aion.rules.AlarmEntry.Phase;
 import io.aion.rules.AlarmReading.MachineTime;
+import io.aion.rules.LimitEntryKey.Kind;
+import io.aion.rules.LimitEntryKey.Machine;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,8 +77,7 @@ final class LimitReading {
     private final Map<String, Object> machineGroup;
 
     private final long now;
-    /** The suffix of the names of all state entries of this machine. */
-    private final String entrySuffix;
+    private final Machine machine;
     /** The name of the state entry that holds the machine's time and its {@link LastReading}. */
     private final String clockEntryName;
 
@@ -93,18 +94,18 @@ final class LimitReading {
             RuleState state,
             RuleInput input,
             Map<String, Object> machineGroup,
-            List<String> formerSuffixes,
+            List<Machine> formerKeys,
             long now) {
         this.rule = rule;
         this.state = state;
         this.input = input;
         this.machineGroup = machineGroup;
-        formerNames = new FormerNames(rule, state, input, machineGroup, formerSuffixes, result);
+        formerNames = new FormerNames(rule, state, input, machineGroup, formerKeys, result);
         this.now = now;
         machineInfo = MachineId.machineInfo(input.metadata());
-        entrySuffix = "\n" + rule.series.entryName(machineGroup);
+        machine = Machine.of(rule.series, machineGroup);
         freeEntryCount = LimitRule.MAX_ACTIVE_ALARMS - state.unevictableCount();
-        clockEntryName = LimitRule.clockEntryPrefix(input) + entrySuffix;
+        clockEntryName = machine.clock(input).name();
         machineTime = new AlarmReading(rule.settings, state, clockEntryName, input).advanceMachineClock();
     }
 
@@ -226,10 +227,8 @@ final class LimitReading {
         if (state.entries().size() > limitCount) {
             return _ -> true;
         }
-        Set<String> keys = state.entries().keySet().stream()
-                .filter(name -> name.startsWith(LimitRule.ALARM_PREFIX))
-                .map(name -> name.substring(LimitRule.ALARM_PREFIX.length(), name.indexOf('\n')))
-                .collect(Collectors.toSet());
+        Set<String> keys =
+                rule.keysOf(state, Kind.ALARM).map(LimitEntryKey::subject).collect(Collectors.toSet());
         return keys::contains;
     }
 
@@ -238,8 +237,9 @@ final class LimitReading {
      * shelved (suppressed) because of a valid value.
      */
     private boolean canRaiseFault(Limit limit) {
-        return Stream.of("", AlarmTransition.SHELF_PREFIX)
-                .map(prefix -> state.value(prefix + LimitRule.ALARM_PREFIX + limit.key() + entrySuffix))
+        LimitEntryKey key = machine.alarm(limit.key());
+        return Stream.of(key.name(), key.shelfName())
+                .map(state::value)
                 .allMatch(entry -> entry.isEmpty() || AlarmEntry.sideOf(entry).equals(Limit.INVALID));
     }
 
@@ -262,7 +262,8 @@ final class LimitReading {
      * @param isLastValueValid whether the tag's last value is still valid, in case this reading omits the tag
      */
     private void updateAlarm(Limit limit, @Nullable Object receivedValue, boolean isLastValueValid) {
-        String entryName = LimitRule.ALARM_PREFIX + limit.key() + entrySuffix;
+        LimitEntryKey key = machine.alarm(limit.key());
+        String entryName = key.name();
         Map<String, @Nullable Object> entry = state.value(entryName);
         String raisedSide = AlarmEntry.hasPhase(entry, Phase.RAISED) ? AlarmEntry.sideOf(entry) : Limit.OK;
         // A value can't end an alarm while the bound that it violated is unknown.
@@ -274,7 +275,7 @@ final class LimitReading {
         if (value == null && !isLastValueValid && entry.containsKey("clearing")) {
             value = Limit.NULL_VALUE;
         }
-        if (entry.isEmpty() && value != null && formerNames.adoptAlarm(limit, value, entryName)) {
+        if (entry.isEmpty() && value != null && formerNames.adoptAlarm(limit, value, key)) {
             return;
         }
         if (!affectsAlarm(entry, limit, value, raisedSide)
@@ -290,10 +291,7 @@ final class LimitReading {
                 input.with(rule.buildAlarmKanban(input.metadata(), limit, value, raisedSide, input.sender()));
         boolean isMachineSpecific = rule.limits.hasMachineSpecificRow(rule.machineName(machineGroup), limit.key());
         result.merge(new AlarmReading(
-                        rule.settings,
-                        entry.isEmpty() ? formerNames.moveShelf(limit, entryName) : state,
-                        entryName,
-                        tagInput)
+                        rule.settings, entry.isEmpty() ? formerNames.moveShelf(limit, key) : state, entryName, tagInput)
                 .evaluateLimit(limit, isMachineSpecific, value, limit.groupOn(machineGroup), machineTime, now));
     }
 

@@ -1,17 +1,15 @@
 package io.aion.rules;
 
-import static io.aion.rules.AlarmSeries.groupOfEntry;
-
 import io.aion.kanban.Kanban;
-import io.aion.rules.AlarmEntry.Phase;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.aion.rules.LimitEntryKey.Kind;
+import io.aion.rules.LimitEntryKey.Machine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +23,10 @@ import org.jspecify.annotations.Nullable;
  * microservice where the reading originated, usually a machine's connector.
  *
  * <p>The state has one entry per active alarm. It also has one <em>clock entry</em> per machine and sender, which holds
- * the time and status of the last reading. This class identifies each kanban's machine, and adapts the state when the
- * file changes. {@link LimitReading} evaluates the readings.
+ * the time and status of the last reading. This class identifies each kanban's machine. {@link LimitReading} evaluates
+ * the readings, and {@link LimitChanges} adapts the state when the file changes.
  */
 final class LimitRule extends AlarmRule {
-
-    /** The prefix of an alarm's entry name. The {@linkplain Limit#key limit's key} follows on the same line. */
-    static final String ALARM_PREFIX = "limit ";
-
-    /** The prefix of the entry with the time of a machine's last reading. The sender follows. */
-    private static final String CLOCK_PREFIX = "clock ";
 
     static final String VALUE_FIELD = "value";
 
@@ -88,74 +80,12 @@ final class LimitRule extends AlarmRule {
                 .orElse(0);
     }
 
-    /**
-     * Adapts the state to the current limits. Running delays are updated now, because their tag may not be sent again
-     * before they end.
-     */
+    /** Clears the alarms of other {@code by} and {@code time} settings, and adapts the others to the current limits. */
     @Override
     public Step start(RuleState state, long now) {
-        Step dropStep = dropSeries(
-                state,
-                name -> !isCurrentEntry(name, CLOCK_PREFIX) && !isCurrentEntry(name, ALARM_PREFIX),
-                now,
-                AlarmTransition.REMOVED_REASON);
-        Map<String, StateEntry> written = new HashMap<>();
-        Set<String> removed = new HashSet<>(dropStep.removed());
-        Map<String, Map<String, Limit>> limitsByMachine = new HashMap<>();
-        Set<String> knownMachines = state.entries().keySet().stream()
-                .filter(name -> isCurrentEntry(name, CLOCK_PREFIX))
-                .map(name -> machineName(groupOfEntry(name)))
-                .collect(Collectors.toSet());
-        state.entries().forEach((name, entry) -> {
-            if (!isCurrentEntry(name, ALARM_PREFIX)) {
-                return;
-            }
-            AlarmEntry alarm = new AlarmEntry(entry.value());
-            String machine = machineName(groupOfEntry(name));
-            String key = name.substring(ALARM_PREFIX.length(), name.indexOf('\n'));
-            Limit limit =
-                    limitsByMachine.computeIfAbsent(machine, this::limitsByKey).get(key);
-            Object value = alarm.kanban.metadata().get(VALUE_FIELD);
-            boolean isComplete =
-                    limits.isCompleteFor(String.valueOf(alarm.kanban.metadata().get("tag")));
-            if (alarm.phase == Phase.RAISED) {
-                // Schedule a raised alarm to expire if its row has left the file, or if its machine name is no longer
-                // in use. Otherwise cancel any expiry. A row with an error does not count as removed.
-                boolean isRowRemoved = isComplete
-                        && (limit == null || (alarm.isMachineSpecific && !limits.hasMachineSpecificRow(machine, key)));
-                boolean isNameRetired = alarm.expiry != null && !knownMachines.contains(machine);
-                if (isRowRemoved || alarm.expiry != null) {
-                    alarm.expiry = isRowRemoved || isNameRetired ? REMOVAL_GRACE.renewedValue(now) : null;
-                    alarm.clearingKanban = null;
-                    written.put(name, alarm.toStateEntry(entry.due()));
-                } else if (alarm.clearingKanban != null && limit != null) {
-                    // The alarm is waiting to clear. Cancel that if its last value violates the new limit.
-                    if (!limit.sideOf(
-                                    alarm.clearingKanban.metadata().get(VALUE_FIELD), AlarmEntry.sideOf(entry.value()))
-                            .equals(Limit.OK)) {
-                        alarm.clearingKanban = null;
-                    }
-                    written.put(
-                            name,
-                            alarm.toStateEntry(
-                                    alarm.adjustDelay(0, limit.terms().clearDelayMillis(), entry.due(), now)));
-                }
-            } else if (limit != null && limit.isBoundUnknown(AlarmEntry.sideOf(entry.value()))) {
-                // Another tag supplies the bound, and its value is unknown here, so the alarm stays pending.
-                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delayMillis(), 0, entry.due(), now)));
-            } else if (limit == null
-                    ? isComplete
-                    : !limit.sideOf(value, Limit.OK).equals(AlarmEntry.sideOf(entry.value()))) {
-                // A pending alarm ends if its row is gone, or if its value no longer violates the same side.
-                removed.add(name);
-            } else if (limit != null && value != null) {
-                // The alarm stays pending, with the row's new text, priority and delay.
-                alarm.kanban = buildAlarmKanban(alarm.kanban.metadata(), limit, value, Limit.OK, alarm.sender);
-                alarm.isMachineSpecific = limits.hasMachineSpecificRow(machine, key);
-                written.put(name, alarm.toStateEntry(alarm.adjustDelay(limit.delayMillis(), 0, entry.due(), now)));
-            }
-        });
-        return new Step(dropStep.outputs(), written, removed);
+        Step step = new LimitChanges(this, state, now).adaptAlarms();
+        step.merge(dropSeries(state, name -> currentKey(name).isEmpty(), now, AlarmTransition.REMOVED_REASON));
+        return step;
     }
 
     @Override
@@ -164,37 +94,42 @@ final class LimitRule extends AlarmRule {
         Map<String, @Nullable Object> metadata = input.metadata();
         SeriesGrouping grouping = Metadata.has(metadata, series.by()) ? series : unnamedSeries;
         Map<String, Object> machineGroup = grouping.groupIn(metadata);
-        if (!(OperatorAction.of(input, grouping).orElse(null) instanceof OperatorAction action)) {
-            // Only a name that AION has derived, as opposed to one in the reading, can have former names.
-            boolean isNameDerived = !input.sender().isEmpty()
-                    && (!Metadata.has(received.metadata(), series.by())
-                            || !MachineId.of(received.metadata(), "").equals(MachineId.of(metadata, "")));
-            LimitReading reading = new LimitReading(
-                    this,
-                    state,
-                    input,
-                    machineGroup,
-                    isNameDerived ? formerSuffixes(state, machineName(machineGroup), received) : List.of(),
-                    now);
-            String source = origins.machineOrSourceOf(received);
-            boolean isDevice = isNameDerived && !machineGroup.isEmpty() && !source.equals(machineName(machineGroup));
-            Step step = reading.checkLimits(isDevice ? source : null);
-            mixingDetector.record(machineName(machineGroup), reading.tagsToCheckForMixing, received);
-            return step;
+        if (OperatorAction.of(input, grouping).orElse(null) instanceof OperatorAction action) {
+            return applyAction(state, action, input, machineGroup, now);
         }
-        // The kanban is an operator's action. FORGET without a tag applies to all entries of the machine.
-        String entryPrefix = metadata.get("tag") instanceof Object tag
-                ? ALARM_PREFIX + Limit.key(tag.toString(), Objects.toString(metadata.get("level"), "")) + "\n"
-                : "";
-        return action.kind() == OperatorAction.Kind.FORGET
-                ? forget(
-                        state,
-                        name -> name.startsWith(entryPrefix)
-                                && machineName(groupOfEntry(name)).equals(machineName(machineGroup)),
-                        action,
-                        input)
-                : new AlarmTransition(settings, state, entryPrefix + series.entryName(machineGroup))
-                        .apply(action, input.time(), now);
+        // Only a name that AION has derived, as opposed to one in the reading, can have former names.
+        boolean isNameDerived = !input.sender().isEmpty()
+                && (!Metadata.has(received.metadata(), series.by())
+                        || !MachineId.of(received.metadata(), "").equals(MachineId.of(metadata, "")));
+        String machine = machineName(machineGroup);
+        LimitReading reading = new LimitReading(
+                this,
+                state,
+                input,
+                machineGroup,
+                isNameDerived ? formerKeys(state, machine, received) : List.of(),
+                now);
+        String source = origins.machineOrSourceOf(received);
+        boolean isDevice = isNameDerived && !machineGroup.isEmpty() && !source.equals(machine);
+        Step step = reading.checkLimits(isDevice ? source : null);
+        mixingDetector.record(machine, reading.tagsToCheckForMixing, received);
+        return step;
+    }
+
+    /** Applies an operator's action to the alarm of one tag. Without a tag, only FORGET applies: to the whole machine. */
+    private Step applyAction(
+            RuleState state, OperatorAction action, RuleInput input, Map<String, Object> machineGroup, long now) {
+        Optional<String> limitKey = Optional.ofNullable(input.metadata().get("tag"))
+                .map(tag -> Limit.key(
+                        tag.toString(), Objects.toString(input.metadata().get("level"), "")));
+        if (action.kind() != OperatorAction.Kind.FORGET) {
+            Machine machine = Machine.of(series, machineGroup);
+            String name = limitKey.map(key -> machine.alarm(key).name()).orElse(machine.seriesName());
+            return new AlarmTransition(settings, state, name).apply(action, input.time(), now);
+        }
+        Predicate<LimitEntryKey> isMeant = key -> machineName(key).equals(machineName(machineGroup))
+                && (limitKey.isEmpty() || key.equals(key.machine().alarm(limitKey.get())));
+        return forget(state, name -> currentKey(name).filter(isMeant).isPresent(), action, input);
     }
 
     /**
@@ -210,7 +145,7 @@ final class LimitRule extends AlarmRule {
         List<LastReading> readings = lastReadings(state);
         long latestArrival =
                 readings.stream().mapToLong(LastReading::receivedAt).max().orElse(now);
-        String machine = machineName(groupOfEntry(name));
+        String machine = machineName(AlarmSeries.groupOfEntry(name));
         // Look for a "blind" row, which is one that gets no values. Skip the causes that show that
         // the tag is not misspelt. The cause "unheard" means that a machine has sent no reading,
         // and "missing" that its readings lack the tag.
@@ -226,21 +161,10 @@ final class LimitRule extends AlarmRule {
 
     @Override
     public List<LastReading> lastReadings(RuleState state) {
-        return state.entries().keySet().stream()
-                .filter(name ->
-                        isCurrentEntry(name, CLOCK_PREFIX) && state.value(name).containsKey(LastReading.KEY))
-                .map(name -> LastReading.of(machineName(groupOfEntry(name)), state.value(name)))
+        return keysOf(state, Kind.CLOCK)
+                .filter(key -> state.value(key.name()).containsKey(LastReading.KEY))
+                .map(key -> LastReading.of(machineName(key), state.value(key.name())))
                 .toList();
-    }
-
-    /**
-     * Returns the first line of the clock entry's name. It includes the source, because two connectors may send
-     * different tags of one machine.
-     */
-    static String clockEntryPrefix(RuleInput input) {
-        String source = MachineId.sourceOf(input.metadata(), input.sender());
-        return CLOCK_PREFIX
-                + (source.equals(input.sender()) ? source : input.sender() + " " + source).replace('\n', ' ');
     }
 
     /**
@@ -285,32 +209,26 @@ final class LimitRule extends AlarmRule {
     }
 
     private boolean hasClockEntry(RuleState state, RuleInput input, String machineId) {
-        return state.entries().containsKey(clockEntryPrefix(input) + entrySuffix(machineId));
+        return state.entries()
+                .containsKey(Machine.named(series, machineId).clock(input).name());
     }
 
-    /**
-     * Returns the entry name suffixes that this machine may have had before: under an old connector name, a shorter
-     * name, or none.
-     */
-    private List<String> formerSuffixes(RuleState state, String machineId, RuleInput received) {
+    /** Returns the keys that this machine may have had before: under an old connector name, a shorter name, or none. */
+    private List<Machine> formerKeys(RuleState state, String machineId, RuleInput received) {
         String source = origins.machineOrSourceOf(received);
         Stream<String> names = machineId.isEmpty()
                 ? Stream.of()
                 : Stream.of(sources.formerName(machineId), origins.deviceAndGroupOf(received), source, "");
         if (!hasClockEntry(state, received, machineId)) {
-            Stream<String> knownNames = state.entries().keySet().stream()
-                    .filter(name -> name.startsWith(clockEntryPrefix(received) + "\n"))
-                    .map(name -> machineName(groupOfEntry(name)));
+            Stream<String> knownNames = keysOf(state, Kind.CLOCK)
+                    .filter(key -> key.equals(key.machine().clock(received)))
+                    .map(this::machineName);
             names = Stream.concat(names, knownNames.filter(origins.formerNameTest(received.metadata())));
         }
         return names.distinct()
                 .filter(formerName -> !formerName.equals(machineId))
-                .map(this::entrySuffix)
+                .map(formerName -> Machine.named(series, formerName))
                 .toList();
-    }
-
-    private String entrySuffix(String machineId) {
-        return "\n" + series.entryName(machineId.isEmpty() ? Map.of() : Map.of(series.by(), machineId));
     }
 
     /**
@@ -368,17 +286,20 @@ final class LimitRule extends AlarmRule {
         return Kanban.of(fields);
     }
 
-    /**
-     * Returns whether an entry name has the given prefix and was created with the current {@code by} and {@code time}
-     * settings.
-     */
-    private boolean isCurrentEntry(String name, String prefix) {
-        return name.startsWith(prefix) && name.startsWith(series.entryPrefix(), name.indexOf('\n') + 1);
+    /** Returns the keys of one kind that were created with the current {@code by} and {@code time} settings. */
+    Stream<LimitEntryKey> keysOf(RuleState state, Kind kind) {
+        return state.entries().keySet().stream()
+                .map(this::currentKey)
+                .flatMap(Optional::stream)
+                .filter(key -> key.kind() == kind);
     }
 
-    private Map<String, Limit> limitsByKey(String machine) {
-        return Stream.concat(limits.limitsOf(machine).stream(), Stream.of(LimitReading.OVERFLOW_LIMIT))
-                .collect(Collectors.toMap(Limit::key, row -> row, (first, _) -> first));
+    private Optional<LimitEntryKey> currentKey(String name) {
+        return LimitEntryKey.parse(name).filter(key -> key.machine().belongsTo(series));
+    }
+
+    String machineName(LimitEntryKey key) {
+        return machineName(key.machine().group());
     }
 
     String machineName(Map<String, Object> machineGroup) {

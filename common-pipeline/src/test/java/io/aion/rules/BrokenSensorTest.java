@@ -34,7 +34,14 @@ class BrokenSensorTest {
 
     @Test
     void aFieldThatNeedsABrokenSensorIsNullAndBad() {
-        for (String expression : List.of("raw * 2", "$round(raw)", "raw > 5", "heat / raw", "raw != null ? raw * 2", "raw.a + 1", "raw[1] / 2")) {
+        for (String expression : List.of(
+                "raw * 2",
+                "$round(raw)",
+                "raw > 5",
+                "heat / raw",
+                "raw != null ? raw * 2",
+                "raw.a + 1",
+                "raw[1] / 2")) {
             RuleBench bench = new RuleBench("compute: {set: {bar: '" + expression + "', psi: bar * 14, f: heat + 1}}")
                     .live(0, "{heat: 1" + BROKEN);
 
