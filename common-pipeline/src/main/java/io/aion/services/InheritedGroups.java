@@ -92,7 +92,7 @@ record InheritedGroups(SourceGraph graph, Microservice rule) {
     }
 
     /** Returns the rules whose groups are still apart when their kanban reach this rule. */
-    Stream<Microservice> groupingRules() {
+    private Stream<Microservice> groupingRules() {
         return graph
                 .upstream(rule, node -> !node.isWindow() && !(node.has(Trait.RAISES_ALARMS) && choosesGroups(node)))
                 .stream()

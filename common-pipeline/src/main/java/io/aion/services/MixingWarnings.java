@@ -1,59 +1,145 @@
 package io.aion.services;
 
-import static io.aion.services.OriginSettings.countCameras;
+import static io.aion.rules.LimitTable.MACHINE_FIELD;
 import static io.aion.services.OriginSettings.hasCondition;
 import static io.aion.services.OriginSettings.hasLimits;
 import static io.aion.services.OriginSettings.isCombined;
-import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.mayShareTags;
 import static io.aion.services.OriginSettings.settings;
 import static io.aion.services.OriginSettings.statefulFields;
-import static io.aion.services.OriginSettings.topicFilters;
 
 import io.aion.catalog.Trait;
-import io.aion.rules.LimitTable;
 import io.aion.rules.PartialReadings;
-import io.aion.rules.TopicLevel;
-import io.aion.rules.TopicLevel.Role;
+import io.aion.rules.jsonata.FieldsRead;
+import io.aion.services.Feed.Kind;
 import io.aion.services.SourceGraph.MixingWarning;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Predicts for {@code aionctl check} whether a rule will mix values from two origins, such as two machines or cameras,
- * so that one hides the other. For example, the mean temperature of two ovens hides that one is too hot. The prediction
- * only produces a warning.
+ * Warns of a rule with a state that gets {@linkplain Feeds several things} and does not keep them apart, so that one
+ * hides the other. For example, the mean temperature of two ovens hides that one is too hot. No output depends on this.
  *
- * <p>A source is a microservice that produces kanban by itself, and it may read several origins. A tag is a named value
- * of a machine.
- *
- * <p>Three built-in rules can mix values: {@code window} aggregates its {@code fields} over time, {@code compute}
- * remembers the fields in {@code keep}, and {@code alarm} watches a condition or a file of limits. Each keeps a
+ * <p>The rules with a state are {@code window}, {@code alarm}, and {@code compute} with {@code keep}. Each keeps a
  * separate state for every value of the field that its setting {@code by} names. With {@code combine}, the user
  * declares that mixing is intended.
  */
 record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inherited) {
 
-    /** Matches an expression that filters or routes by origin, such as {@code machine.name = 'p1'}. */
-    private static final Pattern SELECTS_ORIGIN =
-            Pattern.compile("(machine\\.(name|unit|source)|mqtt\\.[\\w.]+|camera|\\$sender)\\s*(=|$)");
+    /** Things that share a state, and the {@code by} that keeps them apart, which is empty if no field does. */
+    private record Mix(String things, String by) {}
 
-    /** Returns a warning if the rule mixes origins, or anything else that is kept apart before it. */
     Optional<MixingWarning> first() {
-        return suggestGroupingField()
-                .map(field -> mixes(
-                        "the readings of "
-                                + (field.equals(LimitTable.MACHINE_FIELD) ? "several machines" : "several topics"),
-                        "write by: " + field))
-                .or(this::groupWarning)
-                .or(this::dropWarning)
+        if (isCombined(rule)) {
+            return Optional.empty();
+        }
+        if (!rule.setting("by").isEmpty()) {
+            return unfitByWarning();
+        }
+        List<Feed> feeds = new Feeds(graph).into(rule);
+        Map<String, String> groupings = graph.groupingByField(rule);
+        // An earlier rule that has merged a field gets the warning itself.
+        Optional<Mix> mix = (isSilence() ? List.of("") : statefulFields(rule))
+                .stream()
+                        .filter(field -> !"".equals(groupings.get(field)))
+                        .flatMap(field -> mixesOf(feedsWith(field, feeds)))
+                        // A topic also tells its devices apart.
+                        .min(Comparator.comparing(found -> !found.by.equals(Feeds.TOPIC_FIELD)));
+        return dropWarning(mix)
+                .or(() -> mix.or(this::mixedAlarms).map(this::toWarning))
                 .or(this::inheritanceWarning);
+    }
+
+    /** Leaves out the machines that don't read the field, if others do. */
+    private static List<Feed> feedsWith(String field, List<Feed> feeds) {
+        List<Feed> readers =
+                feeds.stream().filter(feed -> feed.tags().contains(field)).toList();
+        return feeds.stream()
+                .filter(feed -> readers.isEmpty()
+                        || readers.contains(feed)
+                        || !feed.source().has(Trait.REACHES_MACHINE))
+                .toList();
+    }
+
+    private Stream<Mix> mixesOf(List<Feed> feeds) {
+        Stream<Mix> within = feeds.stream()
+                .flatMap(feed -> feed.variety().entrySet().stream()
+                        .flatMap(entry -> mixWithin(feed, entry.getKey(), entry.getValue()).stream()));
+        Stream<Mix> between = feeds.stream()
+                .filter(feed -> !(feed.isMachine() && inherited.separatesOrigins()))
+                .flatMap(feed -> feeds.stream()
+                        .filter(other -> (other.source() != feed.source() || other.number() != feed.number())
+                                && sharesState(feed, other))
+                        .limit(1))
+                .limit(1)
+                .map(_ -> mixBetween(feeds));
+        return Stream.concat(within, between);
+    }
+
+    /** Returns the mix of one feed's values of a field, unless the rule keeps them apart or reads them as data. */
+    private Optional<Mix> mixWithin(Feed feed, String field, String things) {
+        boolean isLevel = List.of(Feeds.MACHINES, Feeds.TOPICS, Feeds.TAGS).contains(things);
+        boolean isMachine = things.equals(Feeds.MACHINES) || (!isLevel && feed.isMachine());
+        boolean isCompared = inherited.compared().all().contains(field);
+        boolean isData = inherited.compared().data().contains(field);
+        boolean isHarmless = (isMachine && inherited.separatesOrigins())
+                || inherited.fields().contains(field)
+                || (isLevel ? isData && !field.equals(Feeds.TOPIC_FIELD) : isCompared && !isData)
+                || (things.equals(Feeds.TAGS) && (isSilence() || !takesSameFieldsFromAll()));
+        return Optional.of(new Mix(things, !isLevel ? field : isMachine ? MACHINE_FIELD : Feeds.TOPIC_FIELD))
+                .filter(_ -> !isHarmless);
+    }
+
+    private boolean sharesState(Feed first, Feed second) {
+        boolean isNamed = Stream.of(first, second).anyMatch(feed -> feed.isMachine() || feed.kind() == Kind.WINDOW)
+                || (hasLimits(rule) && first.source() != second.source());
+        return !(isNamed && inherited.separatesOrigins())
+                && !inherited.separatesAlarms()
+                && (first.resembles(second) || (first.isCertain() && second.isCertain() && takesSameFieldsFromAll()));
+    }
+
+    /** The {@code by} must suit all feeds, because a kanban without that field goes to the dead-letter queue. */
+    private static Mix mixBetween(List<Feed> feeds) {
+        if (feeds.stream().allMatch(Feed::isMachine)) {
+            return new Mix(Feeds.MACHINES, MACHINE_FIELD);
+        }
+        return feeds.stream().allMatch(feed -> OriginSettings.isKind(feed.source(), "mqtt"))
+                ? new Mix(Feeds.TOPICS, Feeds.TOPIC_FIELD)
+                : new Mix(
+                        "the kanban of "
+                                + feeds.stream()
+                                        .map(feed -> "'" + feed.source().name() + "'")
+                                        .distinct()
+                                        .limit(3)
+                                        .collect(Collectors.joining(" and ")),
+                        "");
+    }
+
+    /** Returns false if different senders may play different parts, as in a join, a list of limits or a reset. */
+    private boolean takesSameFieldsFromAll() {
+        if (!hasCondition(rule)) {
+            return rule.isWindow() || isSilence();
+        }
+        return rule.setting("until").isEmpty()
+                && FieldsRead.analyze(rule.setting("when")).optional().isEmpty()
+                && inherited.compared().data().stream()
+                        .noneMatch(path -> path.equals("$sender") || path.startsWith("mqtt."));
+    }
+
+    private boolean isSilence() {
+        return rule.has(Trait.RAISES_ALARMS) && !hasCondition(rule) && !hasLimits(rule);
+    }
+
+    private Optional<Mix> mixedAlarms() {
+        return Optional.of(new Mix("the alarms of several rules", ""))
+                .filter(_ -> hasCondition(rule)
+                        && inherited.nearestAlarms(rule).count() > 1
+                        && !inherited.separatesAlarms());
     }
 
     /** Returns a warning if an alarm inherits a {@code by}. No name tells a machine from a batch, whose values end. */
@@ -71,142 +157,46 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                                 + ". For one alarm that the next value clears, write 'combine: yes'"));
     }
 
-    /** Returns a warning if the rule mixes the groups of an earlier {@code by}, or the alarms of other rules. */
-    private Optional<MixingWarning> groupWarning() {
-        boolean aggregates = rule.isWindow() && !statefulFields(rule).isEmpty();
-        if (isCombined(rule) || !(aggregates || hasCondition(rule) || hasLimits(rule))) {
-            return Optional.empty();
+    /** Returns a warning if the rule's own {@code by} is too coarse. */
+    private Optional<MixingWarning> unfitByWarning() {
+        List<Microservice> sources = new Feeds(graph)
+                .into(rule).stream().map(Feed::source).distinct().toList();
+        // The units of two connectors may have the same name.
+        if (rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources)) {
+            return Optional.of(toWarning(new Mix(Feeds.MACHINES, MACHINE_FIELD)));
         }
-        List<Microservice> alarms =
-                hasCondition(rule) ? inherited.nearestAlarms(rule).toList() : List.of();
-        if (!rule.setting("by").isEmpty()) {
-            return alarms.stream()
-                    .filter(OriginSettings::hasLimits)
-                    .findFirst()
-                    .map(alarm -> mixes(
-                            "the alarms for different tags and limits from '" + alarm.name() + "'", "remove 'by'"));
-        }
-        List<String> fields = inherited.fields();
-        // A window behind an alarm counts its outputs, and hides none.
         return inherited
-                .groupingRules()
-                .filter(node -> !fields.contains(node.setting("by"))
-                        && !isSelectedOrigin(node.setting("by"))
-                        && !(rule.isWindow() && node.has(Trait.RAISES_ALARMS)))
+                .nearestAlarms(rule)
+                .filter(alarm -> hasCondition(rule) && hasLimits(alarm))
                 .findFirst()
-                .map(node -> mixes(
-                        "kanban with different values of '" + node.setting("by") + "', which the earlier rule '"
-                                + node.name() + "' keeps apart",
-                        "write by: " + node.setting("by")))
-                .or(() -> Optional.of(mixes("the alarms of several rules", "use a separate rule for each"))
-                        .filter(_ -> alarms.size() > 1 && !inherited.separatesAlarms()));
+                .map(alarm ->
+                        mixes("the alarms for different tags and limits from '" + alarm.name() + "'", "remove 'by'"));
     }
 
-    private boolean isSelectedOrigin(String field) {
-        return inherited.compared().all().contains(field)
-                && !inherited.compared().data().contains(field);
-    }
-
-    /** Returns a warning if a rule before an alarm drops a field by which the alarm would tell origins apart. */
-    private Optional<MixingWarning> dropWarning() {
+    /** Returns a warning if an earlier rule drops a field that this rule needs to tell things apart. */
+    private Optional<MixingWarning> dropWarning(Optional<Mix> mix) {
         List<String> needed = Stream.of(
-                        inherited.originFields(),
+                        mix.map(Mix::by).stream(),
+                        inherited.originFields().flatMap(field -> Stream.of(field, "machine")),
                         inherited.fields().stream(),
                         Stream.of("machine").filter(_ -> inherited.separatesOrigins() && graph.hasManyOrigins(rule)))
                 .flatMap(fields -> fields.map(PartialReadings::rootField))
                 .toList();
-        boolean isNamed = inherited.originFields().findAny().isPresent();
         return graph.upstream(rule, node -> !node.isWindow()).stream()
-                .filter(node -> settings(node).get("drop") instanceof List<?> dropped
-                        && (!Collections.disjoint(dropped, needed) || (isNamed && dropped.contains("machine"))))
+                .filter(node ->
+                        settings(node).get("drop") instanceof List<?> dropped && !Collections.disjoint(dropped, needed))
                 .findFirst()
                 .map(node -> mixes(
                         "kanban of several sources, because '" + node.name() + "' drops the fields that identify them",
-                        "drop those fields only after the alarm"));
+                        "drop those fields only after this rule"
+                                + mix.map(Mix::by)
+                                        .filter(by -> !by.isEmpty())
+                                        .map(by -> ", and write by: " + by)
+                                        .orElse("")));
     }
 
-    /** Returns the value of {@code by} that would keep the origins apart, or empty if the rule needs no change. */
-    private Optional<String> suggestGroupingField() {
-        List<Microservice> sources = graph.upstream(rule, MixingWarnings::passesAllOrigins).stream()
-                .filter(source -> source.has(Trait.SOURCE))
-                .toList();
-        if (!rule.setting("by").isEmpty() || isCombined(rule)) {
-            // Accept the user's choice, except for 'by: machine.unit' with several connectors, whose units may have the
-            // same name.
-            return Optional.of(LimitTable.MACHINE_FIELD)
-                    .filter(_ ->
-                            rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources));
-        }
-        // Maps each field that an upstream rule produces to that rule's 'by'.
-        Map<String, String> groupingByField = graph.groupingByField(rule);
-        boolean isAlarm = rule.has(Trait.RAISES_ALARMS);
-        List<Map<?, ?>> machineTags =
-                sources.stream().flatMap(OriginSettings::tagsByMachine).toList();
-        for (String field : statefulFields(rule)) {
-            long machinesWithField =
-                    machineTags.stream().filter(tags -> tags.containsKey(field)).count();
-            // Skip a field that an upstream rule has already merged (its 'by' is empty). An alarm also skips a field
-            // that an upstream rule has grouped.
-            if (groupingByField.get(field) instanceof String by && (isAlarm || by.isEmpty())) {
-                continue;
-            }
-            if (machinesWithField == 0 && sources.stream().anyMatch(MixingWarnings::hasUnclearTopics)) {
-                return Optional.of("mqtt.topic");
-            }
-            // Count the cameras and MQTT devices. For a window, all sources send the same fields, so they add up. Other
-            // rules may take each field from a different source, so only the largest source counts.
-            long deviceCount = sources.stream()
-                    .mapToLong(MixingWarnings::estimateDeviceCount)
-                    .reduce(0, rule.isWindow() ? Long::sum : Math::max);
-            // Cameras usually send the same fields. A triggered one is not a source, but an origin all the same.
-            if (countCameras(graph.upstream(rule, MixingWarnings::passesAllOrigins)) > 1) {
-                deviceCount += 2;
-            }
-            boolean shouldCountMachines = rule.isWindow() || mayShareTags(sources);
-            // Mixing needs more than one origin. Count the machines that list the field or, if none does, all origins
-            // that might send it. An alarm is exempt, because it separates machines by itself.
-            if (!isAlarm
-                    && (machinesWithField > 0
-                                    ? machinesWithField
-                                    : deviceCount + (shouldCountMachines ? machineTags.size() : 0))
-                            > 1) {
-                return Optional.of(LimitTable.MACHINE_FIELD);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Returns whether a service passes on all its origins, instead of merging them or selecting one. */
-    private static boolean passesAllOrigins(Microservice service) {
-        return !(service.isWindow() && service.setting("by").isEmpty())
-                && !SELECTS_ORIGIN
-                        .matcher(service.setting("where") + " " + service.setting("key"))
-                        .find();
-    }
-
-    /**
-     * Estimates the number of cameras or MQTT devices behind a source. A topic level such as {@code {device}} counts as
-     * 2, for "many".
-     */
-    private static long estimateDeviceCount(Microservice source) {
-        boolean hasDeviceLevel = topicFilters(source)
-                .flatMap(TopicLevel::placeholdersOf)
-                .anyMatch(level -> level.role() == Role.DEVICE || level.role() == Role.UNKNOWN);
-        return hasDeviceLevel ? 2 : isKind(source, "mqtt") ? 1 : countCameras(List.of(source));
-    }
-
-    /**
-     * Returns whether the source's MQTT topics could stand for either different devices or different tags. This is the
-     * case if a topic filter has a wildcard, or if two filters have the same last level. It is also the case if the
-     * last level is a placeholder whose name suggests neither a device nor a tag.
-     */
-    private static boolean hasUnclearTopics(Microservice source) {
-        Set<String> lastLevels = new HashSet<>();
-        return topicFilters(source)
-                .anyMatch(levels -> levels.contains("+")
-                        || levels.contains("#")
-                        || !lastLevels.add(levels.getLast())
-                        || TopicLevel.placeholdersOf(levels).anyMatch(level -> level.role() == Role.UNKNOWN));
+    private MixingWarning toWarning(Mix mix) {
+        return mixes(mix.things, mix.by.isEmpty() ? "use a separate rule for each" : "write by: " + mix.by);
     }
 
     private MixingWarning mixes(String mixed, String hint) {

@@ -45,7 +45,6 @@ class PipelinePropertyTest {
             for (int alarm : pipeline.alarms()) {
                 // The warning for 'by' on a name that two readers share needs the file's folder, so it is missing here.
                 boolean isExempt = pipeline.usesUpTo(alarm, "combine")
-                        || pipeline.usesUpTo(alarm, "silence")
                         || (pipeline.source == Source.HALLS && pipeline.usesUpTo(alarm, "by"));
                 for (int step = 0; step < STEPS && !isExempt && !pipeline.isWarnedUpTo(alarm); step++) {
                     assertThat(together.activeAt(alarm, step))
