@@ -11,7 +11,7 @@ microservices:
       offline: [{name: away}, {name: history}]
       online: [{name: away}]
   limits:                              # a row without a machine holds for all of them
-    readyMade: {alarm: {limits: limits.csv}}
+    readyMade: {alarm: {by: machine.name, limits: limits.csv}}
     nextService: &journal {default: [{name: journal}], seen: [{name: journal}]}
   away:
     readyMade: {alarm: {by: machine.name, when: $exists(machine.offline), text: "{machine.name} does not answer"}}
