@@ -9,15 +9,18 @@ import static io.aion.services.OriginSettings.settings;
 import static io.aion.services.OriginSettings.statefulFields;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.ComparedPaths;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.jsonata.FieldsRead;
 import io.aion.services.Feed.Kind;
+import io.aion.services.Feed.Values;
 import io.aion.services.SourceGraph.MixingWarning;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +35,11 @@ import java.util.stream.Stream;
 record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inherited) {
 
     /** Things that share a state, and the {@code by} that keeps them apart, which is empty if no field does. */
-    private record Mix(String things, String by) {}
+    private record Mix(String things, String by) {
+
+        static final Mix MACHINES = new Mix("the readings of several machines", MACHINE_FIELD);
+        static final Mix TOPICS = new Mix("the readings of several topics", Feeds.TOPIC_FIELD);
+    }
 
     Optional<MixingWarning> first() {
         if (isCombined(rule)) {
@@ -44,12 +51,14 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
         List<Feed> feeds = new Feeds(graph).into(rule);
         Map<String, String> groupings = graph.groupingByField(rule);
         // An earlier rule that has merged a field gets the warning itself.
-        Optional<Mix> mix = (isSilence() ? List.of("") : statefulFields(rule))
-                .stream()
-                        .filter(field -> !"".equals(groupings.get(field)))
-                        .flatMap(field -> mixesOf(feedsWith(field, feeds)))
-                        // A topic also tells its devices apart.
-                        .min(Comparator.comparing(found -> !found.by.equals(Feeds.TOPIC_FIELD)));
+        List<String> fields = isSilence() ? List.of("") : statefulFields(rule);
+        Optional<Mix> mix = fields.stream()
+                .filter(field -> !"".equals(groupings.get(field)))
+                .map(field -> feedsWith(field, feeds))
+                .distinct()
+                .flatMap(some -> Stream.concat(some.stream().flatMap(this::mixesWithin), mixBetween(some).stream()))
+                // A topic also tells its devices apart.
+                .min(Comparator.comparing(found -> !found.equals(Mix.TOPICS)));
         return dropWarning(mix)
                 .or(() -> mix.or(this::mixedAlarms).map(this::toWarning))
                 .or(this::inheritanceWarning);
@@ -66,58 +75,62 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .toList();
     }
 
-    private Stream<Mix> mixesOf(List<Feed> feeds) {
-        Stream<Mix> within = feeds.stream()
-                .flatMap(feed -> feed.variety().entrySet().stream()
-                        .flatMap(entry -> mixWithin(feed, entry.getKey(), entry.getValue()).stream()));
-        Stream<Mix> between = feeds.stream()
-                .filter(feed -> !(feed.isMachine() && inherited.separatesOrigins()))
-                .flatMap(feed -> feeds.stream()
-                        .filter(other -> (other.source() != feed.source() || other.number() != feed.number())
-                                && sharesState(feed, other))
-                        .limit(1))
-                .limit(1)
-                .map(_ -> mixBetween(feeds));
-        return Stream.concat(within, between);
+    private Stream<Mix> mixesWithin(Feed feed) {
+        return feed.variety().entrySet().stream()
+                .filter(entry -> isMixed(feed, entry.getKey(), entry.getValue()))
+                .map(entry -> switch (entry.getValue()) {
+                    case DEVICES -> Mix.MACHINES;
+                    case TOPICS, TAGS -> Mix.TOPICS;
+                    case GROUPS ->
+                        new Mix(
+                                "kanban with different values of '%s', which the earlier rule '%s' keeps apart"
+                                        .formatted(entry.getKey(), feed.source().name()),
+                                entry.getKey());
+                });
     }
 
-    /** Returns the mix of one feed's values of a field, unless the rule keeps them apart or reads them as data. */
-    private Optional<Mix> mixWithin(Feed feed, String field, String things) {
-        boolean isLevel = List.of(Feeds.MACHINES, Feeds.TOPICS, Feeds.TAGS).contains(things);
-        boolean isMachine = things.equals(Feeds.MACHINES) || (!isLevel && feed.isMachine());
-        boolean isCompared = inherited.compared().all().contains(field);
-        boolean isData = inherited.compared().data().contains(field);
-        boolean isHarmless = (isMachine && inherited.separatesOrigins())
-                || inherited.fields().contains(field)
-                || (isLevel ? isData && !field.equals(Feeds.TOPIC_FIELD) : isCompared && !isData)
-                || (things.equals(Feeds.TAGS) && (isSilence() || !takesSameFieldsFromAll()));
-        return Optional.of(new Mix(things, !isLevel ? field : isMachine ? MACHINE_FIELD : Feeds.TOPIC_FIELD))
-                .filter(_ -> !isHarmless);
+    /** Returns false if the rule keeps the values of this field apart, or if its condition reads them as data. */
+    private boolean isMixed(Feed feed, String field, Values values) {
+        ComparedPaths compared = inherited.compared();
+        boolean isData = compared.data().contains(field);
+        return switch (values) {
+            case DEVICES -> !isData && !inherited.separatesOrigins();
+            case TOPICS -> !isData || field.equals(Feeds.TOPIC_FIELD);
+            case TAGS -> !isSilence() && takesSameFieldsFromAll();
+            case GROUPS ->
+                !(feed.isMachine() && inherited.separatesOrigins())
+                        && !inherited.fields().contains(field)
+                        && (isData || !compared.all().contains(field));
+        };
     }
 
-    private boolean sharesState(Feed first, Feed second) {
-        boolean isNamed = Stream.of(first, second).anyMatch(feed -> feed.isMachine() || feed.kind() == Kind.WINDOW)
-                || (hasLimits(rule) && first.source() != second.source());
-        return !(isNamed && inherited.separatesOrigins())
-                && !inherited.separatesAlarms()
-                && (first.resembles(second) || (first.isCertain() && second.isCertain() && takesSameFieldsFromAll()));
+    private Optional<Mix> mixBetween(List<Feed> feeds) {
+        boolean separatesOrigins = inherited.separatesOrigins();
+        boolean takesSameFields = takesSameFieldsFromAll();
+        BiPredicate<Feed, Feed> shareState = (first, second) -> !first.isSameAs(second)
+                && !(separatesOrigins && hasLimits(rule) && !first.source().equals(second.source()))
+                && (first.resembles(second) || (takesSameFields && first.isCertain() && second.isCertain()));
+        List<Feed> candidates = feeds.stream()
+                .filter(feed -> !(separatesOrigins && (feed.isMachine() || feed.kind() == Kind.WINDOW)))
+                .toList();
+        List<Feed> mixed = candidates.stream()
+                .filter(feed -> candidates.stream().anyMatch(other -> shareState.test(feed, other)))
+                .toList();
+        return mixed.isEmpty() || inherited.separatesAlarms() ? Optional.empty() : Optional.of(describe(mixed));
     }
 
     /** The {@code by} must suit all feeds, because a kanban without that field goes to the dead-letter queue. */
-    private static Mix mixBetween(List<Feed> feeds) {
+    private static Mix describe(List<Feed> feeds) {
         if (feeds.stream().allMatch(Feed::isMachine)) {
-            return new Mix(Feeds.MACHINES, MACHINE_FIELD);
+            return Mix.MACHINES;
         }
+        String names = feeds.stream()
+                .map(feed -> "'" + feed.source().name() + "'")
+                .distinct()
+                .collect(Collectors.joining(" and "));
         return feeds.stream().allMatch(feed -> OriginSettings.isKind(feed.source(), "mqtt"))
-                ? new Mix(Feeds.TOPICS, Feeds.TOPIC_FIELD)
-                : new Mix(
-                        "the kanban of "
-                                + feeds.stream()
-                                        .map(feed -> "'" + feed.source().name() + "'")
-                                        .distinct()
-                                        .limit(3)
-                                        .collect(Collectors.joining(" and ")),
-                        "");
+                ? Mix.TOPICS
+                : new Mix("the kanban of " + names, "");
     }
 
     /** Returns false if different senders may play different parts, as in a join, a list of limits or a reset. */
@@ -163,7 +176,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .into(rule).stream().map(Feed::source).distinct().toList();
         // The units of two connectors may have the same name.
         if (rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources)) {
-            return Optional.of(toWarning(new Mix(Feeds.MACHINES, MACHINE_FIELD)));
+            return Optional.of(toWarning(Mix.MACHINES));
         }
         return inherited
                 .nearestAlarms(rule)
@@ -196,7 +209,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
     }
 
     private MixingWarning toWarning(Mix mix) {
-        return mixes(mix.things, mix.by.isEmpty() ? "use a separate rule for each" : "write by: " + mix.by);
+        return mixes(mix.things, mix.by.isEmpty() ? "use a separate rule for each, or set 'by' to a field in which they differ" : "write by: " + mix.by);
     }
 
     private MixingWarning mixes(String mixed, String hint) {

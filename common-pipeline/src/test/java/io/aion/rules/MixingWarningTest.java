@@ -91,6 +91,15 @@ class MixingWarningTest {
     }
 
     @Test
+    void aKeySeparatesMachinesUntilItsRoutesMeetAgain() {
+        String router = from(MACHINES, "compute: {key: machine.name}");
+        String oneRoute = router.replace("default: [{name: a}]", "p1: [{name: a}]");
+
+        assertWarns(oneRoute, "");
+        assertWarns(oneRoute.replace("p1: [", "p2: [{name: a}], p1: ["), "by: machine.name", SILENCE, WINDOW, KEEP);
+    }
+
+    @Test
     void severalTopicsNeedABy() {
         for (String filters : List.of("fridges/+", "fridges/#", "fridges/{fridge}", "f1/values f2/values")) {
             assertWarns(from(mqtt(filters)), "by: mqtt.topic", SILENCE, WINDOW, KEEP, WHEN, LIMITS);
