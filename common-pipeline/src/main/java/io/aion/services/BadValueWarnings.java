@@ -7,6 +7,7 @@ import static io.aion.services.OriginSettings.objectSetting;
 
 import io.aion.catalog.Trait;
 import io.aion.rules.PartialReadings;
+import io.aion.rules.jsonata.FieldsRead;
 import io.aion.rules.jsonata.NullTests;
 import java.util.Collection;
 import java.util.Collections;
@@ -53,22 +54,39 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
                 readers.stream().flatMap(OriginSettings::tagsByMachine).anyMatch(Map::isEmpty);
         // A program may compute the alarm's fields from any tag.
         List<Microservice> rules = graph.upstream(alarm, node -> node.isRule() && !node.has(Trait.RAISES_ALARMS));
-        return (rule.setting(setting).isEmpty() || !rules.contains(rule)
-                        ? List.<String>of()
-                        : NullTests.rejectedIfNull(rule.setting(setting)))
-                .stream()
-                        .filter(path -> inputsOf(path, rules).stream()
-                                .anyMatch(field -> tags.contains(field) || (hasTagFile && mayBeTag(field, rules))))
-                        .filter(path -> watchesOtherTags(alarm, inputsOf(path, rules), rules))
-                        .map(path -> Fault.warning(
-                                rule.line(),
-                                "'%s' of '%s' stops the whole reading while '%s' has no valid value, so '%s' misses the alarms of other tags"
-                                        .formatted(setting, rule.name(), path, alarm.name()),
-                                setting.equals("key")
-                                        ? "test for null first, as in: " + path + " = null ? 'default' : ..."
-                                        : "'set' needs no filter for null. Remove the filter, let a null pass with '"
+        String filter = rule.setting(setting);
+        if (filter.isEmpty() || !rules.contains(rule)) {
+            return Stream.of();
+        }
+        List<String> rejected = NullTests.rejectedIfNull(filter);
+        Stream<String> replaced = setting.equals("where") ? replacedIfNull(filter, rules) : Stream.of();
+        return Stream.concat(rejected.stream(), replaced)
+                .filter(path -> inputsOf(path, rules).stream()
+                        .anyMatch(field -> tags.contains(field) || (hasTagFile && mayBeTag(field, rules))))
+                .filter(path -> watchesOtherTags(alarm, inputsOf(path, rules), rules))
+                .map(path -> Fault.warning(
+                        rule.line(),
+                        "'%s' of '%s' stops the whole reading while '%s' has no valid value, so '%s' misses the alarms of other tags"
+                                .formatted(setting, rule.name(), path, alarm.name()),
+                        setting.equals("key")
+                                ? "test for null first, as in: " + path + " = null ? 'default' : ..."
+                                : rejected.contains(path)
+                                        ? "'set' needs no filter for null. Remove the filter, let a null pass with '"
                                                 + path
-                                                + " = null or ...', or send the readings to the alarm directly"));
+                                                + " = null or ...', or send the readings to the alarm directly"
+                                        : "'set' replaces the null with a value that the filter may reject. Test the tag itself for null"));
+    }
+
+    /** Returns the compared paths in which {@code set} replaces a null, so that the filter's own test never sees it. */
+    private static Stream<String> replacedIfNull(String filter, List<Microservice> rules) {
+        return FieldsRead.comparedPaths(filter).stream().sorted().filter(path -> {
+            Set<String> inputs = inputsOf(path, rules);
+            return fieldsReadBy(filter).stream().filter(inputs::contains).count() == 1
+                    && rules.stream()
+                            .flatMap(rule -> objectSetting(rule, "set").entrySet().stream())
+                            .anyMatch(entry -> inputs.contains(entry.getKey().toString())
+                                    && entry.getValue().toString().matches("(?s).*=\\s*null\\b.*"));
+        });
     }
 
     private static boolean mayBeTag(String field, List<Microservice> rules) {

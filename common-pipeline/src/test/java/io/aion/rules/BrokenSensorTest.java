@@ -192,6 +192,17 @@ class BrokenSensorTest {
     }
 
     @Test
+    void checkWarnsOfAFilterThatMayRejectTheReplacementForANull() {
+        String senders = service("press", PRESS, "g")
+                + service("g", "compute: {set: {bar: 'raw != null ? raw : 0'}}", "f")
+                + service("f", "compute: {where: bar = null or bar > 0}", "a");
+
+        assertThat(warnings("when: heat > 80", senders)).contains("of 'f'", "the tag itself");
+        assertThat(warnings("when: heat > 80", senders.replace("bar = null", "raw = null")))
+                .isEqualTo("[]");
+    }
+
+    @Test
     void checkWarnsOfEmptyWindowsBehindAFilterUntilTheOutageIsReported() {
         String window = service("w", WINDOW, "a");
         String filtered = service("f", "compute: {where: $exists(raw)}", "w") + window;
