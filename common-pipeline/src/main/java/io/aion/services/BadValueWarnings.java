@@ -64,17 +64,18 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
                 .filter(path -> inputsOf(path, rules).stream()
                         .anyMatch(field -> tags.contains(field) || (hasTagFile && mayBeTag(field, rules))))
                 .filter(path -> watchesOtherTags(alarm, inputsOf(path, rules), rules))
-                .map(path -> Fault.warning(
-                        rule.line(),
-                        "'%s' of '%s' stops the whole reading while '%s' has no valid value, so '%s' misses the alarms of other tags"
-                                .formatted(setting, rule.name(), path, alarm.name()),
-                        setting.equals("key")
-                                ? "test for null first, as in: " + path + " = null ? 'default' : ..."
-                                : rejected.contains(path)
-                                        ? "'set' needs no filter for null. Remove the filter, let a null pass with '"
-                                                + path
-                                                + " = null or ...', or send the readings to the alarm directly"
-                                        : "'set' replaces the null with a value that the filter may reject. Test the tag itself for null"));
+                .map(
+                        path -> Fault.warning(
+                                rule.line(),
+                                "'%s' of '%s' stops the whole reading while '%s' has no valid value, so '%s' misses the alarms of other tags"
+                                        .formatted(setting, rule.name(), path, alarm.name()),
+                                setting.equals("key")
+                                        ? "test for null first, as in: " + path + " = null ? 'default' : ..."
+                                        : rejected.contains(path)
+                                                ? "'set' needs no filter for null. Remove the filter, let a null pass with '"
+                                                        + path
+                                                        + " = null or ...', or send the readings to the alarm directly"
+                                                : "'set' replaces the null with a value that the filter may reject. Test the tag itself for null"));
     }
 
     /** Returns the compared paths in which {@code set} replaces a null, so that the filter's own test never sees it. */

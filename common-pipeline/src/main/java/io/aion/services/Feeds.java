@@ -26,7 +26,8 @@ final class Feeds {
 
     static final String TOPIC_FIELD = "mqtt.topic";
 
-    private static final List<String> MACHINE_FIELDS = List.of(MACHINE_FIELD, "machine.unit", "machine.source", "camera");
+    private static final List<String> MACHINE_FIELDS =
+            List.of(MACHINE_FIELD, "machine.unit", "machine.source", "camera");
 
     private final SourceGraph graph;
     private final Map<String, List<Feed>> outputsByName = new HashMap<>();
@@ -41,8 +42,10 @@ final class Feeds {
             sender.nextService().forEach((key, targets) -> {
                 if (targets.stream().anyMatch(next -> next.name().equals(service.name()))) {
                     List<Feed> outputs = outOf(sender);
-                    boolean isRouted = areSeveral(outputs) && selectsOrigin(sender.isRule() ? sender.setting("key") : "");
-                    feeds.addAll(isRouted ? single(sender, key, outputs.getFirst().kind(), Map.of()) : outputs);
+                    boolean isRouted =
+                            areSeveral(outputs) && selectsOrigin(sender.isRule() ? sender.setting("key") : "");
+                    feeds.addAll(
+                            isRouted ? single(sender, key, outputs.getFirst().kind(), Map.of()) : outputs);
                 }
             });
         }
@@ -61,7 +64,9 @@ final class Feeds {
                             ? startingAt(node)
                             : node.isRule()
                                     ? throughRule(node, inputs)
-                                    : inputs.stream().map(feed -> pass(node, feed, inputs.size())).toList());
+                                    : inputs.stream()
+                                            .map(feed -> pass(node, feed, inputs.size()))
+                                            .toList());
         }
         return outputsByName.getOrDefault(node.name(), List.of());
     }
@@ -71,7 +76,8 @@ final class Feeds {
         // Two machines are enough for "several". Only units can differ in their tags.
         OriginSettings.tagsByMachine(source)
                 .limit(OriginSettings.hasSetting(source, "units") ? Long.MAX_VALUE : 2)
-                .forEach(tags -> feeds.add(new Feed(source, "#" + feeds.size(), Kind.MACHINE, tags.keySet(), Map.of(), true)));
+                .forEach(tags ->
+                        feeds.add(new Feed(source, "#" + feeds.size(), Kind.MACHINE, tags.keySet(), Map.of(), true)));
         OriginSettings.topicFilters(source).forEach(levels -> feeds.add(ofTopics(source, levels)));
         for (int i = 0; i < OriginSettings.countCameras(List.of(source)); i++) {
             feeds.add(new Feed(source, "#" + i, Kind.CAMERA, Set.of(), Map.of(), true));
@@ -85,7 +91,9 @@ final class Feeds {
                 .filter(level -> level.role() != Role.CONTEXT)
                 .forEach(level -> variety.put(
                         TopicLevel.PATH_PREFIX + level.value(),
-                        level.role() == Role.DEVICE ? Values.DEVICES : level.role() == Role.TAG ? Values.TAGS : Values.TOPICS));
+                        level.role() == Role.DEVICE
+                                ? Values.DEVICES
+                                : level.role() == Role.TAG ? Values.TAGS : Values.TOPICS));
         if (levels.contains("+") || levels.contains("#")) {
             variety.put(TOPIC_FIELD, Values.TOPICS);
         }
@@ -101,7 +109,8 @@ final class Feeds {
         if (!by.isEmpty() && !(isOneMachine && MACHINE_FIELDS.contains(by))) {
             return single(rule, "", MACHINE_FIELDS.contains(by) ? Kind.MACHINE : mergedKind, Map.of(by, Values.GROUPS));
         }
-        boolean mergesAlarms = rule.has(Trait.RAISES_ALARMS) && !hasLimits(rule) && (isCombined(rule) || !hasCondition(rule));
+        boolean mergesAlarms =
+                rule.has(Trait.RAISES_ALARMS) && !hasLimits(rule) && (isCombined(rule) || !hasCondition(rule));
         if ((rule.isWindow() && !isOneMachine) || (mergesAlarms && areSeveral(inputs))) {
             return single(rule, "", mergedKind, Map.of());
         }
@@ -114,7 +123,8 @@ final class Feeds {
     private static Feed pass(Microservice node, Feed feed, int inputCount) {
         boolean mayFilter = !node.isRule() || !(node.setting("where") + node.setting("key")).isEmpty();
         Map<String, Values> variety = new TreeMap<>(feed.variety());
-        variety.keySet().removeIf(field -> selects(node.setting("where"), field) || selects(node.setting("key"), field));
+        variety.keySet()
+                .removeIf(field -> selects(node.setting("where"), field) || selects(node.setting("key"), field));
         if (mayFilter || !objectSetting(node, "keep").isEmpty()) {
             variety.values().removeIf(Values.TAGS::equals);
         }

@@ -209,7 +209,11 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
     }
 
     private MixingWarning toWarning(Mix mix) {
-        return mixes(mix.things, mix.by.isEmpty() ? "use a separate rule for each, or set 'by' to a field in which they differ" : "write by: " + mix.by);
+        return mixes(
+                mix.things,
+                mix.by.isEmpty()
+                        ? "use a separate rule for each, or set 'by' to a field in which they differ"
+                        : "write by: " + mix.by);
     }
 
     private MixingWarning mixes(String mixed, String hint) {

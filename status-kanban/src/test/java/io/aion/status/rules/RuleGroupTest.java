@@ -79,7 +79,7 @@ class RuleGroupTest extends HostedRules {
                     """);
 
             await().atMost(SOON).until(() -> watch.current().containsKey("high"));
-            assertThat(watch.current().get("high").checkedCount()).isZero();
+            assertThat(watch.current().values()).allMatch(coverage -> coverage.checkedCount() == 0);
             assertThat(watch.warnings()).containsOnlyKeys("first").asString().contains("bar of p1");
 
             put(wires, "first", 1, Map.of("raw", 1, "machine", Map.of("name", "p1", "faults", Map.of())));
