@@ -61,6 +61,7 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
         List<String> rejected = NullTests.rejectedIfNull(filter);
         Stream<String> replaced = setting.equals("where") ? replacedIfNull(filter, rules) : Stream.of();
         return Stream.concat(rejected.stream(), replaced)
+                .filter(path -> !passesNullInput(filter, path, rules))
                 .filter(path -> inputsOf(path, rules).stream()
                         .anyMatch(field -> tags.contains(field) || (hasTagFile && mayBeTag(field, rules))))
                 .filter(path -> watchesOtherTags(alarm, inputsOf(path, rules), rules))
@@ -82,12 +83,18 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
     private static Stream<String> replacedIfNull(String filter, List<Microservice> rules) {
         return FieldsRead.comparedPaths(filter).stream().sorted().filter(path -> {
             Set<String> inputs = inputsOf(path, rules);
-            return fieldsReadBy(filter).stream().filter(inputs::contains).count() == 1
-                    && rules.stream()
-                            .flatMap(rule -> objectSetting(rule, "set").entrySet().stream())
-                            .anyMatch(entry -> inputs.contains(entry.getKey().toString())
-                                    && entry.getValue().toString().matches("(?s).*=\\s*null\\b.*"));
+            return rules.stream()
+                    .flatMap(rule -> objectSetting(rule, "set").entrySet().stream())
+                    .anyMatch(entry -> inputs.contains(entry.getKey().toString())
+                            && entry.getValue().toString().matches("(?s).*=\\s*null\\b.*"));
         });
+    }
+
+    /** Returns whether the filter begins as {@code raw = null or bar > 0} does, where only {@code raw} gives {@code bar}. */
+    private static boolean passesNullInput(String filter, String path, List<Microservice> rules) {
+        Set<String> inputs = inputsOf(path, rules);
+        inputs.remove(PartialReadings.rootField(path));
+        return inputs.size() == 1 && filter.startsWith(inputs.iterator().next() + " = null or ");
     }
 
     private static boolean mayBeTag(String field, List<Microservice> rules) {
