@@ -90,7 +90,7 @@
           <groupId>org.springframework.cloud</groupId>
           <artifactId>spring-cloud-context</artifactId>
         </exclusion>
-        <!-- Java's HTTP client does. -->
+        <!-- common-kubernetes chooses the HTTP client. -->
         <exclusion>
           <groupId>com.squareup.okhttp3</groupId>
           <artifactId>*</artifactId>

@@ -5,10 +5,17 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import java.time.Duration;
 
 /** Holds the Kubernetes client of this process and the namespace in which it works. */
 public final class KubernetesAccess implements AutoCloseable {
+
+    /**
+     * A connection or watch is closed if a ping gets no answer before the next one is due. An API server that has lost
+     * its power is thus replaced within 6 s, before a Lease can expire.
+     */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(3);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -28,7 +35,12 @@ public final class KubernetesAccess implements AutoCloseable {
      * @throws IllegalStateException if the namespace is neither given nor detectable
      */
     public static KubernetesAccess open(String namespace, Duration requestTimeout, Duration reconnectDelay) {
-        Config detectedConfig = Config.autoConfigure(null);
+        return open(Config.autoConfigure(null), namespace, requestTimeout, reconnectDelay);
+    }
+
+    /** Creates the client as {@link #open(String, Duration, Duration)} does, for a given cluster. */
+    public static KubernetesAccess open(
+            Config detectedConfig, String namespace, Duration requestTimeout, Duration reconnectDelay) {
         String effectiveNamespace = namespace.isEmpty() ? detectedConfig.getNamespace() : namespace;
         if (effectiveNamespace == null || effectiveNamespace.isEmpty()) {
             throw new IllegalStateException(
@@ -40,12 +52,17 @@ public final class KubernetesAccess implements AutoCloseable {
         Config config = new ConfigBuilder(detectedConfig)
                 .withConnectionTimeout(timeoutMillis)
                 .withRequestTimeout(timeoutMillis)
+                .withWebsocketPingInterval(PING_INTERVAL.toMillis())
                 // Callers retry failed requests themselves, so that they know the outcome of each attempt.
                 .withRequestRetryBackoffLimit(0)
                 .withWatchReconnectInterval(Math.toIntExact(reconnectDelay.toMillis()))
                 .build();
         return new KubernetesAccess(
-                new KubernetesClientBuilder().withConfig(config).build(), effectiveNamespace);
+                new KubernetesClientBuilder()
+                        .withHttpClientFactory(new OkHttpClientFactory())
+                        .withConfig(config)
+                        .build(),
+                effectiveNamespace);
     }
 
     /** Returns the namespace in which AION runs. */
