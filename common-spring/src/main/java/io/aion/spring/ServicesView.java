@@ -42,6 +42,7 @@ public final class ServicesView {
 
     private final Path servicesFile;
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
+    private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
     private Path loadedPath;
     private FileTime lastModified = NEVER_READ;
     private volatile ServicesFile current = ServicesFile.empty();
@@ -64,12 +65,20 @@ public final class ServicesView {
         return current;
     }
 
-    /** Returns the last valid file, and reloads it first if the last check is too old, for example after a stall. */
+    /**
+     * Returns the last valid file, and reloads it first if the last check is too old, for example after this process was
+     * paused. Waits only once, for 5 s, while the storage {@linkplain #isStalled is stalled}.
+     */
     public ServicesFile current(Duration maxAge) {
         if (System.nanoTime() - lastCheckNanos > maxAge.toNanos()) {
-            reload();
+            storage.run(this::reload);
         }
         return current;
+    }
+
+    /** Returns whether a reload by {@link #current(Duration)} is overdue, because the storage does not answer. */
+    public boolean isStalled() {
+        return storage.isStalled();
     }
 
     /**

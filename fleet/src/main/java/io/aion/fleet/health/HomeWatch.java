@@ -8,6 +8,7 @@ import io.aion.spring.Notices;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.ReadOnlyDisk;
 import io.aion.spring.RoutesFile;
+import io.aion.spring.StallGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects the health alerts that come from {@code AION_HOME} rather than from a service: flash wear, a read-only disk,
- * overdue routes, and notices. A notice is a file in which a script or service leaves a message for the operator.
+ * Detects the health alerts that come from {@code AION_HOME} rather than from a service: flash wear, a stalled or read-only
+ * disk, overdue routes, and notices. A notice is a file in which a script or service leaves a message for the operator.
  */
 public final class HomeWatch {
 
@@ -33,8 +34,13 @@ public final class HomeWatch {
     /** How long the notice of a one-time event is shown. */
     private static final long EVENT_RETENTION_MS = Duration.ofHours(1).toMillis();
 
+    private static final DeviceTrouble STALLED = PipelineTrouble.UNKNOWN
+            .createAlert("AION_HOME", "its storage is stalled, so AION can't read or write files")
+            .withCause("", "Check the disk, or the server of the volume.");
+
     private final Path folder;
 
+    private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
     private final Notices notices;
     private final RoutesFile routes;
     private final Supplier<ServicesFile> servicesFile;
@@ -66,7 +72,7 @@ public final class HomeWatch {
             return;
         }
         sampledAtMs = nowMs;
-        List<Notices.Notice> currentNotices = notices.readAll();
+        List<Notices.Notice> currentNotices = storage.call(notices::readAll).orElse(List.of());
         firstSeenAtMs.keySet().retainAll(currentNotices);
         for (Notices.Notice notice : currentNotices) {
             if (toTrouble(notice).kind().isEvent()
@@ -93,6 +99,20 @@ public final class HomeWatch {
      * status.
      */
     public synchronized List<DeviceTrouble> troubles(HealthFacts.Board board) {
+        List<DeviceTrouble> alerts =
+                new ArrayList<>(storage.call(this::readAlerts).orElse(List.of(STALLED)));
+        if (disk.filter(BlockDevice::isFlashCard).isPresent()
+                && writeHistory.exceedsLimit()
+                && writeHistory.bytesPerDay() instanceof Long bytesPerDay) {
+            alerts.add(PipelineTrouble.WEAR.createAlert(
+                    "",
+                    Math.round(bytesPerDay / 1e9) + " GB a day are written to "
+                            + disk.get().name() + ". " + WearAdvice.of(servicesFile.get(), board)));
+        }
+        return alerts;
+    }
+
+    private List<DeviceTrouble> readAlerts() {
         List<DeviceTrouble> alerts = new ArrayList<>();
         notices.readAll().forEach(notice -> alerts.add(toTrouble(notice)));
         routes.read()
@@ -101,14 +121,6 @@ public final class HomeWatch {
         String readOnlyProblem = ReadOnlyDisk.findProblem(folder);
         if (!readOnlyProblem.isEmpty()) {
             alerts.add(PipelineTrouble.READ_ONLY.createAlert("", readOnlyProblem));
-        }
-        if (disk.filter(BlockDevice::isFlashCard).isPresent()
-                && writeHistory.exceedsLimit()
-                && writeHistory.bytesPerDay() instanceof Long bytesPerDay) {
-            alerts.add(PipelineTrouble.WEAR.createAlert(
-                    "",
-                    Math.round(bytesPerDay / 1e9) + " GB a day are written to "
-                            + disk.get().name() + ". " + WearAdvice.of(servicesFile.get(), board)));
         }
         return alerts;
     }

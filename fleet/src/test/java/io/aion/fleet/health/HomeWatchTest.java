@@ -1,6 +1,7 @@
 package io.aion.fleet.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -63,6 +64,23 @@ class HomeWatchTest {
 
         new RoutesFile(home).write(Map.of(), Map.of());
         assertThat(watch.troubles(BOARD)).isEmpty();
+    }
+
+    @Test
+    void reportsAStalledStorageUntilItAnswers() throws Exception {
+        AionHome home = new AionHome(folder);
+        HomeWatch watch = new HomeWatch(home, () -> FILE, Optional.empty());
+        // Reading a named pipe blocks until somebody writes to it.
+        Path pipe = Files.createDirectories(home.config()).resolve(".routes.json");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+
+        assertThat(watch.troubles(BOARD)).singleElement().matches(alert -> alert.reportsUnresponsive("AION_HOME"));
+
+        try (var _ = Files.newOutputStream(pipe)) {
+            Files.delete(pipe);
+        }
+        await().until(() -> watch.troubles(BOARD).isEmpty());
     }
 
     @Test

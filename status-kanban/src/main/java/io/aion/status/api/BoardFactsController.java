@@ -3,6 +3,7 @@ package io.aion.status.api;
 import static java.util.Objects.requireNonNullElse;
 
 import io.aion.spring.HealthFacts;
+import io.aion.spring.ServicesView;
 import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.rules.CoverageWatch;
@@ -28,8 +29,15 @@ public final class BoardFactsController {
     private final RuleHost rules;
     private final StaticStore staticStore;
     private final CoverageWatch coverageWatch;
+    private final ServicesView services;
 
-    public BoardFactsController(LiveBoard board, RuleHost rules, StaticStore staticStore, CoverageWatch coverageWatch) {
+    public BoardFactsController(
+            LiveBoard board,
+            RuleHost rules,
+            StaticStore staticStore,
+            CoverageWatch coverageWatch,
+            ServicesView services) {
+        this.services = services;
         this.coverageWatch = coverageWatch;
         this.board = board;
         this.rules = rules;
@@ -46,6 +54,11 @@ public final class BoardFactsController {
                 .noneMatch(trouble -> trouble.cause() == RuleTrouble.Cause.NO_STATE);
         Map<String, String> warnings = new TreeMap<>(coverageWatch.warnings());
         warnings.putAll(board.slowedCameras());
+        if (services.isStalled()) {
+            warnings.put(
+                    "AION_HOME",
+                    "its storage does not answer status-kanban. The rules continue with the services.yml and limits that they have. Check the disk, or the server of the volume");
+        }
         return new HealthFacts.Board(
                 state.services().stream().map(BoardFactsController::toTraffic).toList(),
                 state.cycles().stream()

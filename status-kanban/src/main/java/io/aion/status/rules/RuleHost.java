@@ -97,11 +97,9 @@ public final class RuleHost implements AutoCloseable {
     private final Map<Instance, Long> troubleSinceNanos = new HashMap<>();
     private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
     private final Map<List<RuleDefinition>, RuleGroup> groups = new ConcurrentHashMap<>();
-    /**
-     * A dedicated thread, because stopping a rule can take seconds and must not delay other listeners of services.yml.
-     */
+    /** Stopping a rule or reading a file can take long. That must delay no other listener, and no virtual thread. */
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("rules").factory());
+            Thread.ofPlatform().daemon().name("rules").factory());
 
     private @Nullable GroupContext context;
     /** The rules of the current services.yml, even while their groups are being replaced. */
@@ -362,9 +360,10 @@ public final class RuleHost implements AutoCloseable {
                             .anyMatch(rule -> rule.upstream().contains(sender)
                                     && rule.createRule().keepsState()),
                     // Tests whether this process owns the rules, and the groups still match services.yml.
+                    // While its storage is stalled, the rules continue with the file that they have.
                     () -> isOwner.getAsBoolean()
-                            && services.current(MAX_FILE_AGE) == groupedFile
-                            && routes.isFresh(MAX_FILE_AGE),
+                            && ((services.current(MAX_FILE_AGE) == groupedFile && routes.isFresh(MAX_FILE_AGE))
+                                    || services.isStalled()),
                     clock);
         }
         return context;

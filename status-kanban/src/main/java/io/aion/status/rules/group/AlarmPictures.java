@@ -5,11 +5,13 @@ import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
 import io.aion.rules.RuleOutput;
 import io.aion.rules.Step;
+import io.aion.spring.StallGuard;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,11 +40,15 @@ final class AlarmPictures {
     /** The maximum bytes of pictures in memory, enough for dozens of cameras with pending alarms. */
     private static final long MAX_BYTES = 8 << 20;
 
+    /** How long an alarm waits for its picture. Syncing a file can take seconds on an SD card. */
+    private static final Duration STORAGE_TIMEOUT = Duration.ofSeconds(15);
+
     private record Picture(String path, byte[] jpeg) {}
 
     private final RuleDefinition rule;
     private final Payloads payloads;
     private final Path dataDir;
+    private final StallGuard storage = new StallGuard(STORAGE_TIMEOUT);
     /**
      * The pictures of pending alarms, by state entry. They are copied because a frame is freed long before the alarm's
      * delay ends.
@@ -81,7 +87,8 @@ final class AlarmPictures {
             step.written().forEach((name, entry) -> {
                 if (entry.value().get("metadata") instanceof Map<?, ?> storedMetadata
                         && path.equals(storedMetadata.get(PATH_FIELD))
-                        && Files.notExists(dataDir.resolve(path))) {
+                        && storage.call(() -> Files.notExists(dataDir.resolve(path)))
+                                .orElse(false)) {
                     readPicture(received, path).ifPresent(picture -> pendingPictures.putLast(name, picture));
                 }
             });
@@ -107,13 +114,13 @@ final class AlarmPictures {
                 .or(() -> received != null && path.equals(picturePath(received))
                         ? readPicture(received, path)
                         : Optional.empty())
-                .ifPresent(picture -> write(file, picture.jpeg()));
+                .ifPresent(picture -> storage.run(() -> write(file, picture.jpeg())));
         // Forget the picture. Otherwise a later output could write it again after a user has erased the file.
         pendingPictures.values().removeIf(picture -> picture.path().equals(path));
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>(output.metadata());
         metadata.remove(PATH_FIELD);
         List<String> files = new ArrayList<>(output.kanban().fileList());
-        if (file.toFile().length() > 0) {
+        if (storage.call(() -> file.toFile().length() > 0).orElse(false)) {
             files.add(file.toString());
         }
         return new RuleOutput(
@@ -149,7 +156,8 @@ final class AlarmPictures {
 
     private Optional<Picture> readPicture(Kanban kanban, String path) {
         try {
-            byte[] bytes = payloads.read(kanban, payloadName(kanban));
+            byte[] bytes = storage.call(() -> payloads.read(kanban, payloadName(kanban)))
+                    .orElseThrow(() -> new IllegalStateException("the storage of AION_HOME is stalled"));
             // Every JPEG file starts with the bytes FF D8.
             boolean isJpeg = bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xD8;
             return isJpeg ? Optional.of(new Picture(path, bytes)) : Optional.empty();

@@ -6,6 +6,7 @@ import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.rules.RuleOutput;
 import io.aion.rules.Step;
+import io.aion.spring.StallGuard;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ final class RulePayloads implements AutoCloseable {
     private final RuleDefinition definition;
     private final Payloads payloads;
     private final @Nullable AlarmPictures pictures;
+    private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
     private final List<PayloadReference> payloadsToFree = new ArrayList<>();
 
     RulePayloads(RuleDefinition definition, GroupContext context) {
@@ -59,7 +61,8 @@ final class RulePayloads implements AutoCloseable {
     void addFreeTask(List<Runnable> tasks) {
         if (!payloadsToFree.isEmpty()) {
             List<PayloadReference> references = List.copyOf(payloadsToFree);
-            tasks.add(() -> payloads.free(references));
+            // A payload that is not freed during a stall expires later.
+            tasks.add(() -> storage.run(() -> payloads.free(references)));
             payloadsToFree.clear();
         }
     }
