@@ -68,6 +68,11 @@ public record DeviceTrouble(
         return new DeviceTrouble(code, name, subject, text, reason, at, since, cure, cause, figures);
     }
 
+    /** Returns a copy with an empty reason. */
+    public DeviceTrouble withoutReason() {
+        return new DeviceTrouble(code, worker, subject, text, "", at, since, cure, cause, figures);
+    }
+
     /** Returns a copy with the start time, in ISO 8601. For an event, this also sets {@code at}. */
     public DeviceTrouble withStart(String time) {
         String eventTime = kind().isEvent() ? time : "";

@@ -136,7 +136,9 @@ final class ClusterReporter implements AutoCloseable {
                         alerts.stream()
                                 .filter(alert -> alert.reportsUnresponsive("send-anything"))
                                 .toList(),
-                        elapsedMillis);
+                        elapsedMillis,
+                        // This alert quotes no microservice.
+                        false);
             }
             reportRevisions();
             eventPlanner.update(alerts, elapsedMillis, eventWriter);

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,14 @@ public record Person(String key, String hash, int length, List<String> fields) {
 
     /** The maximum length of an ID. */
     public static final int MAX_LENGTH = 256;
+
+    /** The field in which a health alert quotes a microservice's error. */
+    public static final String HEALTH_ALERT_REASON = "trouble.reason";
+
+    /** The field in which each output of an alarm repeats values of the kanban that raised it. */
+    public static final String ALARM_TEXT = "alarm.text";
+
+    private static final Set<String> TEXT_FIELDS = Set.of(HEALTH_ALERT_REASON, ALARM_TEXT);
 
     private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|[\"\\\\/bfnrt])");
 
@@ -119,15 +128,20 @@ public record Person(String key, String hash, int length, List<String> fields) {
     /** Searches data for this person's ID. Not thread-safe. */
     public final class Search {
 
+        private final List<String> textFields =
+                fields.stream().filter(TEXT_FIELDS::contains).toList();
         private final Mac mac = mac(key);
         private final byte[] expectedHash = hash.getBytes(StandardCharsets.US_ASCII);
 
         /**
          * Returns whether one of the fields equals the ID. In a list, any element may match. A number matches by its
-         * value, so 4711.0 is the ID {@code 4711} or {@code 004711}.
+         * value, so 4711.0 is the ID {@code 4711} or {@code 004711}. {@link #HEALTH_ALERT_REASON} and
+         * {@link #ALARM_TEXT} are sentences, which match if they contain the ID as a whole word.
          */
         public boolean isFoundIn(Map<String, ?> metadata) {
-            return anyFieldMatches(metadata, fields, value -> spellings(value).anyMatch(this::isId));
+            return anyFieldMatches(metadata, fields, value -> spellings(value).anyMatch(this::isId))
+                    || anyFieldMatches(
+                            metadata, textFields, value -> matchesRawOrUnescaped(value.toString(), this::isFoundIn));
         }
 
         /**

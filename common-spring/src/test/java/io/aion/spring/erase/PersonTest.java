@@ -31,6 +31,19 @@ class PersonTest {
     }
 
     @Test
+    void findsItAsAWordOnlyInTheListedTextsOfAion() {
+        Person.Search search = search("4711", "badge", Person.HEALTH_ALERT_REASON);
+
+        assertThat(search.isFoundIn(Map.of("trouble", Map.of("reason", "400: unknown badge 4711"))))
+                .isTrue();
+        assertThat(search.isFoundIn(Map.of("trouble", Map.of("reason", "400: unknown badge 47110"))))
+                .isFalse();
+        assertThat(search.isFoundIn(Map.of("badge", "guest of 4711"))).isFalse();
+        assertThat(search.isFoundIn(Map.of("alarm", Map.of("text", "press 4711 is hot"))))
+                .isFalse();
+    }
+
+    @Test
     void aLongerWordIsAnotherOne() {
         assertThat(search("4711").isFoundIn("id=4711;")).isTrue();
         assertThat(search("4711").isFoundIn("id=47110 14711 4711a")).isFalse();

@@ -210,7 +210,7 @@ public final class Eraser implements AutoCloseable {
         ServicesFile services = servicesView.current();
         // Select only data from before the request. If the clock was set back, such data may be dated in the future.
         ErasureCriteria criteria = erasure.cappedAt(requestTimes.requestTime(erasure))
-                .toCriteria(personKey.readOrCreate(), formerServices.personFields(services), dryRun)
+                .toCriteria(personKey.readOrCreate(), formerServices.searchedFields(services), dryRun)
                 .includingFuture(clock.instant());
         ErasureAttempt attempt = new ErasureAttempt(
                 client, fileEraser, dataPaths, notices, erasure, isNew ? criteria.ofAnyDate() : criteria);

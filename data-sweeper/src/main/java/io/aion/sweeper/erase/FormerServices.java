@@ -1,9 +1,11 @@
 package io.aion.sweeper.erase;
 
+import io.aion.catalog.Trait;
 import io.aion.services.Microservice;
 import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
+import io.aion.spring.erase.Person;
 import io.aion.time.TrustedClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -132,6 +134,24 @@ final class FormerServices {
                         removedServices(read(), services).flatMap(settings -> settings.metadata().stream()))
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Returns the {@link #personFields}, and AION's own texts that may quote them. The texts of alarms count only if
+     * one has a placeholder for such a field. Otherwise the ID 7 would erase each alarm about "press 7".
+     */
+    List<String> searchedFields(ServicesFile services) {
+        List<String> fields = personFields(services);
+        boolean isQuotedByAlarm = services.microservices().values().stream()
+                .filter(service -> service.has(Trait.RAISES_ALARMS))
+                .anyMatch(alarm ->
+                        fields.stream().anyMatch(field -> alarm.setting("text").contains("{" + field)));
+        List<String> texts = isQuotedByAlarm
+                ? List.of(Person.HEALTH_ALERT_REASON, Person.ALARM_TEXT)
+                : List.of(Person.HEALTH_ALERT_REASON);
+        return fields.isEmpty()
+                ? fields
+                : Stream.concat(fields.stream(), texts.stream()).toList();
     }
 
     /**

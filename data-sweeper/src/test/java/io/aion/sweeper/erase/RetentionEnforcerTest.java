@@ -100,6 +100,7 @@ class RetentionEnforcerTest {
         new FormerServices(note).update(before, start);
         FormerServices former = new FormerServices(note);
         assertThat(former.personFields(after)).containsExactly("worker", "person.id");
+        assertThat(former.searchedFields(after)).containsExactly("worker", "person.id", "trouble.reason");
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
         former.forgetIfExpired("old", start.plusSeconds(3_599));
         assertThat(former.update(after, start)).as("its kanban may be younger").containsOnlyKeys("new", "old");

@@ -56,9 +56,18 @@ public final class AlertNotifications {
      * Sends the due notifications.
      *
      * @param nowMs milliseconds since startup
+     * @param hasPersonalData whether a reason may quote a person's ID. AION then neither stores nor repeats reasons,
+     *     because that ID may be erased meanwhile
      * @return the reason why a notification could not be sent, or an empty string
      */
-    public String sendDue(String service, List<DeviceTrouble> alerts, long nowMs) {
+    public String sendDue(String service, List<DeviceTrouble> alerts, long nowMs, boolean hasPersonalData) {
+        List<TroubleNotification> stored = openAlerts.raisedNotifications();
+        if (hasPersonalData) {
+            openAlerts.forgetReasons();
+        }
+        if (!stored.equals(openAlerts.raisedNotifications())) {
+            save();
+        }
         // Send nothing while the local RabbitMQ blocks publishers. RabbitMQ would buffer every attempt, and later
         // deliver them all as duplicates.
         boolean isRabbitMqBlocked =
@@ -76,6 +85,9 @@ public final class AlertNotifications {
                 return "a health alert can't be sent to " + service + ": " + e.getMessage();
             }
             openAlerts.markSent(notification);
+            if (hasPersonalData) {
+                openAlerts.forgetReasons();
+            }
             save();
         }
         return "";

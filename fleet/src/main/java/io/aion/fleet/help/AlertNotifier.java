@@ -118,7 +118,9 @@ public final class AlertNotifier implements AutoCloseable {
                         currentHealth.troubles().stream()
                                 .filter(alert -> !route.isAffectedBy(alert))
                                 .toList(),
-                        now);
+                        now,
+                        services.microservices().values().stream()
+                                .anyMatch(service -> service.personalData().isPresent()));
         // Send the heartbeat only while the device is healthy, so that the external monitor notices a problem.
         // trouble() is the worst alert that affects the pipeline, whereas troubles() lists all alerts.
         if (sendFailure.isEmpty()

@@ -144,6 +144,16 @@ final class OpenTroubles {
         }
     }
 
+    /**
+     * Drops the reasons that may quote a microservice. An alert that is still present and unsent gets its current reason
+     * in the next {@link #update}.
+     */
+    void forgetReasons() {
+        openAlerts.values().stream()
+                .filter(entry -> !entry.trouble.subject().isEmpty())
+                .forEach(entry -> entry.trouble = entry.trouble.withoutReason());
+    }
+
     /** Returns the alerts that were sent and not yet cleared. */
     List<TroubleNotification> raisedNotifications() {
         return openAlerts.values().stream()
@@ -155,7 +165,10 @@ final class OpenTroubles {
     private void track(DeviceTrouble trouble, long now, Instant wallClockTime) {
         if (openAlerts.get(keyOf(trouble)) instanceof TrackedTrouble entry) {
             // Several alerts can have the same key. They arrive most severe first, so keep the first of each update.
-            if (entry.phase == AlertPhase.SEEN && entry.lastSeenAt < now) {
+            boolean isReplaceable = entry.phase == AlertPhase.SEEN
+                    || (entry.phase == AlertPhase.DUE
+                            && entry.trouble.identity().equals(trouble.identity()));
+            if (isReplaceable && entry.lastSeenAt < now) {
                 entry.trouble = trouble;
             }
             entry.lastSeenAt = now;

@@ -29,6 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 class AlertNotifierTest {
 
+    private static final String PERSONAL = "desk: {always: yes, personalData: {metadata: [badge]}}, ";
+
     @TempDir
     Path folder;
 
@@ -72,11 +74,47 @@ class AlertNotifierTest {
         assertThat(caller.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
     }
 
+    @Test
+    void withPersonalDataAReasonIsNeitherStoredNorRepeated() throws IOException {
+        Notices notices = new Notices(new AionHome(folder));
+        notices.write("dead.erp", "unknown badge B-4711");
+        startAndRun(5, PERSONAL);
+        assertThat(folder.resolve("devices/help.json"))
+                .content()
+                .contains("erp")
+                .doesNotContain("B-4711");
+
+        notices.remove("dead.erp");
+        startAndRun(5, PERSONAL);
+
+        assertThat(sent).extracting(one -> one.toString().contains("B-4711")).containsExactly(true, false);
+    }
+
+    @Test
+    void aStoredReasonStaysUntilTheFileHasPersonalData() throws IOException {
+        new Notices(new AionHome(folder)).write("dead.erp", "unknown badge B-4711");
+        startAndRun(5);
+        assertThat(folder.resolve("devices/help.json")).content().contains("B-4711");
+
+        startAndRun(1, PERSONAL);
+
+        assertThat(folder.resolve("devices/help.json"))
+                .content()
+                .contains("erp")
+                .doesNotContain("B-4711");
+        assertThat(sent).hasSize(1);
+    }
+
     private AlertNotifier startAndRun(int minutes) {
-        ServicesFile file = ServicesParser.parse("""
+        return startAndRun(minutes, "");
+    }
+
+    private AlertNotifier startAndRun(int minutes, String otherServices) {
+        ServicesFile file = ServicesParser.parse(
+                        """
                 trouble: {to: mail, heartbeat: "${secret:ping}"}
-                microservices: {mail: {always: yes}}
-                """.getBytes(StandardCharsets.UTF_8), "services.yml")
+                microservices: {%smail: {always: yes}}
+                """.formatted(otherServices).getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
         AionHome home = new AionHome(folder);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends a marked ID through each kind of rule, erases it, and searches the whole device for it. */
+/** Sends a marked ID through each kind of rule and into a health alert, erases it, and searches the whole device for it. */
 @OnRabbitMq
 @Tag("more")
 class ErasureSearchTest {
@@ -32,12 +32,15 @@ class ErasureSearchTest {
     private static final String ID = "B-4711-marked";
 
     private static final String SERVICES = """
+            trouble: {to: on-call}
             microservices:
+              on-call: {readyMade: {compute: {where: $exists(trouble)}}}
+              erp: {readyMade: {compute: {set: {number: "$error('unknown badge ' & badge)"}}}}
               gate:
                 readyMade: {compute: {where: $exists(badge)}}
                 personalData: {metadata: [badge]}
                 nextService:
-                  default: [{name: kept}, {name: copied}, {name: brief}, {name: daily}, {name: hot}, {name: lone}]
+                  default: [{name: kept}, {name: copied}, {name: brief}, {name: daily}, {name: hot}, {name: lone}, {name: erp}]
               kept: {readyMade: {compute: {keep: {badge: null}}}}
               copied: {readyMade: {compute: {keep: {last: null}, set: {last: badge}}}}
               brief: {readyMade: {window: {every: 1s, fields: {badge: [first, list]}}}}
@@ -66,6 +69,8 @@ class ErasureSearchTest {
             return redis.status_reply(table.concat(found, ' '))
             """;
 
+    private static final String ALARM_HISTORY = "/api/kanban/alarms?rules=hot,lone,on-call&fields=alarm,badge,trouble";
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
@@ -85,13 +90,23 @@ class ErasureSearchTest {
                     "/api/kanban?service=hot",
                     "/api/kanban?service=lone",
                     "/api/board/kept/kept",
-                    "/api/logs")) {
+                    "/api/logs",
+                    ALARM_HISTORY,
+                    // The health alert about the dead kanban of erp quotes the ID.
+                    "/api/kanban?service=on-call")) {
                 await(path).atMost(LIMIT).until(() -> device.ask(path).body().contains(ID));
             }
             await().atMost(LIMIT).until(() -> searchRedis(device).contains("daily"));
+            // Another person's kanban clears the alarm. That output still has the text of the raised alarm.
+            device.change("POST", "/api/services/hot/1/kanban", "{\"metadata\":{\"bar\":20,\"badge\":\"other\"}}");
+            await().atMost(LIMIT)
+                    .until(() -> device.ask("/api/kanban?service=hot").body().contains("cleared"));
 
             device.aionctl().run("erase", "person", ID, "--yes").exits(0);
 
+            await().atMost(LIMIT)
+                    .until(() ->
+                            device.ask("/api/kanban?service=on-call").body().contains("cleared"));
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(search(device))
@@ -107,7 +122,8 @@ class ErasureSearchTest {
 
     private static Set<String> search(Device device) throws IOException {
         Set<String> places = new TreeSet<>();
-        List<String> services = List.of("gate", "kept", "copied", "brief", "daily", "hot", "lone", "printer");
+        List<String> services =
+                List.of("gate", "kept", "copied", "brief", "daily", "hot", "lone", "printer", "erp", "on-call");
         device.get("/api/openapi.json").path("paths").forEachEntry((template, calls) -> {
             // A stream of events never ends, and has only what happens after the call.
             if (calls.has("get") && !template.endsWith("/events")) {
@@ -122,6 +138,9 @@ class ErasureSearchTest {
                         .forEach(places::add);
             }
         });
+        if (device.ask(ALARM_HISTORY).body().contains(ID)) {
+            places.add(ALARM_HISTORY);
+        }
         for (String key : searchRedis(device).split(" ", -1)) {
             places.add("Redis: "
                     + services.stream().filter(key::contains).findFirst().orElse(key));
