@@ -122,7 +122,9 @@ test_k8s_spreads_two_services_and_leaves_the_servers_to_the_user() {
   images_as_built
   refused k8s render master --host edge --with "cluster tls"
   has "$output" "you bring the servers"
-  rendered_with master --host edge "cluster restricted quota"
+  rendered_with master --host edge "cluster restricted quota backup"
+  lacks "$(objects CronJob)" affinity
+  same "$(grep -c 'mountPath: /etc/aion-ca$' "$manifest")" "$(grep -c '^kind: Deployment$' "$manifest")"
   lacks "$(cat "$manifest")" hostPath
   lacks "$(cat "$manifest")" mongodb://
   same "$(objects StatefulSet)" ""
@@ -131,6 +133,29 @@ test_k8s_spreads_two_services_and_leaves_the_servers_to_the_user() {
   has "$(objects Service)" 'aion.io/runs-rules: "yes"'
   has "$(objects ClusterRole)" leases
   same "$(objects RoleBinding | grep -c 'namespace: prj$')" 6
+}
+
+# A pod waits forever if the pod that it must run beside is missing from the manifest.
+test_k8s_renders_each_pair_of_components() {
+  has_kubectl || return 0
+  images_as_built
+  local all first second wanted
+  read -ra all <<<"$(load_render && components)"
+  for first in "${all[@]}"; do
+    for second in "${all[@]}"; do
+      [[ $first < $second ]] || continue
+      (
+        # A pair that is refused with a reason is fine.
+        (with="$first $second" overlay=master && load_render && can_render) >/dev/null 2>&1 || exit 0
+        rendered_with master --host edge "$first $second" >/dev/null
+        echo "$first $second" >>"$own/rendered"
+        for wanted in $(grep -A 5 ' podAffinity:' "$manifest" | sed -n 's|.*app.kubernetes.io/name: ||p' | sort -u); do
+          has "$(objects Deployment && objects StatefulSet)" "app.kubernetes.io/name: $wanted"
+        done
+      ) || bad "WITH=\"$first $second\" gives a wrong manifest."
+    done
+  done
+  has "$(cat "$own/rendered")" "backup cluster"
 }
 
 test_k8s_applies_the_name_that_the_originals_workers_dial() {
@@ -334,17 +359,21 @@ test_system_test_fails_without_the_cluster_that_it_was_asked_for() {
 
 # rendered_with WHAT OPTION VALUE PARTS: in this shell, and without building images.
 rendered_with() {
-  local part
   export AION_GENERATED=$own/generated AION_IMAGES=$own/images
   command=render host='' namespace='' with=$4
   printf -v "${2#--}" %s "$3"
+  load_render
+  place "$1"
+  can_render
+  render 2>/dev/null
+}
+
+load_render() {
+  local part
   for part in place render cluster; do
     # shellcheck source=/dev/null
     . "$here/kubernetes/$part.sh"
   done
-  place "$1"
-  can_render
-  render 2>/dev/null
 }
 
 # compare NAME: k8s/golden has prj whole, and of every other one how it differs from prj in its namespace. The differences have no

@@ -26,6 +26,14 @@ patches:
     patch: '- {op: add, path: /rules/-, value: {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get]}}'
   # The servers are the user's.
   - path: mongodb.yaml
+  # Their CA, for ?cacertfile=/etc/aion-ca/ca.crt in the addresses.
+  - target: {kind: Deployment, labelSelector: app.kubernetes.io/component=service}
+    patch: |-
+      - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: aion-ca, mountPath: /etc/aion-ca, readOnly: true}}
+      - {op: add, path: /spec/template/spec/volumes/-, value: {name: aion-ca, secret: {secretName: aion-ca, optional: true}}}
+  # The backup has no pod of Redis to run beside, and every node has the claim.
+  - target: {kind: CronJob}
+    patch: '- {op: remove, path: /spec/jobTemplate/spec/template/spec/affinity}'
   - target: {kind: StatefulSet|Service, name: rabbitmq|redis-cluster|mongo}
     patch: '{$patch: delete, apiVersion: v1, kind: Any, metadata: {name: any}}'
   - target: {kind: NetworkPolicy|PodDisruptionBudget, name: aion-rabbitmq|aion-stores|aion-servers}

@@ -188,6 +188,33 @@ class BackupTest extends CommandTest {
     }
 
     @Test
+    void aPodReadsOnlyAionsKeysFromTheDatabaseInTheAddressOfASharedRedis() throws IOException {
+        try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
+            for (int database : List.of(0, 1, 3)) {
+                jedis.select(database);
+                jedis.set("payroll", "of another team");
+                jedis.hset("aion:{rules:prj}:sum-001", "database", "" + database);
+            }
+        }
+        variables.putAll(Map.of(
+                "AION_POD_NAMESPACE",
+                "prj",
+                "AION_REDIS_URL",
+                URI.create(redis.url()).resolve("/3").toString()));
+        var backup = typed(PASSPHRASE, "backup", other.toString());
+        variables.remove("AION_POD_NAMESPACE");
+
+        assertThat(backup.err()).contains("external Redis");
+        assertThat(restore(PASSPHRASE, Path.of(backup.out().strip())).code()).isZero();
+        inANewRedis("state/redis", jedis -> {
+            assertThat(jedis.keys("*")).isEmpty();
+            jedis.select(1);
+            assertThat(jedis.keys("*")).containsExactly("aion:{rules:default}:sum-001");
+            assertThat(jedis.hget("aion:{rules:default}:sum-001", "database")).isEqualTo("3");
+        });
+    }
+
+    @Test
     void aClusterGetsTheStatesUnderItsOwnNamespace() throws IOException {
         write("Data/rows_1/.state/journal", "sum");
         write("volumes/rabbitmq/queue", "kanban");
@@ -200,7 +227,11 @@ class BackupTest extends CommandTest {
                 jedis.set("key " + i, "");
             }
         }
-        variables.putAll(Map.of("AION_POD_NAMESPACE", "prj", "AION_REDIS_URL", redis.url()));
+        variables.putAll(Map.of(
+                "AION_POD_NAMESPACE",
+                "prj",
+                "AION_REDIS_URL",
+                URI.create(redis.url()).resolve("/1").toString()));
         String file = typed(PASSPHRASE, "backup", other.toString()).out().strip();
         Path cluster = other.resolve("edge");
         variables.putAll(Map.of("AION_POD_NAMESPACE", "edge", "AION_HOME", cluster.toString()));
@@ -221,7 +252,7 @@ class BackupTest extends CommandTest {
                 assertThat(jedis.hlen("aion:history:" + place.getKey())).isEqualTo(700);
                 assertThat(jedis.xlen("aion:{static:" + place.getKey() + "}:topic:注文"))
                         .isEqualTo(700);
-                assertThat(jedis.dbSize()).isEqualTo(703);
+                assertThat(jedis.dbSize()).isEqualTo(3);
             });
         }
     }

@@ -87,10 +87,10 @@ public final class BrokerTls {
             certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
         } catch (IOException e) {
             throw new IOException(
-                    "the cacertfile of RabbitMQ's address, " + file + ", can't be read: " + e.getMessage(), e);
+                    "the cacertfile of the server's address, " + file + ", can't be read: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
-            throw new IOException("the cacertfile of RabbitMQ's address, " + file + ", contains no certificate");
+            throw new IOException("the cacertfile of the server's address, " + file + ", contains no certificate");
         }
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

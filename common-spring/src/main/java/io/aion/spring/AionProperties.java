@@ -98,7 +98,8 @@ public record AionProperties(
      *
      * @param url {@code redis://user:password@host:6379/database}. Microservices use database 0 of this Redis, without
      *     a user. With Sentinel: {@code redis-sentinel://user:password@host1:26379,host2:26379/database#name}, and
-     *     microservices then have no cache
+     *     microservices then have no cache. {@code rediss} and {@code rediss-sentinel} use TLS, and take
+     *     {@code ?cacertfile=/path/ca.crt}
      */
     public record Redis(
             @DefaultValue("redis://localhost:6379") String url) {
@@ -131,7 +132,7 @@ public record AionProperties(
     /**
      * The address of MongoDB or a compatible server.
      *
-     * @param url {@code mongodb://user:password@host:27017/database}
+     * @param url {@code mongodb://user:password@host:27017/database}. {@code ?cacertfile=/path/ca.crt} turns on TLS with that CA
      */
     public record MongoDb(
             @DefaultValue("mongodb://localhost:27017/aion") String url) {

@@ -41,7 +41,8 @@ final class AddressVariables {
             variables.put("REDIS_HOST", redis.getHost() == null ? "localhost" : redis.getHost());
             variables.put("REDIS_PORT", Integer.toString(redis.getPort() < 0 ? 6379 : redis.getPort()));
         }
-        variables.put("MONGO_URL", aion.mongodb().url());
+        // MongoDB's drivers have their own name for the parameter, which also turns on TLS.
+        variables.put("MONGO_URL", aion.mongodb().url().replaceFirst("(?<=[?&])cacertfile=", "tlsCAFile="));
         return variables;
     }
 }

@@ -143,6 +143,16 @@ class AddressVariablesTest {
         assertThat(environment("watched", 1, "")).containsEntry("AION_SEND_MINOR", "true");
     }
 
+    @Test
+    void microservicesGetTheCaOfMongoDbUnderTheNameThatItsDriversKnow() {
+        AionProperties aion = new Binder(new MapConfigurationPropertySource(
+                        Map.of("aion.mongodb.url", "mongodb://db/log?w=1&cacertfile=/ca.crt")))
+                .bindOrCreate("aion", AionProperties.class);
+
+        assertThat(AddressVariables.of(aion, "", "", Map.of()))
+                .containsEntry("MONGO_URL", "mongodb://db/log?w=1&tlsCAFile=/ca.crt");
+    }
+
     private Map<String, String> environment(String name, int number, String collector) {
         Map<String, String> own =
                 Map.of("OTEL_TRACES_SAMPLER", "always_on", "OTEL_RESOURCE_ATTRIBUTES", "site=9", "MINE", "secret");

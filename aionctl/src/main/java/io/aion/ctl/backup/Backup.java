@@ -115,6 +115,9 @@ public final class Backup {
                 _ -> partNames.add(REDIS_PART),
                 () -> omissions.add(
                         "static (retained) kanban and rule state (back up your external Redis separately)"));
+        if (redisUrl.isPresent() && device.hasExternalRedis()) {
+            omissions.add("the keys that microservices have stored in your external Redis");
+        }
         logStoreUrl.ifPresentOrElse(
                 _ -> partNames.add(LOG_STORE_PART),
                 () -> omissions.add(

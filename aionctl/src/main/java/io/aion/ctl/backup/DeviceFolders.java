@@ -37,7 +37,13 @@ public record DeviceFolders(
     public static final String UNUSED_FILES_FOLDER = "restored-unused";
 
     /** The namespace and Redis address, from the pod's environment variables. */
-    public record Cluster(String namespace, URI redis) {}
+    public record Cluster(String namespace, URI redis) {
+
+        /** Returns whether Redis is the user's, instead of the Service in k8s/base. Others may use it too. */
+        boolean hasExternalRedis() {
+            return !"redis-cluster".equals(redis.getHost());
+        }
+    }
 
     private DeviceFolders(Path home, Path serversDir, Path servicesDir, Path settingsFile) {
         this(home, serversDir, servicesDir, settingsFile, Optional.empty());
@@ -134,13 +140,19 @@ public record DeviceFolders(
         return isUnused ? home.resolve(UNUSED_FILES_FOLDER, name) : root.resolve(segments[1]);
     }
 
-    /** Returns the address of {@code redis} or {@code mongodb}, or empty if AION does not run that server itself. */
+    /** Returns whether this is a pod whose Redis is the user's. */
+    boolean hasExternalRedis() {
+        return cluster.filter(Cluster::hasExternalRedis).isPresent();
+    }
+
+    /** Returns the address of {@code redis} or {@code mongodb}, or empty if a backup leaves that server to the user. */
     Optional<URI> ownServerUrl(String server) throws IOException {
         if (cluster.isPresent()) {
-            // AION never runs Sentinel itself.
+            // The export knows neither Sentinel nor a company's CA.
             return cluster.map(Cluster::redis)
                     .filter(url -> server.equals("redis")
-                            && !String.valueOf(url.getScheme()).endsWith("-sentinel"));
+                            && !String.valueOf(url.getScheme()).endsWith("-sentinel")
+                            && !String.valueOf(url.getQuery()).contains("cacertfile="));
         }
         String url = readProperty(serversDir.resolve("aion.properties"), "aion." + server + ".url");
         // The file "provider" records where each server comes from, with Redis under the key "servers". The value

@@ -48,8 +48,13 @@ final class RedisExport {
         try (Jedis jedis = connect(redisUrl, device.cluster().isPresent() ? POD_CONNECT_TIMEOUT : Duration.ZERO)) {
             RedisExport export = new RedisExport(
                     jedis, new RedisCommandWriter(buffered, device.namespace(), DeviceFolders.DEFAULT_NAMESPACE));
-            export.exportUserKeys();
-            export.exportAionKeys();
+            if (device.hasExternalRedis()) {
+                export.exportAionKeys("aion:");
+            } else {
+                export.exportUserKeys();
+                export.send("SELECT", "1");
+                export.exportAionKeys("");
+            }
         } catch (JedisException e) {
             throw new IOException(
                     "could not read the rule state and the static (retained) kanban from Redis. Is AION running? "
@@ -78,7 +83,8 @@ final class RedisExport {
      * cached data. {@code PTTL} returns -1 for a key without an expiry.
      */
     private void exportUserKeys() throws IOException {
-        selectDatabase("0");
+        send("SELECT", "0");
+        writer.writeCommand("SELECT", "0", List.of());
         scan(List.of("SCAN"), keys -> {
             for (String key : keys) {
                 if (!key.startsWith("aion:{") && (long) send("PTTL", key) == -1) {
@@ -88,12 +94,15 @@ final class RedisExport {
         });
     }
 
-    /** Exports database 1, which holds AION's own state. */
-    private void exportAionKeys() throws IOException {
-        selectDatabase("1");
+    /** Exports the selected database's keys with this prefix as database 1, where AION's own Redis has AION's state. */
+    private void exportAionKeys(String prefix) throws IOException {
+        writer.writeCommand("SELECT", "1", List.of());
         List<String> ruleKeys = new ArrayList<>();
         scan(List.of("SCAN"), keys -> {
             for (String key : keys) {
+                if (!key.startsWith(prefix)) {
+                    continue;
+                }
                 if (key.startsWith("aion:{rules:") && typeOf(key).equals("hash")) {
                     ruleKeys.add(key);
                 } else {
@@ -159,11 +168,6 @@ final class RedisExport {
         if (!values.isEmpty()) {
             writer.writeCommand(command, key, values);
         }
-    }
-
-    private void selectDatabase(String database) throws IOException {
-        send("SELECT", database);
-        writer.writeCommand("SELECT", database, List.of());
     }
 
     /** Repeats a SCAN-style command, and passes each page to the handler. The cursor 0 marks both start and end. */

@@ -3,6 +3,7 @@ package io.aion.spring.mongo;
 import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
 import io.aion.spring.AionProperties;
+import io.aion.spring.ServerCa;
 import java.util.List;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
@@ -21,7 +22,8 @@ public class StoreConfiguration {
     @Bean
     @ConditionalOnMissingBean
     MongoConnectionDetails storeAddress(AionProperties aion) {
-        ConnectionString url = new ConnectionString(aion.mongodb().url());
+        ConnectionString url =
+                new ConnectionString(ServerCa.withoutParameter(aion.mongodb().url()));
         return () -> url;
     }
 
@@ -30,6 +32,14 @@ public class StoreConfiguration {
         return client -> StoreDatabase.configure(
                         client, timeouts.stream().reduce(StoreTimeouts::max).orElseThrow())
                 .applicationName(environment.getProperty("spring.application.name"));
+    }
+
+    /** Turns on TLS if the address names a CA. The driver verifies the server's name. */
+    @Bean
+    MongoClientSettingsBuilderCustomizer storeTls(AionProperties aion) {
+        return client -> ServerCa.sslContext(aion.mongodb().url())
+                .ifPresent(context ->
+                        client.applyToSslSettings(tls -> tls.enabled(true).context(context)));
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package io.aion.status.cache;
 
 import io.aion.spring.AionProperties;
+import io.aion.spring.ServerCa;
 import java.net.URI;
 import java.time.Duration;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -27,12 +28,14 @@ public final class RedisConnections {
      * Creates a factory without starting it. Redis need not be reachable until the first command.
      *
      * @param url {@code redis://user:password@host:port/database}, or
-     *     {@code redis-sentinel://user:password@host:port,host:port/database#name}
+     *     {@code redis-sentinel://user:password@host:port,host:port/database#name}. {@link RedisTls} describes TLS
      * @param timeout the connect and read timeout
      */
     public static RedisConnectionFactory createFactory(String url, Duration timeout) {
+        RedisTls tls = new RedisTls(url);
         if (new AionProperties.Redis(url).usesSentinel()) {
-            return new SentinelConnectionFactory(url, clientConfiguration(url.startsWith("rediss"), timeout), timeout);
+            return new SentinelConnectionFactory(
+                    ServerCa.withoutParameter(url), clientConfiguration(tls, timeout), tls, timeout);
         }
         URI uri = URI.create(url);
         if (!JedisURIHelper.isValid(uri)) {
@@ -44,12 +47,10 @@ public final class RedisConnections {
         server.setPassword(JedisURIHelper.getPassword(uri));
         server.setDatabase(JedisURIHelper.getDBIndex(uri));
         return new JedisConnectionFactory(
-                server,
-                clientConfiguration(JedisURIHelper.isRedisSSLScheme(uri), timeout)
-                        .build());
+                server, clientConfiguration(tls, timeout).build());
     }
 
-    private static JedisClientConfigurationBuilder clientConfiguration(boolean usesTls, Duration timeout) {
+    private static JedisClientConfigurationBuilder clientConfiguration(RedisTls tls, Duration timeout) {
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         pool.setMaxTotal(MAX_CONNECTIONS);
         pool.setMaxIdle(2);
@@ -60,7 +61,7 @@ public final class RedisConnections {
                 .connectTimeout(timeout)
                 .readTimeout(timeout)
                 .customizeClientConfig(
-                        client -> client.ssl(usesTls).blockingSocketTimeoutMillis(BLOCKING_TIMEOUT_MILLIS))
+                        client -> tls.applyTo(client).blockingSocketTimeoutMillis(BLOCKING_TIMEOUT_MILLIS))
                 .usePooling()
                 .poolConfig(pool)
                 .and();

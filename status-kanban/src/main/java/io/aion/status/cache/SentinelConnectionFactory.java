@@ -42,7 +42,8 @@ public final class SentinelConnectionFactory implements RedisConnectionFactory, 
     private @Nullable JedisConnectionFactory started;
 
     /** Creates the factory without connecting. Throws {@link IllegalArgumentException} if the URL is invalid. */
-    SentinelConnectionFactory(String url, JedisClientConfigurationBuilder clientBuilder, Duration timeout) {
+    SentinelConnectionFactory(
+            String url, JedisClientConfigurationBuilder clientBuilder, RedisTls tls, Duration timeout) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("aion.redis.url is not a valid Sentinel address. Expected"
@@ -56,9 +57,8 @@ public final class SentinelConnectionFactory implements RedisConnectionFactory, 
         sentinels.setUsername(decode(parts.group("user")));
         sentinels.setPassword(decode(parts.group("password")));
         // Spring would give the Sentinels the timeout for blocking commands, which ends the subscription to failovers.
-        JedisClientConfig sentinelConfig = DefaultJedisClientConfig.builder()
+        JedisClientConfig sentinelConfig = tls.applyTo(DefaultJedisClientConfig.builder())
                 .password(decode(parts.group("sentinelPassword")))
-                .ssl(url.startsWith("rediss"))
                 .timeoutMillis((int) timeout.toMillis())
                 .build();
         client = clientBuilder

@@ -37,6 +37,9 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
     private static final String DATA_VOLUME = "aion-data";
     private static final String CONFIG_VOLUME = "aion-config";
 
+    /** The Secret with the CA of the user's servers. k8s/components/cluster mounts it in AION's own pods. */
+    private static final String CA_SECRET = "aion-ca";
+
     /** The built-in connectors that create files or folders beside services.yml. */
     private static final Set<String> WRITING_CONNECTORS = Set.of("sql", "folder");
 
@@ -101,6 +104,12 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
                     .withMountPath(PRELOAD_FOLDER)
                     .build());
         }
+        if (mountsCa()) {
+            mounts.add(new VolumeMountBuilder()
+                    .withName(CA_SECRET)
+                    .withMountPath("/etc/" + CA_SECRET)
+                    .build());
+        }
         return mounts;
     }
 
@@ -136,7 +145,21 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
                     .endDownwardAPI()
                     .build());
         }
+        if (mountsCa()) {
+            volumes.add(new VolumeBuilder()
+                    .withName(CA_SECRET)
+                    .withNewSecret()
+                    .withSecretName(CA_SECRET)
+                    .withOptional(true)
+                    .endSecret()
+                    .build());
+        }
         return volumes;
+    }
+
+    /** Returns whether the component {@code cluster} is in use, whose servers are the user's. */
+    private boolean mountsCa() {
+        return settings.movesReaders();
     }
 
     /**

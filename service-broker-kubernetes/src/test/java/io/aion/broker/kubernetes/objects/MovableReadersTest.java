@@ -52,6 +52,17 @@ class MovableReadersTest {
         assertThat(isMovable(pod(READER, false))).isFalse();
     }
 
+    @Test
+    void onlyPodsOfTheComponentMountTheOptionalCa() {
+        assertThat(pod("always: yes", true).getSpec().getVolumes())
+                .filteredOn(volume -> volume.getName().equals("aion-ca"))
+                .singleElement()
+                .matches(volume -> volume.getSecret().getOptional());
+        assertThat(pod(READER, true).getSpec().getContainers().getFirst().getVolumeMounts())
+                .anyMatch(mount -> mount.getMountPath().equals("/etc/aion-ca"));
+        assertThat(pod(READER, false).toString()).doesNotContain("aion-ca");
+    }
+
     private static PodTemplateSpec pod(String keys, boolean movesReaders) {
         PodSettings settings = new PodSettings(
                 "prj", "edge-1", "", "aion", movesReaders, false, "plant", "", "", "", 10, 300, Map.of());
