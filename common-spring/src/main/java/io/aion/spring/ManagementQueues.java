@@ -11,7 +11,10 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -83,6 +86,43 @@ public final class ManagementQueues {
                 .anyMatch(binding -> target.equals(new PublishTarget(
                         binding.path("source").asString(""),
                         binding.path("routing_key").asString(""))));
+    }
+
+    /**
+     * Returns RabbitMQ's nodes. Needs no more rights than the tag {@code management}.
+     *
+     * @param wasCluster whether to look for other nodes even if only one runs
+     */
+    public RabbitMqCluster readCluster(boolean wasCluster) throws IOException {
+        Set<String> running = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        for (JsonNode host : fetchJson("/vhosts?columns=name,cluster_state")) {
+            if (host.path("name").asString("").equals(ownVhost)) {
+                host.path("cluster_state")
+                        .forEachEntry(
+                                (node, state) -> (state.asString("").equals("running") ? running : others).add(node));
+            }
+        }
+        Map<String, Set<String>> membersByQueue = new HashMap<>();
+        if (wasCluster || running.size() + others.size() > 1) {
+            for (JsonNode queue : fetchJson("/queues/" + UriText.encode(ownVhost) + "?columns=name,members")) {
+                // A classic queue has no members, and a new queue may not list them yet.
+                Set<String> members = queue.path("members")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .collect(Collectors.toSet());
+                if (!members.isEmpty()) {
+                    membersByQueue.put(queue.path("name").asString(""), members);
+                    others.addAll(members);
+                }
+            }
+            // RabbitMQ logs each refused request, so ask for the user's tags first.
+            if (fetchJson("/whoami").path("tags").toString().matches(".*\\b(administrator|monitoring)\\b.*")) {
+                others.addAll(fetchJson("/nodes?columns=name").findValuesAsString("name"));
+            }
+        }
+        others.removeAll(running);
+        return new RabbitMqCluster(running, others, membersByQueue);
     }
 
     private JsonNode fetchJson(String path) throws IOException {

@@ -5,6 +5,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.KnownSecrets;
+import io.aion.spring.ManagementQueues;
 import io.aion.spring.MeterSource;
 import io.aion.spring.ServicesView;
 import io.aion.status.api.BoardController;
@@ -17,6 +18,7 @@ import io.aion.status.rules.RuleOwnership;
 import io.aion.status.watch.CyclePrecedence;
 import io.aion.status.watch.CycleWatch;
 import io.aion.status.watch.DepthWatch;
+import io.aion.status.watch.FailoverRiskWatch;
 import io.aion.status.watch.InstanceProcesses;
 import io.aion.status.watch.LiveBoard;
 import io.aion.status.watch.LogWatch;
@@ -128,6 +130,16 @@ class BoardConfiguration {
                 boardProperties.depthsEvery(),
                 boardProperties.countsEvery(),
                 boardProperties.maxQueues());
+    }
+
+    @Bean(initMethod = "start")
+    FailoverRiskWatch failoverRiskWatch(
+            AionProperties aion, BrokerAddress address, StringRedisTemplate redis, StatusKanbanProperties properties) {
+        return new FailoverRiskWatch(
+                new ManagementQueues(aion.rabbitmq().managementUrl(), address),
+                address,
+                redis,
+                properties.acceptedRisks());
     }
 
     @Bean(destroyMethod = "")

@@ -1,7 +1,9 @@
 package io.aion.status;
 
 import io.aion.spring.PropertyAssert;
+import io.aion.status.watch.FailoverRisk;
 import java.time.Duration;
+import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
@@ -20,6 +22,8 @@ import org.springframework.util.unit.DataSize;
  *     start RabbitMQ set this property
  * @param lease name of the Kubernetes Lease whose holder runs the rules. The component {@code cluster} sets this
  *     property. If empty, a file lock decides
+ * @param acceptedRisks the warnings about a failover that AION does not raise, because their cause is intended:
+ *     {@code queue-members}, {@code log-members}, {@code node-down}, {@code redis-persistence} or {@code redis-eviction}
  * @param grpc the gRPC server
  * @param gateway the delivery of kanban to and from gRPC clients
  * @param staticKanban the limits of static kanban, which are values retained under a topic
@@ -31,6 +35,7 @@ public record StatusKanbanProperties(
         @DefaultValue("") String storePidFile,
         @DefaultValue("") String rabbitmqPidFile,
         @DefaultValue("") String lease,
+        @DefaultValue Set<FailoverRisk> acceptedRisks,
         @DefaultValue Grpc grpc,
         @DefaultValue Gateway gateway,
         @DefaultValue StaticKanban staticKanban,

@@ -194,7 +194,9 @@ final class VirtualHostSetup {
         int tickSeconds = 0;
         for (JsonNode node : readNodes("enabled_plugins,disk_free_limit,mem_limit,net_ticktime")) {
             node.path("enabled_plugins").forEach(plugin -> plugins.add(plugin.asString("")));
-            memoryLimit = node.path("mem_limit").asLong(0);
+            // The recommended limit leaves a small device's memory to its microservices. A cluster has its own
+            // machines.
+            memoryLimit = isCluster ? 0 : node.path("mem_limit").asLong(0);
             diskFreeLimit = node.path("disk_free_limit").asLong(0);
             tickSeconds = Math.max(tickSeconds, node.path("net_ticktime").asInt(0));
         }

@@ -10,6 +10,7 @@ import io.aion.status.rules.CoverageWatch;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.rules.group.RuleTrouble;
 import io.aion.status.statics.StaticStore;
+import io.aion.status.watch.FailoverRiskWatch;
 import io.aion.status.watch.LiveBoard;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,13 +31,16 @@ public final class BoardFactsController {
     private final StaticStore staticStore;
     private final CoverageWatch coverageWatch;
     private final ServicesView services;
+    private final FailoverRiskWatch failoverRisks;
 
     public BoardFactsController(
             LiveBoard board,
             RuleHost rules,
             StaticStore staticStore,
             CoverageWatch coverageWatch,
-            ServicesView services) {
+            ServicesView services,
+            FailoverRiskWatch failoverRisks) {
+        this.failoverRisks = failoverRisks;
         this.services = services;
         this.coverageWatch = coverageWatch;
         this.board = board;
@@ -54,6 +58,7 @@ public final class BoardFactsController {
                 .noneMatch(trouble -> trouble.cause() == RuleTrouble.Cause.NO_STATE);
         Map<String, String> warnings = new TreeMap<>(coverageWatch.warnings());
         warnings.putAll(board.slowedCameras());
+        warnings.putAll(failoverRisks.warnings());
         if (services.isStalled()) {
             warnings.put(
                     "AION_HOME",
