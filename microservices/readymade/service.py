@@ -8,6 +8,7 @@ import asyncio
 import contextlib
 import itertools
 import logging
+import os
 import signal
 import sys
 import threading
@@ -22,6 +23,7 @@ from readymade.batch_sender import BatchSender
 from readymade.batches import Batch, BatchDispatcher
 from readymade.heartbeat import Heartbeat
 from readymade.periodic_frames import FrameSkipper
+from readymade.pod_guard import POD_VARIABLE, guard_pod
 from readymade.retry import MAX_PAUSE_SECONDS, Backoff
 
 # Time to wait for the source threads. AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close.
@@ -61,6 +63,8 @@ class Service:
         output = logging.StreamHandler(sys.stdout)
         output.setFormatter(aion.JsonLines(self.here.service, self.here.number))
         logging.basicConfig(level=logging.INFO, handlers=[output])
+        if pod := os.environ.get(POD_VARIABLE):
+            guard_pod(pod)
 
     def run(
         self, deliver: Callable[[aion.Work], None] | None = None, source: Callable[[], None] | None = None, max_pause: float = MAX_PAUSE_SECONDS

@@ -132,7 +132,7 @@ test_k8s_spreads_two_services_and_leaves_the_servers_to_the_user() {
   same "$(grep -c ' podAffinity:' "$manifest")" "$(grep -c 'replicas: 1$' "$manifest")"
   has "$(objects Service)" 'aion.io/runs-rules: "yes"'
   has "$(objects ClusterRole)" leases
-  same "$(objects RoleBinding | grep -c 'namespace: prj$')" 6
+  same "$(objects RoleBinding | grep -c 'namespace: prj$')" 8
 }
 
 # A pod waits forever if the pod that it must run beside is missing from the manifest.

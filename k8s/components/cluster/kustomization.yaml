@@ -2,7 +2,7 @@
 # volume-claim have made, so it comes after both.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources: [access.yaml]
+resources: [access.yaml, notifier.yaml]
 patches:
   - target: {kind: Deployment, name: aion-servicebroker|aion-statuskanban}
     patch: |-
@@ -18,7 +18,7 @@ patches:
   - path: status-kanban.yaml
   - target: {kind: Service, name: aion-statuskanban}
     patch: '- {op: add, path: /spec/selector/aion.io~1runs-rules, value: "yes"}'
-  # delete: the pod of a connector that only reads, on a silent node.
+  # delete: the pod of a connector that only reads or notifies, on a silent node.
   - target: {kind: Role, name: aion-servicebroker}
     patch: '- {op: add, path: /rules/-, value: {apiGroups: [""], resources: [pods], verbs: [delete]}}'
   # get: whether a node still renews its Lease.

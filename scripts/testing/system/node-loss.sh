@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# The component cluster, when the node worker fails. The servers and a PLC are pods of another namespace on the node master. Sourced by
-# scripts/system-test after git.sh.
+# The component cluster, when the node worker fails. The servers and a PLC are pods of another namespace on the node master, and the mail
+# server runs outside the cluster. Sourced by scripts/system-test after git.sh.
 
 alarm_limit=${AION_ALARM_LIMIT:-60}
+mail_port=18025
 
 the_plant_brings_its_servers() {
   local image password
@@ -42,7 +43,17 @@ Y
   quietly k create secret generic aion-rabbitmq --from-literal="url=amqp://aion:$password@$(plant):5672/prj" \
     --from-literal="management-url=http://aion:$password@$(plant):15672"
   quietly k create secret generic aion-redis --from-literal="url=redis://$(plant):6379/1"
+  # It ends with the test, which deletes the file.
+  PYTHONPATH=$project/examples/fridges/simulator python3 -uB -c 'import asyncio, os, sys, mail_server
+mail_server.ADDRESS, mail_server.PORT = sys.argv[1], int(sys.argv[2])
+async def serve():
+    await mail_server.start()
+    while os.path.exists(sys.argv[3]):
+        await asyncio.sleep(1)
+asyncio.run(serve())' "$(own_address)" "$mail_port" "$work/mails" >"$work/mails" 2>&1 &
 }
+# The address of this machine for pods. It also runs the API server.
+own_address() { k -n default get endpointslice kubernetes -o 'jsonpath={.endpoints[0].addresses[0]}'; }
 plant() { k -n plant get pod servers -o 'jsonpath={.status.podIP}'; }
 
 aion_starts_on_two_nodes() {
@@ -58,10 +69,11 @@ aion_starts_on_two_nodes() {
 # Kubernetes can't run microservices with _ in their names, so the test reads their three queues itself.
 numbered_readings_feed_a_total_and_an_alarm() {
   quietly ctl apply -f - <<Y
+trouble: {to: on-call}
 microservices:
   press:
     readyMade: {modbus: {host: $(plant), port: 5020, every: 200, read: {n: 40001 DINT}}}
-    nextService: {default: [{name: sum}, {name: odd}, {name: all_readings}], offline: []}
+    nextService: {default: [{name: sum}, {name: odd}, {name: rare}, {name: all_readings}], offline: []}
   valve:
     readyMade: {modbus: {host: $(plant), port: 5020, write: {speed: 40005 INT}}}
   sum:
@@ -70,24 +82,34 @@ microservices:
   odd:
     readyMade: {alarm: {when: n % 2 = 1}}
     nextService: {raised: [{name: all_alarms}], cleared: []}
+  rare:
+    readyMade: {alarm: {when: n % 10 = 0, text: Rare}}
+    nextService: {raised: [{name: on-call}], cleared: []}
+  on-call:
+    readyMade:
+      mail: {host: $(own_address), port: $mail_port, security: none, from: aion@example.com, to: [on-call@example.com],
+             subject: "{alarm.state}: {alarm.text} {n?}", text: "{trouble.reason?}"}
   all_readings: {always: yes}
   all_totals: {always: yes}
   all_alarms: {always: yes}
 Y
   soon alarm_follows 0
+  soon mail_follows 0
 }
 
-# The worst case: the node has both Leases, the connector that reads, and the one that writes.
+# The worst case: the node has both Leases, the health alerts, and the connectors that read, mail and write.
 the_worker_runs_everything() {
   local label
-  for label in aion.io/acts aion.io/runs-rules aion.io/service=press; do
+  for label in aion.io/acts aion.io/runs-rules aion.io/service=press aion.io/service=on-call; do
     soon all_pods_are_ready
     [ "$(nodes_of "$label")" = worker ] || quietly k delete pod -l "$label"
     soon runs_on worker "$label"
   done
   soon all_pods_are_ready
   runs_on worker aion.io/service=valve || bad "$(k get pods -o wide)"
+  runs_on worker app.kubernetes.io/name=aion-sendanything || bad "$(k get pods -o wide)"
   soon alarm_follows "$(last_reading)"
+  soon mail_follows "$(last_reading)"
 }
 
 alarms_are_back_within_a_minute_of_a_power_cut() { survives kill; }
@@ -103,15 +125,30 @@ survives() { # ACTION OF THE NODE
   told "until the connector has a pod on the other node" "$since"
   until_true "$folder_limit" alarm_follows "$last" || bad "$(k get pods -o wide)" "$(k logs -l aion.io/runs-rules --tail=20)"
   told "until a new reading raises an alarm" "$since"
+  until_true "$folder_limit" mail_follows "$last" || bad "$(k get pods -o wide)" "$(k logs -l aion.io/service=on-call --tail=20)"
+  told "until the mail server has that alarm" "$since"
   [ $(($(now) - since)) -le $((alarm_limit * 1000)) ] || bad "that is more than $alarm_limit s"
   soon service_has_an_alarm
   soon node_is worker Unknown
   same "$(nodes_of aion.io/service=valve)" worker
 }
 
+one_mail_names_the_node_and_what_waits() {
+  soon grep -q 'raised: .*node worker is down' "$work/mails"
+  has "$(grep -A1 'node worker is down' "$work/mails")" "fencing: valve, "
+  has "$(grep -A1 'node worker is down' "$work/mails")" aion-sendanything
+}
+
+# The kubelet is cut off, so it can't end the pod. It has restarted the container instead, whose first log is 0.log.
+the_old_mail_has_ended_itself() {
+  has "$(on worker sh -c 'cat /var/log/pods/prj_on-call-*/*/*.log')" "does not confirm the pod"
+  quietly on worker sh -c 'ls /var/log/pods/prj_on-call-*/*/[1-9].log'
+}
+
 no_rule_runs_twice_when_the_node_returns() {
   returns start
   same "$(take dead)" ""
+  same "$(grep -c 'raised: .*node worker is down' "$work/mails") $(grep -c 'send-anything does not answer' "$work/mails")" "1 0"
 }
 # The old connector reads again until its kubelet ends it, so the alarm may refuse one of its readings as late.
 no_rule_runs_twice_when_the_network_returns() {
@@ -154,6 +191,7 @@ totals_have_all_readings() {
 take() { k -n plant exec servers -c plc -- python3 /plc/take_readings.py "$1"; } # QUEUE
 last_reading() { k -n plant logs servers -c plc | grep -E '^[0-9]+$' | tail -n 1; }
 alarm_follows() { has_taken all_alarms "$1"; }
+mail_follows() { awk -v last="$1" '/raised: Rare/ && $NF > last { found = 1 } END { exit !found }' "$work/mails"; }
 # has_taken SERVICE NUMBER: moves its kanban into a file, as lines "NUMBER [TOTAL]". Succeeds if one has a higher number.
 has_taken() {
   take "before.$1.001" >>"$work/$1"

@@ -28,11 +28,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Reports on AION when it runs in a Kubernetes cluster.
@@ -40,8 +43,8 @@ import org.springframework.context.event.EventListener;
  * <ul>
  *   <li>Health alerts, and each applied or rejected services.yml, become Kubernetes Events.
  *   <li>The operator gets a notice when Kubernetes has restarted a pod, or has moved AION to another node.
- *   <li>The person on call is notified when the send-anything service is down. That service normally sends such
- *     notifications itself.
+ *   <li>The person on call is notified when a node or the send-anything service is down. That service sends all
+ *       other notifications.
  * </ul>
  */
 @ConditionalOnExpression("'${aion.service-broker.health-url:}' != ''")
@@ -63,7 +66,7 @@ final class ClusterReporter implements AutoCloseable {
     private final AtomicFile lastNodeFile;
     private final String node;
     private final Clock clock;
-    private final AlertNotifications notifications;
+    private final Supplier<AlertNotifications> notifications;
     private final DesiredFile servicesFile;
     private final Leadership leadership;
     private final EventPlanner eventPlanner = new EventPlanner();
@@ -91,13 +94,14 @@ final class ClusterReporter implements AutoCloseable {
         URI healthUrl = URI.create(properties.healthUrl());
         troubleReader = new TroubleReader(() -> Optional.of(healthUrl));
         eventWriter = new EventWriter(clock);
-        notifications = new AlertNotifications(
+        // A standby loads the open alerts only when it takes over, because the leader changes them until then.
+        notifications = SingletonSupplier.of(() -> new AlertNotifications(
                 new AionHome(aion.home()).devices().resolve("help-of-broker.json"),
                 () -> servicesFile.current().deviceName().isEmpty()
                         ? aion.deviceName()
                         : servicesFile.current().deviceName(),
                 new AlertPublisher(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock),
-                clock);
+                clock));
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -128,20 +132,30 @@ final class ClusterReporter implements AutoCloseable {
         }
         try {
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            List<DeviceTrouble> lostNodes = kubernetes.lostNodes();
             List<DeviceTrouble> alerts = troubleReader.read();
             String onCallRecipient = servicesFile.current().trouble().to();
             if (!onCallRecipient.isEmpty()) {
-                notifications.sendDue(
-                        onCallRecipient,
-                        alerts.stream()
-                                .filter(alert -> alert.reportsUnresponsive("send-anything"))
-                                .toList(),
-                        elapsedMillis,
-                        // This alert quotes no microservice.
-                        false);
+                // The pods that wait for fencing share one node, so send-anything is among them.
+                boolean isExplained =
+                        lostNodes.stream().anyMatch(alert -> alert.figures().containsKey("affected"));
+                notifications
+                        .get()
+                        .sendDue(
+                                onCallRecipient,
+                                Stream.concat(
+                                                lostNodes.stream(),
+                                                alerts.stream()
+                                                        .filter(alert -> !isExplained
+                                                                && alert.reportsUnresponsive("send-anything")))
+                                        .toList(),
+                                elapsedMillis,
+                                // These alerts quote no microservice.
+                                false);
             }
             reportRevisions();
-            eventPlanner.update(alerts, elapsedMillis, eventWriter);
+            eventPlanner.update(
+                    Stream.concat(lostNodes.stream(), alerts.stream()).toList(), elapsedMillis, eventWriter);
             writeRestartNotices();
             writeMoveNotice();
             failureLogged = false;

@@ -8,10 +8,12 @@ import io.aion.broker.runtime.pods.PodFinder;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.DesiredState;
 import io.aion.fleet.desired.ServicesSource;
+import io.aion.spring.DeviceTrouble;
 import io.aion.spring.leadership.Leadership;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 
@@ -73,6 +75,12 @@ public interface KubernetesSupport extends AutoCloseable {
      * service. Includes only restarts after the given time. Throws if the cluster does not respond.
      */
     Map<String, Instant> livenessRestarts(Instant after);
+
+    /**
+     * Returns a health alert for each unreachable node that has pods of AION. Returns none without the component
+     * {@code cluster}. Throws if the cluster does not respond.
+     */
+    List<DeviceTrouble> lostNodes();
 
     /** Creates a leader election that uses a Lease. */
     Leadership createLeadership();

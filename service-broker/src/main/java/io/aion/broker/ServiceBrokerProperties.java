@@ -161,7 +161,7 @@ public record ServiceBrokerProperties(
      * @param nodeHome AION's folder on the node. If empty, it is {@code /var/lib/aion/<namespace>}
      * @param claim volume claim that holds AION's folder. All pods that use the claim then run on the same node. If
      *     empty, {@code node-home} is used
-     * @param moveReadersAfter how long a node's Lease must be unchanged before connectors that only read start on
+     * @param moveReadersAfter how long a node's Lease must be unchanged before connectors that only read or notify start on
      *     another node; 0 means never. The component {@code cluster} sets this property
      * @param restricted whether all pods that are not privileged run with a {@code restricted} security context, as
      *     user 10010. If false, only built-in connectors without a {@code tag} run with that context

@@ -15,12 +15,14 @@ import io.aion.fleet.desired.DesiredState;
 import io.aion.fleet.desired.ServicesSource;
 import io.aion.kubernetes.KubernetesAccess;
 import io.aion.kubernetes.LeaseLeadership;
+import io.aion.spring.DeviceTrouble;
 import io.aion.spring.leadership.Leadership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /** The entry point of this module. Creates the runtime and the leader election, which share one Kubernetes client. */
@@ -108,6 +110,11 @@ public final class KubernetesModule implements KubernetesSupport {
     @Override
     public Map<String, Instant> livenessRestarts(Instant after) {
         return new LivenessRestarts(access).findAfter(after);
+    }
+
+    @Override
+    public List<DeviceTrouble> lostNodes() {
+        return podSettings.movesReaders() ? new LostNodes(access).alerts() : List.of();
     }
 
     @Override

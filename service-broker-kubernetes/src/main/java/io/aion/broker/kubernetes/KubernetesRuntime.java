@@ -60,7 +60,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     private final SupportingObjects supportingObjects;
     private final RequestSender requestSender;
     private final RefusedNodeClients refusedNodeClients;
-    private final ReaderMover readerMover;
+    private final PodMover podMover;
     private final Map<InstanceId, PendingRequest> pendingRequests = new ConcurrentHashMap<>();
     /** The values to mask, newest first. A pod can outlive its secret or its entry in services.yml. */
     private final Map<InstanceNumber, List<String>> secretsByInstance = new ConcurrentHashMap<>();
@@ -104,9 +104,9 @@ public final class KubernetesRuntime implements InstanceRuntime {
                 this::secrets,
                 this.clock,
                 this::signalChange);
-        this.readerMover = new ReaderMover(access.client(), cluster, settings, isLeader, this.clock);
+        this.podMover = new PodMover(access.client(), cluster, settings, isLeader, this.clock);
         if (podSettings.movesReaders()) {
-            readerMover.start();
+            podMover.start();
         }
     }
 
@@ -360,7 +360,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public void close() {
         listener = () -> {};
-        readerMover.close();
+        podMover.close();
         requestSender.close();
         cluster.close();
     }

@@ -49,8 +49,8 @@ record LivenessRestarts(KubernetesAccess access) {
                 .withName(podName)
                 .get();
         Map<String, String> labels = pod == null ? Map.of() : pod.getMetadata().getLabels();
-        return Labels.AION.equals(labels.get("app.kubernetes.io/part-of"))
-                ? Optional.ofNullable(labels.get("app.kubernetes.io/name"))
+        return Labels.AION.equals(labels.get(Labels.PART_OF))
+                ? Optional.ofNullable(labels.get(Labels.NAME))
                 : Labels.instanceIdOf(labels).map(Object::toString);
     }
 }

@@ -78,6 +78,7 @@ public final class PodLaunchResolver implements LaunchResolver {
         }
         try {
             return ResolvedLaunch.ready(compiler.compile(
+                    file,
                     service,
                     instanceNumber,
                     settings.withOverrides(service, instanceNumber, variables(file, service, instanceNumber)),

@@ -36,7 +36,18 @@ public final class Labels {
     /** The annotation with the reason for the rollback. */
     static final String ROLLBACK_REASON = "aion.io/refused-because";
 
-    static final String SERVICE = "aion.io/service";
+    /** The label that has the value {@link #AION} on AION's own pods. */
+    public static final String PART_OF = "app.kubernetes.io/part-of";
+
+    /** The label that names one of AION's own services. */
+    public static final String NAME = "app.kubernetes.io/name";
+
+    /** The label of all pods that share the volume claim. k8s/components/volume-claim adds it to AION's own pods. */
+    public static final String CLAIM = "aion.io/claim";
+
+    /** The label that names a microservice. */
+    public static final String SERVICE = "aion.io/service";
+
     static final String INSTANCE_NUMBER = "aion.io/number";
     /** The label that numbers the copies of one instance, from 1. Only {@code multiple} microservices have several. */
     static final String COPY = "aion.io/copy";

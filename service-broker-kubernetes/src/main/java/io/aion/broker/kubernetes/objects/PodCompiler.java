@@ -4,6 +4,7 @@ import io.aion.broker.instances.InstanceId.InstanceNumber;
 import io.aion.broker.runtime.NodePreload;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
 import io.aion.services.split.ServiceImages;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -81,12 +82,14 @@ public final class PodCompiler {
      *
      * @param needsPreload whether the pod gets the script of {@link NodePreload}
      */
-    public PodLaunch compile(Microservice service, int instanceNumber, Variables variables, boolean needsPreload) {
+    public PodLaunch compile(
+            ServicesFile file, Microservice service, int instanceNumber, Variables variables, boolean needsPreload) {
+        PodStorage storage = new PodStorage(settings, service, needsPreload, MovableNotifiers.includes(file, service));
         PodEnvironment environment = PodEnvironment.of(
                 service,
                 instanceNumber,
-                needsPreload ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables);
-        PodStorage storage = new PodStorage(settings, service, needsPreload);
+                needsPreload ? NodePreload.withPreloadOption(variables, PodStorage.PRELOAD_FOLDER) : variables,
+                storage.needsGuard());
         PodTemplateSpec template = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Labels.of(new InstanceNumber(service.name(), instanceNumber)))
@@ -118,7 +121,8 @@ public final class PodCompiler {
                 // Service links would set variables such as AION_STATUSKANBAN_PORT=tcp://...
                 .withEnableServiceLinks(false)
                 .withShareProcessNamespace(true)
-                .withServiceAccountName(service.serviceAccount())
+                .withServiceAccountName(
+                        storage.needsGuard() ? MovableNotifiers.SERVICE_ACCOUNT : service.serviceAccount())
                 .withRuntimeClassName(service.runtimeClass().isEmpty() ? null : service.runtimeClass())
                 .withSecurityContext(
                         groups.isEmpty()

@@ -25,11 +25,14 @@ record PodEnvironment(List<EnvVar> variables, Map<String, String> secretData) {
 
     private static final String SHARED_URL_KEY = "url";
 
-    static PodEnvironment of(Microservice service, int instanceNumber, Variables source) {
+    static PodEnvironment of(Microservice service, int instanceNumber, Variables source, boolean needsGuard) {
         List<EnvVar> variables = new ArrayList<>();
         Map<String, String> secretData = new LinkedHashMap<>();
         // The pod's UID identifies this run.
         variables.add(variableFromPodField("AION_INSTANCE", "metadata.uid"));
+        if (needsGuard) {
+            variables.add(variableFromPodField(MovableNotifiers.POD_VARIABLE, "metadata.name"));
+        }
         if (service.readyMade()
                 .filter(connector -> connector.name().equals("opcua-server"))
                 .isPresent()) {

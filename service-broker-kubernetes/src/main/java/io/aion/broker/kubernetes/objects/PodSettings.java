@@ -10,7 +10,7 @@ import java.util.Map;
  * @param node the {@code kubernetes.io/hostname} label of AION's node, or empty to let Kubernetes choose
  * @param nodeHome AION's folder on the node
  * @param volumeClaim the volume claim that holds AION's folder instead, so that pods are not bound to a node; empty for none
- * @param movesReaders whether several nodes share the claim, so that {@link MovableReaders} can leave a silent node
+ * @param movesReaders whether several nodes share the claim, so that {@link MovablePods} can leave a silent node
  * @param restricted whether user programs also run under the Pod Security level {@code restricted}
  * @param repositoryPrefix the prefix of image names ({@code REPOSITORY_PREFIX})
  * @param readyMadeImage the image of this build that replaces {@code aion-ready-made:latest}; empty for none

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@code Data} folder and, if needed, the {@code config} folder with services.yml. Both folders come from the volume
  * claim if one is configured and the microservice has no {@code targetNode}. Otherwise they come from the node's disk.
  */
-record PodStorage(PodSettings settings, Microservice service, boolean hasPreload) {
+record PodStorage(PodSettings settings, Microservice service, boolean hasPreload, boolean isNotifier) {
 
     /**
      * The pod annotation that holds the script of {@link NodePreload}. The Downward API mounts it as a file, which
@@ -43,14 +43,11 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
     /** The built-in connectors that create files or folders beside services.yml. */
     private static final Set<String> WRITING_CONNECTORS = Set.of("sql", "folder");
 
-    /** The label of all pods that share the volume claim. k8s/components/volume-claim adds it to AION's own pods. */
-    private static final String CLAIM_LABEL = "aion.io/claim";
-
     Map<String, String> labels() {
         if (isMovable()) {
-            return MovableReaders.LABELS;
+            return MovablePods.labels(isNotifier);
         }
-        return usesClaim() ? Map.of(CLAIM_LABEL, settings.volumeClaim()) : Map.of();
+        return usesClaim() ? Map.of(Labels.CLAIM, settings.volumeClaim()) : Map.of();
     }
 
     Map<String, String> nodeSelector() {
@@ -60,7 +57,7 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
 
     /**
      * Returns the affinity that keeps all pods that share the claim on one node, or null without a claim. It applies
-     * even while that node is unreachable, as long as one of the pods remains on it. {@link MovableReaders} are
+     * even while that node is unreachable, as long as one of the pods remains on it. {@link MovablePods} are
      * not part of that group.
      */
     @Nullable
@@ -72,7 +69,7 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
                         .addNewRequiredDuringSchedulingIgnoredDuringExecution()
                         .withTopologyKey(HOSTNAME_LABEL)
                         .withNewLabelSelector()
-                        .withMatchLabels(isMovable() ? MovableReaders.NEIGHBOR_LABELS : labels())
+                        .withMatchLabels(isMovable() ? MovablePods.NEIGHBOR_LABELS : labels())
                         .endLabelSelector()
                         .endRequiredDuringSchedulingIgnoredDuringExecution()
                         .endPodAffinity()
@@ -173,8 +170,13 @@ record PodStorage(PodSettings settings, Microservice service, boolean hasPreload
                         || !settings.volumeClaim().isEmpty());
     }
 
+    /** Returns whether the pod must end itself when AION replaces it. */
+    boolean needsGuard() {
+        return isNotifier && isMovable();
+    }
+
     private boolean isMovable() {
-        return settings.movesReaders() && usesClaim() && MovableReaders.includes(service);
+        return settings.movesReaders() && usesClaim() && MovablePods.includes(service, isNotifier);
     }
 
     private boolean usesClaim() {

@@ -109,7 +109,8 @@ public final class PodWarnings {
                                 : "use a path under $(AION_SERVICES_DIR), or add the path to 'volumeMountPathList'");
             }
         }
-        if (NamedFiles.isMountNeeded(service) && new PodStorage(podSettings, service, false).hasSeparateStorage()) {
+        if (NamedFiles.isMountNeeded(service)
+                && new PodStorage(podSettings, service, false, false).hasSeparateStorage()) {
             add(
                     "needs files from the folder that contains services.yml, but that folder is not available on its targetNode",
                     "remove 'targetNode', or run that node as an AION worker device");
@@ -146,7 +147,7 @@ public final class PodWarnings {
                         .flatMap(amounts -> amounts.keySet().stream())
                         .anyMatch(PodCompiler::isDeviceResource);
         return (hasDevices && path.startsWith("/dev/"))
-                || new PodStorage(podSettings, service, false)
+                || new PodStorage(podSettings, service, false, false)
                         .mounts().stream().anyMatch(mount -> Path.of(path).startsWith(mount.getMountPath()));
     }
 

@@ -69,7 +69,7 @@ final class Compiled {
                             UnaryOperator.identity(),
                             Path.of("src/test/resources/kubernetes/secrets")));
             return new PodCompiler(settings, new byte[32])
-                    .compile(service, number, variables, service.env().containsKey("NODE_OPTIONS"));
+                    .compile(file, service, number, variables, service.env().containsKey("NODE_OPTIONS"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

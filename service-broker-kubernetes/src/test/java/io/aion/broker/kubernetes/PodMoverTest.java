@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-class ReaderMoverTest {
+class PodMoverTest {
 
     private static final String PODS = "/api/v1/namespaces/prj/pods";
 
@@ -26,7 +26,7 @@ class ReaderMoverTest {
     private boolean isLeader;
 
     @Test
-    void theLeaderMovesOnlyReadersAndOnlyFromASilentNode() throws IOException {
+    void theLeaderMovesOnlyReadersAndNotifiersAndOnlyFromASilentNode() throws IOException {
         Kubernetes settings = new Binder(
                         new MapConfigurationPropertySource(Map.of("node", "own", "move-readers-after", "20s")))
                 .bindOrCreate("", Kubernetes.class);
@@ -36,9 +36,10 @@ class ReaderMoverTest {
                 putPod(kubernetes, node, node, "aion.io/only-reads");
                 renew(kubernetes, node);
             }
+            putPod(kubernetes, "mail", "dead", "aion.io/notifies");
             putPod(kubernetes, "writer", "dead", "aion.io/claim");
             try (ManagedCluster cluster = new ManagedCluster(access.client(), "prj", 500, () -> isLeader, () -> {});
-                    ReaderMover mover = new ReaderMover(
+                    PodMover mover = new PodMover(
                             access.client(),
                             cluster,
                             settings,
@@ -66,7 +67,7 @@ class ReaderMoverTest {
     }
 
     private static List<String> pods(FakeKubernetes kubernetes) {
-        return Stream.of("own", "alive", "dead", "writer")
+        return Stream.of("own", "alive", "dead", "mail", "writer")
                 .filter(name -> kubernetes.has(PODS + "/" + name))
                 .toList();
     }

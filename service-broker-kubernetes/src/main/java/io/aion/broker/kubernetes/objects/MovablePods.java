@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides which connectors may start on another node while their old pod may still run. Two of them at once only read
- * a machine twice.
+ * Decides which connectors may start on another node without fencing: readers and {@link MovableNotifiers}. Two readers
+ * at once only read a machine twice.
  */
-public final class MovableReaders {
+public final class MovablePods {
 
-    /** The label of their pods. */
-    static final Map<String, String> LABELS = Map.of("aion.io/only-reads", "yes");
+    /** The label of the readers' pods. */
+    private static final Map<String, String> READER_LABELS = Map.of("aion.io/only-reads", "yes");
 
     /**
      * The label of the pod whose node they start on. The active service broker's node is known to be alive, whereas the
@@ -22,17 +22,22 @@ public final class MovableReaders {
      */
     static final Map<String, String> NEIGHBOR_LABELS = Map.of(LeaderElection.LABEL, "yes");
 
-    private MovableReaders() {}
+    private MovablePods() {}
 
     /** Returns whether the pod was created for a connector that may move. */
     public static boolean includes(Pod pod) {
-        return pod.getMetadata().getLabels().entrySet().containsAll(LABELS.entrySet());
+        var labels = pod.getMetadata().getLabels().entrySet();
+        return labels.containsAll(READER_LABELS.entrySet()) || labels.containsAll(MovableNotifiers.LABELS.entrySet());
     }
 
-    /** Returns whether a microservice is kept running, can't write to its machine, and needs nothing of its node. */
-    static boolean includes(Microservice service) {
+    static Map<String, String> labels(boolean isNotifier) {
+        return isNotifier ? MovableNotifiers.LABELS : READER_LABELS;
+    }
+
+    /** Returns whether a microservice is kept running, only reads or notifies, and needs nothing of its node. */
+    static boolean includes(Microservice service, boolean isNotifier) {
         return service.always()
-                && onlyReads(service)
+                && (isNotifier || onlyReads(service))
                 && service.setting("serial").isEmpty()
                 && service.targetNode().isEmpty()
                 && service.volumeMountPathList().isEmpty()

@@ -2,16 +2,25 @@ package io.aion.broker.kubernetes.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MovableReadersTest {
+class MovablePodsTest {
 
     private static final String READER = "readyMade: {modbus: {host: plc, read: {bar: 40001 INT}}}";
+    private static final String MAIL =
+            "readyMade: {mail: {host: smtp, from: a@example.com, to: [b@example.com], subject: Hot}}";
+    private static final String HOOK = "  out: {readyMade: {webhook: {url: 'http://pager/'}}}\n";
+    private static final String ALARM = "  hot: {readyMade: {alarm: {when: bar > 1}}, nextService: {raised: [{name: ";
+    private static final String COMPUTE =
+            "  text: {readyMade: {compute: {set: {n: 1}}}, nextService: {default: [{name: out}]}}";
 
     @ParameterizedTest
     @ValueSource(
@@ -46,6 +55,46 @@ class MovableReadersTest {
         assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/claim", "aion"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "  out: {" + MAIL + "}",
+                HOOK + "trouble: {to: out}",
+                HOOK + ALARM + "out}]}}",
+                HOOK + ALARM + "text}]}}\n" + COMPUTE
+            })
+    void aNotifierMovesAndGuardsItsPod(String services) {
+        PodTemplateSpec pod = firstPod(services);
+        assertThat(isMovable(pod)).isTrue();
+        assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
+        assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("aion-notifier");
+        assertThat(pod.getSpec().getContainers().getFirst().getEnv())
+                .filteredOn(variable -> variable.getName().equals("AION_MOVABLE_POD"))
+                .extracting(variable -> variable.getValueFrom().getFieldRef().getFieldPath())
+                .containsExactly("metadata.name");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                HOOK + COMPUTE,
+                HOOK + ALARM + "out}]}}\n  press: {" + READER + ", nextService: {default: [{name: out}]}}",
+                "  out: {readyMade: {webhook: {listen: 8080}}}\ntrouble: {to: out}",
+                "  out: {" + MAIL + ", tag: '1.0'}",
+                "  out: {" + MAIL + ", serviceAccount: own}",
+                "  out: {" + MAIL + ", volumeMountPathList: ['/mnt:/mnt']}"
+            })
+    void otherSendersWaitForFencingWithoutAGuard(String services) {
+        PodTemplateSpec pod = firstPod(services);
+        assertThat(isMovable(pod)).isFalse();
+        assertThat(pod.toString()).doesNotContain("AION_MOVABLE_POD", "aion-notifier");
+    }
+
+    @Test
+    void mailHasNoGuardWithoutTheComponent() {
+        assertThat(pod(MAIL, false).toString()).doesNotContain("AION_MOVABLE_POD", "aion-notifier", "aion.io/notifies");
+    }
+
     @Test
     void nothingMovesFromItsTargetNodeOrWithoutTheComponent() {
         assertThat(isMovable(pod(READER + ", targetNode: edge-2", true))).isFalse();
@@ -64,13 +113,22 @@ class MovableReadersTest {
     }
 
     private static PodTemplateSpec pod(String keys, boolean movesReaders) {
+        return pod(Compiled.file("press", keys), movesReaders);
+    }
+
+    private static PodTemplateSpec firstPod(String services) {
+        byte[] yaml = ("microservices:\n" + services).getBytes(StandardCharsets.UTF_8);
+        return pod(ServicesParser.parse(yaml, "services.yml").file().orElseThrow(), true);
+    }
+
+    private static PodTemplateSpec pod(ServicesFile file, boolean movesReaders) {
         PodSettings settings = new PodSettings(
                 "prj", "edge-1", "", "aion", movesReaders, false, "plant", "", "", "", 10, 300, Map.of());
-        return Compiled.launch(Compiled.file("press", keys), 1, settings).template();
+        return Compiled.launch(file, 1, settings).template();
     }
 
     private static boolean isMovable(PodTemplateSpec pod) {
-        return MovableReaders.includes(
+        return MovablePods.includes(
                 new PodBuilder().withMetadata(pod.getMetadata()).build());
     }
 

@@ -1,7 +1,7 @@
 package io.aion.broker.kubernetes;
 
 import io.aion.broker.ServiceBrokerProperties.Kubernetes;
-import io.aion.broker.kubernetes.objects.MovableReaders;
+import io.aion.broker.kubernetes.objects.MovablePods;
 import io.aion.kubernetes.KubernetesErrors;
 import io.aion.spring.leadership.ClockReading;
 import io.aion.spring.leadership.ObservedLease;
@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the pods of {@link MovableReaders} on a node that no longer renews its Lease, so that their Deployments create
+ * Deletes the pods of {@link MovablePods} on a node that no longer renews its Lease, so that their Deployments create
  * new pods. Kubernetes itself needs 50 s to notice a dead node. A standby observes the Leases too, so that it knows
  * their age when it takes over.
  */
-final class ReaderMover implements AutoCloseable {
+final class PodMover implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReaderMover.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PodMover.class);
     private static final long INTERVAL_SECONDS = 2;
 
     private final KubernetesClient client;
@@ -37,10 +37,10 @@ final class ReaderMover implements AutoCloseable {
     private final Supplier<ClockReading> clock;
     private final Map<String, ObservedLease> leasesByNode = new HashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("reader-mover").factory());
+            Thread.ofVirtual().name("pod-mover").factory());
     private String lastError = "";
 
-    ReaderMover(
+    PodMover(
             KubernetesClient client,
             ManagedCluster cluster,
             Kubernetes settings,
@@ -60,14 +60,14 @@ final class ReaderMover implements AutoCloseable {
     void poll() {
         try {
             // A replacement starts on the active service broker's node, so no pod can leave that node.
-            Map<String, List<Pod>> readersByNode = cluster.pods().stream()
-                    .filter(pod -> MovableReaders.includes(pod) && pod.getSpec().getNodeName() != null)
+            Map<String, List<Pod>> podsByNode = cluster.pods().stream()
+                    .filter(pod -> MovablePods.includes(pod) && pod.getSpec().getNodeName() != null)
                     .filter(pod -> !pod.getSpec().getNodeName().equals(settings.node()))
                     .collect(Collectors.groupingBy(pod -> pod.getSpec().getNodeName()));
-            leasesByNode.keySet().retainAll(readersByNode.keySet());
-            readersByNode.forEach((node, readers) -> {
+            leasesByNode.keySet().retainAll(podsByNode.keySet());
+            podsByNode.forEach((node, pods) -> {
                 if (isSilent(node) && isLeader.getAsBoolean()) {
-                    readers.forEach(this::move);
+                    pods.forEach(this::move);
                 }
             });
             lastError = "";
