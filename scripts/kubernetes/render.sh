@@ -12,6 +12,8 @@ can_render() {
     ! with_cluster || [[ ! $component =~ ^(ferretdb|mongo-.*|tls|rabbitmq-ports)$ ]] ||
       fail "The component $component needs AION's own servers, but with the component cluster you bring the servers." "  Remove one of them from WITH."
   done
+  [[ " $with " != *" devices "* || " $with " != *" plain-text-devices "* ]] ||
+    fail "The component plain-text-devices replaces the component devices." "  Remove one of them from WITH."
   [[ " $with " != *" restricted "* ]] || { with_claim && [[ " $with " != *" fluentd "* ]]; } ||
     fail "The component restricted forbids folders of the node. So it needs volume-claim in WITH, and does not go with fluentd."
 }

@@ -152,9 +152,10 @@ test_k8s_renders_each_pair_of_components() {
         for wanted in $(grep -A 5 ' podAffinity:' "$manifest" | sed -n 's|.*app.kubernetes.io/name: ||p' | sort -u); do
           has "$(objects Deployment && objects StatefulSet)" "app.kubernetes.io/name: $wanted"
         done
-      ) || bad "WITH=\"$first $second\" gives a wrong manifest."
+      ) || echo "WITH=\"$first $second\" gives a wrong manifest." >>"$own/wrong"
     done
   done
+  [ ! -e "$own/wrong" ] || bad "$(cat "$own/wrong")"
   has "$(cat "$own/rendered")" "backup cluster"
 }
 
