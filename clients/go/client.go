@@ -114,6 +114,7 @@ func (c *Client) Receive(handler Handler) error {
 	case c.receiver != nil:
 		return errors.New("this client is already receiving; a queue can have only one handler")
 	}
+	c.env.createDataPath()
 	c.receiver = newReceiver(c.env, c.settings, handler, c.outputs, c.payloads, c.log)
 	return nil
 }

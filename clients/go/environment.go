@@ -2,6 +2,7 @@ package kanban
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -181,6 +182,9 @@ func (e Environment) withDefaults() Environment {
 	}
 	return e
 }
+
+// createDataPath ignores a failure, as on a read-only file system, because most handlers write no files.
+func (e Environment) createDataPath() { _ = os.MkdirAll(e.DataPath(), 0o755) }
 
 // DataPath is the folder for this instance's files, <home>/Data/<service>_<number>.
 func (e Environment) DataPath() string {

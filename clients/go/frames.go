@@ -1,6 +1,7 @@
 package kanban
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"runtime"
@@ -12,6 +13,36 @@ const (
 	maxShownFrames = 3
 	maxStackDepth  = 100
 )
+
+// panicError is a handler's panic.
+type panicError struct {
+	text  string
+	stack []byte
+}
+
+func (e *panicError) Error() string { return e.text }
+
+// stackTrace returns the error with its stack. A returned error has a stack only if its type prints one for %+v.
+func stackTrace(err error) string {
+	var panicked *panicError
+	if errors.As(err, &panicked) {
+		return fmt.Sprintf("%v\n%s", err, panicked.stack)
+	}
+	return fmt.Sprintf("%+v%s", err, causedBy(err))
+}
+
+// causedBy describes the root cause, unless the error's text already contains it, as it does after fmt.Errorf with %w.
+func causedBy(err error) string {
+	root := err
+	for depth := 0; depth < maxStackDepth && errors.Unwrap(root) != nil; depth++ {
+		root = errors.Unwrap(root)
+	}
+	// Sprint survives the Error method of a nil pointer.
+	if text := fmt.Sprint(root); !strings.Contains(fmt.Sprint(err), text) {
+		return "; caused by " + text
+	}
+	return ""
+}
 
 // panicOrigin describes the innermost frames of the user's code, such as " at main.parse (main.go:5), from main.watch (main.go:8)".
 // It must be called by the function that recovers from a handler's panic.

@@ -34,8 +34,13 @@ func (p *progress) tell(t trail, done float64, text string) {
 	if since := now.Sub(p.last); since > -progressPause && since < progressPause {
 		return
 	}
-	body := progressBody(t, done, text)
 	p.last = now
+	p.send(t, done, text)
+}
+
+// send publishes a report without the rate limit.
+func (p *progress) send(t trail, done float64, text string) {
+	body := progressBody(t, done, text)
 	ctx, cancel := context.WithTimeout(context.Background(), progressLimit)
 	defer cancel()
 	_ = p.sender.send(ctx, &outstanding{ // what can't go now is passed over

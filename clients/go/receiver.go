@@ -29,6 +29,7 @@ type receiver struct {
 	outputs  *outputSender
 	receipts *receipts
 	progress *progress
+	outage   outageReporter
 	marks    marks
 	payloads *payloads
 	log      *Logger
@@ -39,6 +40,8 @@ type receiver struct {
 	ended    chan struct{}   // the connection is not made again any more
 	ctx      context.Context // of the handler
 	cancel   context.CancelFunc
+
+	untilStop context.Context // ends when stopping is closed
 
 	// For whoever holds handling.
 	stored   *storedState
@@ -73,6 +76,10 @@ func newReceiver(env Environment, settings Settings, handler Handler, o *outputS
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.receipts = newReceipts(r)
 	r.progress = &progress{env: env, sender: o.sender, now: settings.Now}
+	r.outage.progress = r.progress
+	untilStop, stop := context.WithCancel(context.Background())
+	r.untilStop = untilStop
+	go func() { <-r.stopping; stop() }()
 	r.stored = newStoredState(&journal{path: filepath.Join(env.DataPath(), ".state", "journal"), log: log})
 	r.unsent = append(r.unsent, r.stored.unsent...)
 	r.watchClock()
@@ -83,13 +90,10 @@ func newReceiver(env Environment, settings Settings, handler Handler, o *outputS
 // run consumes the queue, on one channel after another; a queue that is not there yet is waited for.
 func (r *receiver) run() {
 	defer close(r.ended)
-	connecting, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	go func() { <-r.stopping; cancel() }()
 	var between pauses
 	reported := ""
 	for !r.isStopping() {
-		err := r.consume(connecting, func() {
+		err := r.consume(r.untilStop, func() {
 			between.reset()
 			if reported != "" {
 				r.log.Info("reading queue " + r.env.Queue)
@@ -210,8 +214,12 @@ func (r *receiver) handleMarked(k *held) {
 
 func (r *receiver) handle(k *held) {
 	log := r.log.about(k.id, k.flow)
-	var between pauses
+	var between, outagePauses pauses
+	ctx, failures := r.ctx, 0
 	for attempt := 1; !r.isStopping(); attempt++ {
+		if attempt > 1 {
+			r.env.createDataPath() // it may have been deleted; a first attempt saves the system call
+		}
 		// Read anew for each attempt, since a handler may change what it is given.
 		kanban, foreign, err := decode(k.message.ContentType, k.message.Body)
 		if err != nil {
@@ -223,8 +231,18 @@ func (r *receiver) handle(k *held) {
 		work.Attempt, work.Repeated, work.Foreign = attempt, k.repeated, foreign
 		work.tell = func(done float64, text string) { r.progress.tell(k.trail, done, text) }
 		entered := r.settings.Now()
-		err = call(r.ctx, r.handler, work)
+		err = call(ctx, r.handler, work)
 		left := r.settings.Now()
+		if outageReason(err) != "" && !r.isStopping() {
+			r.marks.end(k.id) // a kill or a power cut during the wait must not count against this kanban
+			r.outage.report(work, err)
+			r.wait(outagePauses.next())
+			ctx = r.untilStop // the next attempt probably waits for a timeout, and a stop must not wait with it
+			continue
+		}
+		r.outage.end(log)
+		ctx = r.ctx
+		failures++
 		if err == nil {
 			err = r.payloads.write(r.ctx, work.outputs)
 		}
@@ -238,16 +256,20 @@ func (r *receiver) handle(k *held) {
 			return
 		case r.isStopping():
 			// Neither counted nor given up: it comes again.
-		case final(err, attempt, r.settings.Attempts) != "":
-			r.giveUp(k, final(err, attempt, r.settings.Attempts))
+		case final(err, failures, r.settings.Attempts) != "":
+			if rejected := (*GivenUp)(nil); !errors.As(err, &rejected) {
+				log.Error(fmt.Sprintf("the handler failed on kanban %s of flow %s:\n%s", k.id, k.flow, stackTrace(err)))
+			}
+			r.giveUp(k, final(err, failures, r.settings.Attempts))
 			return
 		default:
 			pause := between.next()
 			log.Warn(fmt.Sprintf("the handler of %s failed, attempt %d of %d, next in %d ms: %v",
-				r.env.name(), attempt, r.settings.Attempts, pause.Milliseconds(), err))
+				r.env.name(), failures, r.settings.Attempts, pause.Milliseconds(), err))
 			r.wait(pause)
 		}
 	}
+	r.outage.end(log)
 	r.release(k)
 }
 

@@ -142,5 +142,5 @@ func (e Environment) receipt(t trail, entered, left time.Time) receipt {
 }
 
 func failedOften(attempts int, last error) string {
-	return fmt.Sprintf("its handler failed %d times; last error: %v", attempts, last)
+	return fmt.Sprintf("its handler failed %d times; last error: %v", attempts, last) + causedBy(last) + outageHint(last)
 }

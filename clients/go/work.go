@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"sync/atomic"
 	"time"
 )
@@ -12,8 +13,8 @@ import (
 const maxOutputs = 1_000
 
 // Handler handles one kanban. What it finished is published when it returns nil. When it returns an error or panics it is
-// called again, five times in all; [GiveUp] ends that at once. ctx ends when the microservice has to stop and the ten
-// seconds for that are over.
+// called again, five times in all; [GiveUp] ends that at once, and [Outage] waits without a limit. ctx ends ten seconds
+// after the microservice is asked to stop, or at once during an outage.
 type Handler func(ctx context.Context, work *Work) error
 
 // Work is one attempt at one kanban. Not for several goroutines, but for Progress and Log.
@@ -146,7 +147,7 @@ func call(ctx context.Context, handler Handler, work *Work) (err error) {
 	defer func() {
 		atomic.StoreUint32(&work.over, 1)
 		if p := recover(); p != nil {
-			err = fmt.Errorf("panic: %v%s", p, panicOrigin())
+			err = &panicError{fmt.Sprintf("panic: %v%s", p, panicOrigin()), debug.Stack()}
 		}
 	}()
 	if err := handler(ctx, work); err != nil {
@@ -165,7 +166,7 @@ func final(err error, attempt, attempts int) string {
 		return err.Error()
 	case errors.As(err, &refused):
 		return "an output of its handler was refused: " + err.Error()
-	case attempt >= attempts:
+	case attempt >= attempts && outageReason(err) == "":
 		return failedOften(attempt, err)
 	}
 	return ""

@@ -70,6 +70,12 @@ func carryOut(ctx context.Context, client *kanban.Client, values *cache.Cache, w
 		return work.Finish(told)
 	case has("fail"):
 		if !has("attempts") || float64(work.Attempt) <= number("attempts") {
+			if has("outage") {
+				return kanban.Outage("%s", text("fail"))
+			}
+			if has("cause") {
+				return fmt.Errorf("%s: %w", text("fail"), errors.New(text("cause")))
+			}
 			return errors.New(text("fail"))
 		}
 	case has("park"):

@@ -1,7 +1,7 @@
 // The scripted microservice of the conformance kit: does what the kanban it receives tells it (clients/conformance/README.md).
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect, GiveUp, type Json, type KanbanFields, type PayloadInput, type Work } from '../src/index.js';
+import { connect, GiveUp, Outage, type Json, type KanbanFields, type PayloadInput, type Work } from '../src/index.js';
 
 /** The text so many times, or what came under the name `pass`. */
 interface Given {
@@ -23,6 +23,8 @@ interface Act {
   readonly keep?: string | number;
   readonly tell?: KanbanFields;
   readonly fail?: string;
+  readonly outage?: boolean;
+  readonly cause?: string;
   readonly attempts?: number;
   readonly park?: string;
   readonly end?: string;
@@ -64,7 +66,9 @@ async function carryOut(act: Act, work: Work): Promise<void> {
   if (act.read !== undefined) work.finish({ metadata: { read: await read(act.read, work) } });
   if (act.cache) await cache(act, work);
   if (act.tell) work.finish({ ...act.tell, metadata: seen(work) });
-  if (act.fail !== undefined && work.attempt <= (act.attempts ?? Infinity)) throw new Error(act.fail);
+  if (act.fail !== undefined && work.attempt <= (act.attempts ?? Infinity)) {
+    throw act.outage ? new Outage(act.fail) : new Error(act.fail, { cause: act.cause && new Error(act.cause) });
+  }
   if (act.park !== undefined) throw new GiveUp(act.park);
   if (act.end && !(act.unless === 'repeated' && work.repeated)) {
     process.kill(process.pid, `SIG${act.end}`);

@@ -1,7 +1,7 @@
 import type { OutputFields } from './attach.js';
 import { Cache } from './cache.js';
 import { systemClock, type Clock } from './clock.js';
-import { environmentOf, type Environment, type Variables } from './environment.js';
+import { createDataPath, environmentOf, type Environment, type Variables } from './environment.js';
 import { Handling } from './handling.js';
 import { EMPTY, type Kanban } from './kanban.js';
 import { Log, type Line } from './log.js';
@@ -93,6 +93,7 @@ export class Client {
   receive(handler: Handler, { attempts = ATTEMPTS }: ReceiveOptions = {}): void {
     if (this.#handling) throw new Error('this client is already receiving; a queue can have only one handler');
     if (this.#closed) throw new Error('this client is closed');
+    createDataPath(this.environment);
     this.#handling = new Handling(this.environment, this.#outputs, handler, attempts, this.#payloads, this.#clock, this.log);
   }
 

@@ -1,3 +1,4 @@
+import { mkdirSync } from 'node:fs';
 import { after, beforeQueue, instance } from './names.js';
 
 /** What AION tells an instance of a microservice by its environment. */
@@ -121,5 +122,14 @@ function isBroker(url: string): boolean {
     return (protocol === 'amqp:' || protocol === 'amqps:') && hostname !== '';
   } catch {
     return false;
+  }
+}
+
+/** Creates the data folder. A failure, as on a read-only file system, is ignored, because most handlers write no files. */
+export function createDataPath({ dataPath }: Environment): void {
+  try {
+    mkdirSync(dataPath, { recursive: true });
+  } catch {
+    // A handler that needs the folder gets its own error.
   }
 }

@@ -2,13 +2,14 @@ import type { ConsumeMessage } from 'amqplib';
 import { Pauses, pause, within, type Clock } from './clock.js';
 import { JSON_TYPE, decode, type Decoded } from './codec.js';
 import { DeadMessage } from './dead.js';
-import type { Environment } from './environment.js';
+import { createDataPath, type Environment } from './environment.js';
 import { Journal, type Unsent } from './journal.js';
-import { KanbanRefused } from './kanban.js';
+import { GiveUp, KanbanRefused } from './kanban.js';
 import type { Message } from './unconfirmed.js';
-import { describe, type Log } from './log.js';
+import { describe, stackTrace, type Log } from './log.js';
 import { CrashMarks } from './marks.js';
 import { firstId } from './names.js';
+import { OutageReporter, outageReason } from './outage.js';
 import type { OutputSender } from './outputs.js';
 import type { Payloads } from './payloads.js';
 import { LOCAL, prefetchOf, Reader, type Held } from './reader.js';
@@ -38,6 +39,7 @@ export class Handling {
   readonly #reader: Reader;
   readonly #receipts: Receipts;
   readonly #progress: Progress;
+  readonly #outage = new OutageReporter((reason) => this.#progress.send({ id: 'outage', flow: 'outage' }, 0, reason));
   readonly #marks: CrashMarks;
   readonly #stop = new AbortController();
   readonly #journal: Journal;
@@ -195,8 +197,11 @@ export class Handling {
 
   async #handle(arrived: Arrived): Promise<void> {
     const pauses = new Pauses(FIRST_PAUSE, LONGEST_PAUSE);
+    const outagePauses = new Pauses(FIRST_PAUSE, LONGEST_PAUSE);
     const { held, trail } = arrived;
-    for (let attempt = 1; !this.#stop.signal.aborted; attempt++) {
+    for (let attempt = 1, failures = 0; !this.#stop.signal.aborted; attempt++) {
+      // The folder may have been deleted. A first attempt saves the system call.
+      if (attempt > 1) createDataPath(this.environment);
       // What an attempt before has changed in it must not be seen.
       const { kanban, foreign } = attempt === 1 ? arrived.decoded : this.#decode(held);
       const { work, payloads, finished, changes } = workOf({
@@ -216,7 +221,8 @@ export class Handling {
       });
       const entered = this.clock.micros();
       try {
-        await this.handler(work);
+        await this.#outage.untilStop(this.handler(work), this.#stop.signal);
+        this.#outage.end(work);
         const ended = finished();
         const outputs = ended.some(({ attachments }) => attachments) ? await this.payloads.write(ended) : ended;
         const left = this.clock.micros();
@@ -229,11 +235,23 @@ export class Handling {
         return await this.#publish(arrived, outputs, entered, left, payloads.notIn(outputs));
       } catch (error) {
         finished();
+        const outage = outageReason(error);
+        if (outage && !this.#stop.signal.aborted) {
+          // A kill or a power cut during the wait must not count against this kanban.
+          this.#marks.end(trail.id);
+          this.#outage.report(work, outage, error);
+          await pause(outagePauses.next(), this.#stop.signal);
+          if (!this.#stop.signal.aborted) continue;
+        }
+        this.#outage.end(work);
         if (this.#stop.signal.aborted) break;
-        const reason = reasonToGiveUp(error, attempt, this.attempts);
-        if (reason !== undefined) return void this.#park(arrived, reason);
+        const reason = reasonToGiveUp(error, ++failures, this.attempts);
+        if (reason !== undefined) {
+          if (!(error instanceof GiveUp) || error.cause) work.log.error(`the handler failed on kanban ${trail.id} of flow ${trail.flow}:\n${stackTrace(error)}`);
+          return void this.#park(arrived, reason);
+        }
         const millis = pauses.next();
-        work.log.warn(`the handler failed, attempt ${attempt} of ${this.attempts}, next in ${millis} ms: ${describe(error)}`);
+        work.log.warn(`the handler failed, attempt ${failures} of ${this.attempts}, next in ${millis} ms: ${describe(error)}`);
         await pause(millis, this.#stop.signal);
       }
     }

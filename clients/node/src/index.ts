@@ -3,7 +3,7 @@ export { Cache } from './cache.js';
 export { connect, Client, type ConnectOptions, type ReceiveOptions } from './client.js';
 export type { Clock } from './clock.js';
 export type { Environment, Variables } from './environment.js';
-export { GiveUp, KanbanRefused, type Json, type JsonObject, type Kanban, type KanbanFields } from './kanban.js';
+export { GiveUp, KanbanRefused, Outage, type Json, type JsonObject, type Kanban, type KanbanFields } from './kanban.js';
 export { Log, type Level, type Line } from './log.js';
 export { CacheFull, CacheUnavailable } from './redis.js';
 export { BadPayload, PayloadGone, type PayloadReference } from './reference.js';

@@ -53,3 +53,12 @@ export class KanbanRefused extends Error {
 export class GiveUp extends Error {
   override readonly name: string = 'GiveUp';
 }
+
+/**
+ * Thrown by a handler whose remote system is unreachable. It also takes effect as the `cause` of another error. The client calls the handler
+ * again until it succeeds, and later kanban wait in order. These calls do not count as failed attempts. `aionctl explain` and the web page
+ * show the first 200 characters of the message.
+ */
+export class Outage extends Error {
+  override readonly name: string = 'Outage';
+}

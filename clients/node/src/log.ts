@@ -63,15 +63,38 @@ export class Log {
 }
 
 const MAX_FRAMES = 3;
-/** Characters: leaves room for the frames in the reason of a dead kanban. */
-const MAX_MESSAGE = 3_000;
+/** Characters: leaves room for the frames and the root cause in the reason of a dead kanban. */
+const MAX_MESSAGE = 2_000;
+const MAX_CAUSE = 600;
+/** Ends a chain of causes that forms a cycle. */
+const MAX_CAUSES = 50;
 const CLIENT = new URL('.', import.meta.url).href;
 
-/** An error as one line for a person: what it says, and where it comes from. */
+/** Returns the error and its causes, outermost first. The cause of an AggregateError is its first error. */
+export function causesOf(error: unknown): unknown[] {
+  const causes = [error];
+  while (error instanceof Error && causes.length < MAX_CAUSES) {
+    error = error.cause ?? (error instanceof AggregateError ? error.errors[0] : undefined);
+    if (error !== undefined) causes.push(error);
+  }
+  return causes;
+}
+
+/** Returns the stacks of the error and its causes. It omits their other properties, where HTTP clients keep credentials. */
+export function stackTrace(error: unknown): string {
+  return causesOf(error).map((cause) => (cause instanceof Error && cause.stack) || describeOne(cause, MAX_MESSAGE)).join('\nCaused by: ');
+}
+
+/** Describes an error and its root cause in one line, each with its origin. */
 export function describe(error: unknown): string {
-  if (!(error instanceof Error)) return `a thrown ${typeof error}: ${String(error)}`;
+  const causes = causesOf(error);
+  return describeOne(error, MAX_MESSAGE) + (causes.length > 1 ? `; caused by ${describeOne(causes.at(-1), MAX_CAUSE)}` : '');
+}
+
+function describeOne(error: unknown, maxLength: number): string {
+  if (!(error instanceof Error)) return `a thrown ${typeof error}: ${typeof error === 'object' && error && !('toString' in error) ? '[object Object]' : String(error)}`;
   const message = String(error.message);
-  return `${error.name}: ${message.length <= MAX_MESSAGE ? message : `${message.slice(0, MAX_MESSAGE)} ...`}${origin(error)}`;
+  return `${error.name}: ${message.length <= maxLength ? message : `${message.slice(0, maxLength)} ...`}${origin(error)}`;
 }
 
 /** The innermost frames of the user's own code, such as ` at parse (...), from handle (...)`; if there are none, the innermost of all. */

@@ -75,6 +75,11 @@ export class Progress {
   tell(parent: { readonly id: string; readonly flow: string }, done: number, text: string, micros: number): void {
     // Not `<`: a clock that was set back must not silence it.
     if (Math.abs(micros - this.#last) < PROGRESS_PAUSE) return;
-    if (this.offer(Buffer.from(JSON.stringify({ parent: parent.id, flow: parent.flow, done, text })))) this.#last = micros;
+    if (this.send(parent, done, text)) this.#last = micros;
+  }
+
+  /** Sends a report without the rate limit. Returns false if it can't be sent at once. */
+  send(parent: { readonly id: string; readonly flow: string }, done: number, text: string): boolean {
+    return this.offer(Buffer.from(JSON.stringify({ parent: parent.id, flow: parent.flow, done, text })));
   }
 }

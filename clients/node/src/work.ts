@@ -6,6 +6,7 @@ import type { JournalRecord } from './journal.js';
 import { GiveUp, KanbanRefused, type Kanban } from './kanban.js';
 import { describe, origin, type Log } from './log.js';
 import { firstId, traceparent } from './names.js';
+import { outageHint, outageReason } from './outage.js';
 import { received, type PayloadReference, type Received } from './reference.js';
 import { StateChanges, checkedName, type State } from './state.js';
 import { ownTime, routingKey, type Trail } from './trail.js';
@@ -19,7 +20,7 @@ const MAX_TEXT = 200;
 /** A UUIDv7 has 48 bits for its milliseconds. */
 const END_OF_TIME = 2 ** 48;
 
-/** What a microservice does with a kanban. What it throws, or rejects with, is tried again in place; GiveUp gives up at once. */
+/** What a microservice does with a kanban. What it throws, or rejects with, is tried again in place; GiveUp gives up at once, and Outage waits. */
 export type Handler = (work: Work) => void | Promise<void>;
 
 /** One kanban in the handler. */
@@ -212,5 +213,5 @@ export function outputOf(given: OutputFields, environment: Environment, newId: (
 export function reasonToGiveUp(failure: unknown, attempt: number, attempts: number): string | undefined {
   if (failure instanceof GiveUp) return failure.message;
   if (failure instanceof KanbanRefused) return `an output of its handler was refused: ${failure.message}${origin(failure)}`;
-  return attempt >= attempts ? `its handler failed ${attempt} times; last error: ${describe(failure)}` : undefined;
+  return attempt >= attempts && !outageReason(failure) ? `its handler failed ${attempt} times; last error: ${describe(failure)}${outageHint(failure)}` : undefined;
 }

@@ -35,7 +35,9 @@ class Scripted:
             case {"tell": fields}:
                 work.finish(replace(kanban_of(fields), metadata=seen(work)))
             case {"fail": text} if work.attempt <= act.get("attempts", work.attempt):
-                raise RuntimeError(text)
+                if "outage" in act:
+                    raise aion.Outage(text)
+                raise RuntimeError(text) from OSError(act["cause"]) if "cause" in act else None
             case {"park": text}:
                 raise aion.GiveUp(text)
             case {"end": name} if not (act.get("unless") == "repeated" and work.repeated):

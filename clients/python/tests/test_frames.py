@@ -52,3 +52,33 @@ def test_a_long_message_leaves_room_for_the_line() -> None:
         raise StopIteration("x" * 9_000)
 
     assert reason(handle)[:4_000].endswith(' ... at handle (raise StopIteration("x" * 9_000))')
+
+
+def test_the_reason_names_the_root_cause_and_its_line() -> None:
+    def handle(_: aion.Work) -> None:
+        try:
+            parse()
+        except ValueError as error:
+            raise LookupError("no stock") from error
+
+    own, root = reason(handle).split("; caused by ")
+    assert 'LookupError: no stock at handle (raise LookupError("no stock") from error)' in own
+    assert root.startswith("JSONDecodeError: ") and ' at parse (return json.loads("{"))' in root
+
+
+def test_a_connection_error_mentions_outage() -> None:
+    def handle(_: aion.Work) -> None:
+        raise RuntimeError("no stock") from ConnectionRefusedError()
+
+    assert "aion.Outage" in reason(handle)
+
+
+def test_an_outage_counts_as_a_cause_but_not_as_a_context_or_behind_give_up() -> None:
+    def failed(error: Exception, cause: Exception | None, context: Exception | None = None) -> Failed:
+        error.__cause__, error.__context__ = cause, context
+        return Failed(error)
+
+    assert failed(RuntimeError(), aion.Outage("no database")).outage == "no database"
+    assert failed(RuntimeError(), aion.Outage()).given_up(9, 5) == ""
+    assert failed(KeyError(), None, aion.Outage("no database")).outage == ""
+    assert failed(aion.GiveUp("too late"), aion.Outage("no database")).given_up(1, 5) == "too late"

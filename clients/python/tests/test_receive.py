@@ -357,3 +357,44 @@ def test_a_redelivered_kanban_is_alone_unless_it_makes_way(rabbit: Rabbit, tmp_p
     assert rabbit.waiting() == ["slow", "next"]
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
     assert done == order
+
+
+def test_the_data_folder_exists_also_after_it_was_deleted(rabbit: Rabbit, tmp_path: Path) -> None:
+    def handler(work: aion.Work) -> None:
+        work.here.data_path.rmdir()
+        work.finish({"attempt": work.attempt})
+
+    rabbit.put({})
+    rabbit.put({})
+    run(rabbit, tmp_path, handler)
+    assert [message[2]["metadata"]["attempt"] for message in (rabbit.take(), rabbit.take()) if message] == [1, 2]
+
+
+def test_a_data_folder_that_can_not_be_created_fails_no_kanban(rabbit: Rabbit, tmp_path: Path) -> None:
+    (tmp_path / "Data").touch()
+    rabbit.put({})
+    run(rabbit, tmp_path, lambda work: work.finish({}))
+    assert rabbit.take() is not None
+
+
+def test_a_stop_abandons_a_blocked_attempt_of_an_outage(rabbit: Rabbit, tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    blocked, released = threading.Event(), threading.Event()
+
+    def handler(work: aion.Work) -> None:
+        if work.attempt > 1:
+            blocked.set()
+            released.wait(PATIENCE)
+        raise aion.Outage("no database")
+
+    async def main() -> None:
+        async with aion.Client(rabbit.here(home=tmp_path)) as client:
+            receiving = asyncio.create_task(client.receive(handler))
+            await until(blocked.is_set)
+            client.stop()
+            await receiving
+
+    rabbit.put({}, "m")
+    asyncio.run(main())
+    released.set()
+    assert "still runs" not in caplog.text
+    assert rabbit.waiting() == ["m"]

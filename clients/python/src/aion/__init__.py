@@ -10,7 +10,7 @@ from aion.payloads import Payload, PayloadReference
 from aion.state import State
 from aion.static import Kept, StaticError
 from aion.sync import SyncClient
-from aion.work import GiveUp, Handler, PayloadGone, Work
+from aion.work import GiveUp, Handler, Outage, PayloadGone, Work
 
 __all__ = ["AsyncCache", "Cache", "CacheError", "CacheFull", "CacheUnavailable", "Client", "Environment", "GiveUp", "Handler", "JsonLines",
-           "Kanban", "Kept", "Payload", "PayloadGone", "PayloadReference", "Refused", "State", "StaticError", "SyncClient", "Work", "run"]
+           "Kanban", "Kept", "Outage", "Payload", "PayloadGone", "PayloadReference", "Refused", "State", "StaticError", "SyncClient", "Work", "run"]

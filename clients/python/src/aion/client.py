@@ -11,16 +11,16 @@ from aion import ids, log
 from aion.cache import AsyncCache, Cache
 from aion.environment import Environment
 from aion.kanban import Kanban
+from aion.outage import report_outage
 from aion.outputs import OutputSender
 from aion.payloads import Given
-from aion.receipts import OUTAGE, Progress
 from aion.receiver import Overtaken, Receiver, Sink
 from aion.sender import Sender, Trail
 from aion.signals import stop_by_signals
 from aion.static import AsyncStaticKanban, StaticKanban
 from aion.store import Store
 from aion.wire import CLOSE_LIMIT
-from aion.work import MAX_PROGRESS_TEXT, Handler, Output, output_of
+from aion.work import Handler, Output, output_of
 
 
 def micros() -> int:
@@ -70,6 +70,7 @@ class Client:
         """
         if self._receiver is not None:
             raise RuntimeError("this client is already receiving; a queue can have only one handler")
+        self.here._create_data_path()
         self._receiver = Receiver(self.here, self._outputs, self._store, handler, micros, at_once, self._overtaken, self._sink)
         await self._receiver.run(idle)
 
@@ -108,7 +109,7 @@ class Client:
 
         ``aionctl explain`` and the web page show its first 200 characters. It is dropped while RabbitMQ is slow or away.
         """
-        Progress(self.here, self._sender).teller(Trail(id=OUTAGE, flow=OUTAGE))(0, reason[:MAX_PROGRESS_TEXT])
+        report_outage(self.here, self._sender, reason)
 
     def _written(self, kanban: Kanban, payloads: Mapping[str, Given] | None) -> Output:
         """What is sent of it, its payloads written; on any thread."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import json
 import os
@@ -74,6 +75,10 @@ class Environment:
     def data_path(self) -> Path:
         """The folder for its files, ``<home>/Data/<service>_<number>``."""
         return _data_path(self.home, self.service, self.number)
+
+    def _create_data_path(self) -> None:
+        with contextlib.suppress(OSError):  # most handlers write no files, so a read-only file system is not an error
+            self.data_path.mkdir(parents=True, exist_ok=True)
 
     def first_kanban(self, micros: int) -> Kanban:
         """The first kanban of a microservice that begins by itself; ``micros``: now, microseconds since the epoch."""

@@ -7,15 +7,34 @@ import traceback
 from pathlib import Path
 
 MAX_FRAMES = 3
+MAX_CAUSES = 50  # ends a chain of causes that forms a cycle
 _CLIENT_FOLDER = Path(__file__).parent
 _STANDARD_LIBRARY = Path(sysconfig.get_path("stdlib"))
 
 
-def own_frames(error: BaseException) -> str:
-    """Describes the innermost non-library frames, as in `` at parse (watch.py:5), from handle (watch.py:8)``, or returns ''."""
+def causes_of(error: BaseException, implicit: bool) -> list[BaseException]:
+    """Returns the error and its causes, outermost first. The cause of an exception group is its first exception.
+
+    ``implicit`` also follows the exception that was being handled when another one was raised without ``from``.
+    """
+    causes: list[BaseException] = []
+    cause: BaseException | None = error
+    while cause is not None and len(causes) < MAX_CAUSES:
+        causes.append(cause)
+        context = cause.__context__ if implicit and not cause.__suppress_context__ else None
+        cause = cause.exceptions[0] if isinstance(cause, BaseExceptionGroup) else cause.__cause__ or context
+    return causes
+
+
+def own_frames(error: BaseException, cause: BaseException | None = None) -> str:
+    """Describes the innermost non-library frames, as in `` at parse (watch.py:5), from handle (watch.py:8)``, or returns ''.
+
+    With ``cause``, describes the frames of that cause of the error instead.
+    """
     frames = _non_runtime_frames(error)
     # The microservice may itself be an installed package, so count the package of the handler (the outermost frame) as user code.
-    user_frames = [frame for frame in frames if _installed_package(frame.filename) in ("", _installed_package(frames[0].filename))]
+    own_packages = ("", *(_installed_package(frame.filename) for frame in frames[:1]))
+    user_frames = [frame for frame in (_non_runtime_frames(cause) if cause else frames) if _installed_package(frame.filename) in own_packages]
     descriptions = [f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})" for frame in reversed(user_frames[-MAX_FRAMES:])]
     return " at " + ", from ".join(descriptions) if descriptions else ""
 

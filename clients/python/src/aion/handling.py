@@ -9,19 +9,35 @@ import threading
 from collections.abc import Callable, Sequence
 
 from aion.codec import Refused
-from aion.frames import own_frames
-from aion.work import GiveUp, Handler, Output, Work
+from aion.frames import causes_of, own_frames
+from aion.work import GiveUp, Handler, Outage, Output, Work
 
-MAX_MESSAGE = 3_000  # characters: leaves room for the frames in the reason of a dead kanban
+MAX_MESSAGE = 2_500  # characters: leaves room for the frames and the root cause in the reason of a dead kanban
+MAX_CAUSE = 600  # characters
+OUTAGE_HINT = ". To wait for the remote system instead, raise aion.Outage"
+
+
+def _describe(error: BaseException, max_length: int) -> str:
+    text = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
+    return text if len(text) <= max_length else text[:max_length] + " ..."
 
 
 class Failed(Exception):
     """The handler has raised ``cause``, or its payloads could not be written because of it."""
 
     def __init__(self, cause: BaseException) -> None:
-        what = f"{type(cause).__name__}: {cause}" if str(cause) else type(cause).__name__
-        super().__init__((what if len(what) <= MAX_MESSAGE else what[:MAX_MESSAGE] + " ...") + own_frames(cause))
+        root = causes_of(cause, implicit=True)[-1]
+        caused_by = "" if root is cause else f"; caused by {_describe(root, MAX_CAUSE)}{own_frames(cause, root)}"
+        super().__init__(_describe(cause, MAX_MESSAGE) + own_frames(cause) + caused_by)
         self.cause = cause
+        verdict = next((error for error in causes_of(cause, implicit=False) if isinstance(error, Outage | GiveUp)), None)
+        self.outage = (str(verdict) or "the remote system is unreachable") if isinstance(verdict, Outage) else ""
+        """The reason for the outage, or empty if the failure is not an outage."""
+
+    def log_stack_trace(self, work: Work) -> None:
+        """Logs the traceback, unless the handler has merely rejected the kanban."""
+        if not isinstance(self.cause, GiveUp) or len(causes_of(self.cause, implicit=True)) > 1:
+            work.log.error("the handler failed on kanban %s of flow %s:", work.id, work.flow, exc_info=self.cause)
 
     def given_up(self, attempt: int, attempts: int) -> str:
         """Why the kanban is given up now; empty if the handler is to be called again."""
@@ -29,7 +45,8 @@ class Failed(Exception):
             return str(self.cause) or "its handler rejected it without a reason"
         if isinstance(self.cause, Refused):
             return f"an output of its handler was refused: {self.cause}{own_frames(self.cause)}"
-        return f"its handler failed {attempt} times; last error: {self}" if attempt >= attempts else ""
+        hint = OUTAGE_HINT if any(isinstance(error, ConnectionError) for error in causes_of(self.cause, implicit=True)) else ""
+        return f"its handler failed {attempt} times; last error: {self}{hint}" if attempt >= attempts and not self.outage else ""
 
 
 class Calls:
@@ -64,6 +81,18 @@ class Calls:
                 raise
             # SystemExit too: a handler that ends the process would have its kanban come for ever.
             raise Failed(failure) from failure
+
+    async def call_until(self, work: Work, stopping: asyncio.Event) -> None:
+        """Like ``call``, but abandons the handler and raises Failed as soon as ``stopping`` is set."""
+        call, stop = asyncio.create_task(self.call(work)), asyncio.create_task(stopping.wait())
+        try:
+            await asyncio.wait((call, stop), return_when=asyncio.FIRST_COMPLETED)
+        finally:
+            stop.cancel()
+            abandoned = call.cancel()
+        if abandoned:
+            raise Failed(asyncio.CancelledError())
+        call.result()
 
 
 class Thread:

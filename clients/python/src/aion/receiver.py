@@ -16,6 +16,7 @@ from aion.handling import Calls, Failed
 from aion.incoming import LOCAL, Delivery, is_tick, reread, unpack
 from aion.log import about
 from aion.marks import Marks
+from aion.outage import OutageReporter
 from aion.outputs import OutputSender
 from aion.parking import Parking
 from aion.payloads import MEMBER, to_free
@@ -56,6 +57,7 @@ class Receiver:
         self._marks = Marks(here.data_path / ".in-hand")
         self._state = DurableState(here)
         self._progress = Progress(here, outputs.sender)
+        self._outage = OutageReporter(here, outputs.sender)
         self._window = ReceiveWindow()
         for id in self._marks.handled():
             self._window.remember(id)
@@ -274,34 +276,46 @@ class Receiver:
                     _entries=self._state.stored.entries if self._at_once == 1 else None)
 
     async def _handle(self, delivery: Delivery, first_error: Exception | None = None) -> None:
-        pauses = Pauses()
-        attempt = 0
+        pauses, outage_pauses = Pauses(), Pauses()
+        attempt = failures = 0
         while not self._stopping.is_set():
             attempt += 1
             if attempt > 1:
                 delivery.kanban = reread(self._here, delivery)
+                self._here._create_data_path()  # it may have been deleted; a first attempt saves the system call
             work = self._work(delivery, attempt)
             entered = self._now()
             try:
                 if first_error and attempt == 1:
                     raise Failed(first_error)
-                await self._calls.call(work)
+                # During an outage, the handler probably waits for a timeout. A stop does not wait with it.
+                await (self._calls.call_until(work, self._stopping) if work.id in self._outage.reasons else self._calls.call(work))
+                self._outage.end(work)
                 left = self._now()
                 self._state.commit(delivery, work, entered, left)
             except Failed as failure:
                 if self._stopping.is_set():
                     break
-                reason = failure.given_up(attempt, ATTEMPTS)
-                if reason:
+                if failure.outage:
+                    self._marks.end(work.id)  # a kill or a power cut during the wait must not count against this kanban
+                    self._outage.report(work, failure)
+                    await self._stopped_within(outage_pauses.next())
+                    continue
+                self._outage.end(work)
+                failures += 1
+                if reason := failure.given_up(failures, ATTEMPTS):
+                    failure.log_stack_trace(work)
                     self._give_up(delivery, reason)
                     return
                 pause = pauses.next()
                 work.log.warning("the handler of %s failed, attempt %d of %d, next in %d ms: %s",
-                                 self._here.instance, attempt, ATTEMPTS, pause * 1000, failure)
+                                 self._here.instance, failures, ATTEMPTS, pause * 1000, failure)
                 await self._stopped_within(pause)
             else:
                 await self._publish(delivery, work.outputs, entered, left)
                 return
+        if attempt:
+            self._outage.end(work)
         self._window.release(delivery, delivery.trail.id)
         self._settled.set()
 

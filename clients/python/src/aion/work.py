@@ -27,6 +27,14 @@ class GiveUp(Exception):
     """Raised by a handler: the kanban goes to ``dead`` at once, with this text as the reason."""
 
 
+class Outage(Exception):
+    """Raised by a handler whose remote system is unreachable. It also takes effect as the ``__cause__`` of another exception.
+
+    The client calls the handler again until it succeeds, and later kanban wait in order. These calls do not count as failed attempts.
+    ``aionctl explain`` and the web page show the first 200 characters of the text.
+    """
+
+
 class PayloadGone(GiveUp):
     """A payload is not there any more, or its reference can't be followed: another attempt would find nothing either."""
 
