@@ -189,7 +189,7 @@ export async function sendKanban(service: string, instanceNumber: number, connec
 }
 
 /** Fetches the dead letters: kanban that failed (`dead`) or matched no route (`unrouted`). */
-export const fetchParked = async (queue: ParkedQueue) => (await fetchExactJson(`api/dead?queue=${queue}`)) as Parked[];
+export const fetchParked = async (queue: ParkedQueue | "unrouted,dead") => (await fetchExactJson(`api/dead?queue=${queue}`)) as Parked[];
 
 export const resendParked = (id: string): Promise<unknown> => sendChange(`api/dead/${encode(id)}/resend`, "POST");
 

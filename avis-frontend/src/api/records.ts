@@ -171,7 +171,7 @@ export type ParkedQueue = "dead" | "unrouted";
 
 /** A dead letter: a kanban that failed or matched no route. */
 export type Parked = View<Api.Parked, "id" | "queue" | "reason" | "from" | "service" | "number" | "at" | "bytes" | "text", {
-  trail: { id: string; flow: string };
+  trail: { id: string; flow: string; service: string };
   kanban: { metadata: Record<string, unknown>; fileList: string[] } | null;
 }> & {
   /** Only in a flow across devices. Empty for the master. */

@@ -63,6 +63,9 @@ export function headlineOf(facts: DeviceFacts, words: Words): Headline {
   return { tone: "bad", title, detail: device.tone === "ok" && device.link ? device.detail : device.tone === "ok" ? words.servicesHealthy : device.title, link: "alarms" };
 }
 
+/** Returns this device's alerts about dead letters. Their subject is the service that failed, or that sent the unrouted kanban. */
+export const deadLetterAlerts = ({ troubles }: DeviceFacts) => troubles?.filter(({ worker, code }) => !worker && code === "dead") ?? [];
+
 /** Builds the headline from the two most severe health alerts. Without alerts, it reports the dead letters or the throughput. */
 function deviceHeadline(facts: DeviceFacts, words: Words): Headline {
   if (!facts.troubles) return headline("rest", words.connecting);
@@ -91,7 +94,8 @@ function deviceHeadline(facts: DeviceFacts, words: Words): Headline {
   }
   if (facts.services.length === 0) return headline("rest", words.nothingRuns, words.startHint);
   if (!facts.hasQueueCounts) return headline("stale", words.queuesUnknown, words.managementUnreachable);
-  if (undeliveredText && facts.troubles.some(({ worker, code }) => !worker && code === "dead")) return headline("note", undeliveredText, words.servicesHealthy, "parked");
+  const [owner, ...otherOwners] = deadLetterAlerts(facts).map(({ subject }) => escapeHidden(subject));
+  if (undeliveredText && owner !== undefined) return headline("note", undeliveredText, owner && words.deadLettersFrom(owner, otherOwners.length), "parked");
   if (undeliveredText) return headline("ok", words.servicesHealthy, undeliveredText, "parked");
   const waiting = facts.waiting > 0 ? count(facts.waiting) : null;
   return headline("ok", words.allHealthy, facts.rate === 0 ? words.idle(waiting) : words.throughput(words.format.rate(facts.rate).replace("/s", ""), waiting));

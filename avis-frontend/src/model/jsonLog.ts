@@ -11,7 +11,7 @@ export interface JsonLogLine {
   /** Null if the line has no recognizable timestamp. */
   at: number | null;
   level: string;
-  /** The message, and then the other fields as `name=value`. */
+  /** The message, the other fields as `name=value`, and then any stack trace. */
   text: string;
 }
 
@@ -35,9 +35,10 @@ export function parseJsonLine(line: string): JsonLogLine | null {
   if (message === null) return null;
   const time = takeField(TIME_FIELDS, (value) => /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value)));
   const level = takeField(LEVEL_FIELDS) ?? "";
+  const stackTrace = takeField(["stack_trace"]);
   if (CLIENT_FIELDS.every((name) => remainingFields.has(name))) CLIENT_FIELDS.forEach((name) => remainingFields.delete(name));
   const others = [...remainingFields].map(([name, value]) => ` ${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
-  return { at: time ? Date.parse(time) : null, level, text: message + (others.length > 0 ? " " : "") + others.join("") };
+  return { at: time ? Date.parse(time) : null, level, text: message + (others.length > 0 ? " " : "") + others.join("") + (stackTrace ? `\n${stackTrace.trimEnd()}` : "") };
 }
 
 /** Reformats each JSON line of a program's output as time, level and text. */

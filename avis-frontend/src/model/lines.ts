@@ -30,7 +30,11 @@ export interface EdgeLine {
   path: string;
   /** The reversed path, along which the queued kanban are drawn from the target backwards. */
   reversedPath: string;
+  /** The SVG path of the arrowhead at the target. */
+  arrowPath: string;
   label: { x: number; y: number; isSteep: boolean };
+  /** The centre of the connection keys: on a steep edge, below a backward one, and otherwise above. `busyY` leaves space for the rate. */
+  keyLabel: Position & { busyY: number };
   area: Area;
 }
 
@@ -56,7 +60,7 @@ export function lineOf({ points, isBackward }: EdgeRoute, columns: ColumnWidths)
   const left = ({ column, y }: GridPoint) => ({ x: leftOf(columns, column), y });
   const right = ({ column, y }: GridPoint) => ({ x: leftOf(columns, column) + columns.box, y });
   const [first, last] = [points[0], points[points.length - 1]];
-  if (!first || !last) return { path: "", reversedPath: "", label: { x: 0, y: 0, isSteep: false }, area: { left: 0, top: 0, right: 0, bottom: 0 } };
+  if (!first || !last) return { path: "", reversedPath: "", arrowPath: "", keyLabel: { x: 0, y: 0, busyY: 0 }, label: { x: 0, y: 0, isSteep: false }, area: { left: 0, top: 0, right: 0, bottom: 0 } };
   if (first === last) return selfLoop(left(first), columns.box);
 
   const positions: Position[] = [];
@@ -68,13 +72,19 @@ export function lineOf({ points, isBackward }: EdgeRoute, columns: ColumnWidths)
   const [from, to] = [positions[0] as Position, positions[1] as Position];
   const isSteep = Math.abs(to.y - from.y) > 24;
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+  const keyY = middle.y + (isSteep ? 0 : isBackward ? 17 : -17);
   return {
     path: pathThrough(positions),
     reversedPath: pathThrough([...positions].reverse()),
-    label: isSteep ? { x: middle.x + 12, y: middle.y + 5, isSteep } : { x: middle.x, y: middle.y - 12, isSteep },
+    arrowPath: arrowAt(positions.at(-1) as Position, isBackward ? -1 : 1, 0),
+    keyLabel: { x: middle.x, y: keyY, busyY: isSteep || isBackward ? keyY : keyY - 20 },
+    label: isSteep ? { x: middle.x + 12, y: middle.y + (to.y > from.y ? -14 : 26), isSteep } : { x: middle.x, y: middle.y - 12, isSteep },
     area: areaOf(positions),
   };
 }
+
+/** Builds an arrowhead with its tip at a position. `dx` and `dy` are its direction, one of them 1 or -1. */
+const arrowAt = ({ x, y }: Position, dx: number, dy: number) => `M${x} ${y}l${-9 * dx + 5 * dy} ${-9 * dy + 5 * dx}l${-10 * dy} ${-10 * dx}z`;
 
 /** The margin around an edge, which leaves space for the small cards that represent its kanban. */
 const CARD_MARGIN_PX = 12;
@@ -105,6 +115,8 @@ function selfLoop({ x, y }: Position, boxWidth: number): EdgeLine {
   return {
     path: `M${from} ${y}C${from} ${y - 34} ${to} ${y - 34} ${to} ${y}`,
     reversedPath: `M${to} ${y}C${to} ${y - 34} ${from} ${y - 34} ${from} ${y}`,
+    arrowPath: arrowAt({ x: to, y }, 0, 1),
+    keyLabel: { x: x + boxWidth / 2, y: y - 15, busyY: y - 15 },
     label: { x: x + boxWidth / 2, y: y - 32, isSteep: false },
     area: areaOf([{ x: from, y }, { x: to, y: y - 34 }]),
   };

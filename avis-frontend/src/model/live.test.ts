@@ -117,7 +117,7 @@ describe("the sentence at the top", () => {
     ["a and 1 more are down, 1,920 kanban waiting. Everything else is healthy.", [down, trouble("down", "b")], {}],
     ["1 of 2 a is down. b keeps exiting, 1,920 kanban waiting.", [{ ...down, ...half }, trouble("crashing", "b")], {}],
     ["a is down. 397 kanban have failed. 1 kanban found no next service.", [down], { dead: 397, unrouted: 1 }],
-    ["1 kanban has failed. All services are healthy.", [trouble("dead", "a")], { dead: 1 }],
+    ["1 kanban has failed. Check a.", [trouble("dead", "a")], { dead: 1 }],
     ["All services are healthy. 3 kanban are lost.", [], { lost: 3 }],
     ["3 kanban are lost. See what to do.", [trouble("lost")], { lost: 3 }],
     ["1 of 2 b is stuck, 1,920 kanban waiting. a is waiting for its remote system.", [trouble("stuck", "b", half), trouble("outage", "a")], {}],

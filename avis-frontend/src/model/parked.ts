@@ -46,3 +46,9 @@ export function groupsByReason(kanban: readonly { service: string; from: string;
   }
   return [...groups.values()].sort((a, b) => b.count - a.count);
 }
+
+/** How far RabbitMQ's count, which may be a few seconds old, may exceed the length of a complete list. */
+const COUNT_TOLERANCE = 10;
+
+/** Returns whether AION has cut off a list of dead letters, which then holds only the oldest ones. */
+export const isTruncated = (brokerCount: number, length: number) => brokerCount > length + COUNT_TOLERANCE;

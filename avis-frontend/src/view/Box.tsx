@@ -16,6 +16,8 @@ interface BoxProps {
   missesCycles: boolean;
   /** A summary of its raised alarms, or empty. */
   alarmsText: string;
+  /** The count of its dead letters, or empty. */
+  deadLettersText: string;
   status: string;
   instanceCount: number;
   /** The queue length as text, or empty without a backlog. */
@@ -43,15 +45,15 @@ function canSkipRender(previous: BoxProps, next: BoxProps): boolean {
 }
 
 /** The props that are kept up to date even far from the viewport. */
-const APPEARANCE_PROPS = ["node", "kind", "missesCycles", "alarmsText", "left", "top", "width", "isSelected", "isMatch"] as const;
+const APPEARANCE_PROPS = ["node", "kind", "missesCycles", "alarmsText", "deadLettersText", "left", "top", "width", "isSelected", "isMatch"] as const;
 
 /** A service in the graph. Its props compare cheaply, so that only changed boxes are re-rendered. */
-export const Box = memo(function Box({ node, left, top, width, kind, missesCycles, alarmsText, status, instanceCount, backlog, growth, level, isSelected, isMatch }: BoxProps) {
+export const Box = memo(function Box({ node, left, top, width, kind, missesCycles, alarmsText, deadLettersText, status, instanceCount, backlog, growth, level, isSelected, isMatch }: BoxProps) {
   const words = useWords();
   // A name that does not fit is shown on two smaller lines.
   const nameWidth = width - PADDING_PX - (instanceCount > 1 ? COUNT_WIDTH_PX : 0);
   const isLongName = node.name.length * CHAR_WIDTH_PX > nameWidth;
-  const classes = ["box", kind, missesCycles ? "late" : "", alarmsText && "alarmed", instanceCount > 1 ? "several" : "", isMatch ? "hit" : "", isLongName ? "long" : ""];
+  const classes = ["box", kind, missesCycles || deadLettersText ? "late" : "", alarmsText && "alarmed", instanceCount > 1 ? "several" : "", isMatch ? "hit" : "", isLongName ? "long" : ""];
   return (
     <li style={{ left, top, width }}>
       <a
@@ -66,8 +68,8 @@ export const Box = memo(function Box({ node, left, top, width, kind, missesCycle
         </span>
         {instanceCount > 1 && <span className="times">× {words.format.count(instanceCount)}</span>}
         <span className="sub">
-          <Icon icon={alarmsText ? "failed" : missesCycles ? "warning" : kind} />
-          <span>{alarmsText || status}</span>
+          <Icon icon={alarmsText ? "failed" : missesCycles || deadLettersText ? "warning" : kind} />
+          <span>{alarmsText || deadLettersText || status}</span>
         </span>
       </a>
       {backlog && (

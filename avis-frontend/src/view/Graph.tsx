@@ -1,15 +1,16 @@
-import { useEffect, useEffectEvent, useMemo, useState } from "react";
+import { Fragment, useEffect, useEffectEvent, useMemo, useState } from "react";
 import type { GraphGroup } from "../model/graph";
 import { layOut } from "../model/layout";
 import { MARGIN_PX, fitColumns, leftOf, lineOf, overlaps } from "../model/lines";
 import type { LiveState } from "../model/live";
+import { escapeHidden } from "../model/safeText";
 import { BOX_HEIGHT_PX } from "../model/slots";
 import { isInTrouble, type ServiceState } from "../model/state";
 import { useWords } from "../words";
 import { Box } from "./Box";
-import { GraphEdgeLine, Rate } from "./GraphEdgeLine";
+import { EdgeKeys, GraphEdgeLine, Rate } from "./GraphEdgeLine";
 import { boxId } from "./route";
-import { missesCycles, alarmsText, nodeText } from "./statusText";
+import { missesCycles, alarmsText, deadLettersText, nodeText } from "./statusText";
 import { SCROLL_STEP_PX, useSize } from "./useSize";
 import { useWallZoom } from "./useWallZoom";
 
@@ -40,7 +41,7 @@ const MAX_SCALE = 2;
 /** The margin around the viewport within which everything is kept up to date. */
 const OVERSCAN_PX = 200;
 const ZOOM_STEP = 1.25;
-/** Where more edges than this enter one box, the steep edges get no rate label, because the labels would be ambiguous. */
+/** Where more edges than this enter one box, the steep edges get no labels, because the labels would be ambiguous. */
 const MAX_LABELLED_EDGES = 4;
 /** The space above the first row, plus the space for queue labels below the last. */
 const VERTICAL_PADDING_PX = 96;
@@ -126,6 +127,7 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
                     from={from}
                     to={to}
                     path={line.path}
+                    arrowPath={line.arrowPath}
                     reversedPath={line.reversedPath}
                     cardGap={live.edges.get(id)?.cardGap ?? 0}
                     queuedCards={cardCountOf(target?.waiting ?? 0, isTiny)}
@@ -136,13 +138,20 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
               })}
             </svg>
             <div aria-hidden="true">
-              {/* The rates are unreadable at a small scale. */}
+              {/* The labels are unreadable at a small scale. */}
               {!isTiny &&
-                edges.map(({ id, to, line }) => {
+                edges.map(({ id, to, keys, line }) => {
                   const edge = live.edges.get(id);
                   const hasTraffic = edge && edge.cardGap > 0 && live.nodes.get(to)?.queue !== "blocked";
                   const isCrowded = line.label.isSteep && (inDegree.get(to) ?? 0) > MAX_LABELLED_EDGES;
-                  return hasTraffic && !isCrowded && <Rate key={id} {...line.label} text={words.format.rate(edge.rate)} />;
+                  return (
+                    !isCrowded && (
+                      <Fragment key={id}>
+                        <EdgeKeys x={line.keyLabel.x} y={hasTraffic ? line.keyLabel.busyY : line.keyLabel.y} width={columns.gap} text={escapeHidden(keys.join(", "))} />
+                        {hasTraffic && <Rate {...line.label} text={words.format.rate(edge.rate)} />}
+                      </Fragment>
+                    )
+                  );
                 })}
             </div>
             <ol aria-label={label}>
@@ -165,6 +174,7 @@ export function Graph({ graph, live, isStale, selection, matches, label }: Graph
                     kind={kind}
                     missesCycles={!isStale && missesCycles(liveNode)}
                     alarmsText={isStale ? "" : alarmsText(live, id, words)}
+                    deadLettersText={isStale ? "" : deadLettersText(live, id, words)}
                     status={
                       node.device
                         ? words.onDevice(node.device)

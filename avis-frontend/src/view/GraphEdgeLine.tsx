@@ -6,6 +6,7 @@ interface GraphEdgeLineProps {
   to: string;
   path: string;
   reversedPath: string;
+  arrowPath: string;
   /** The distance from one moving card to the next, in pixels, or 0 without traffic. */
   cardGap: number;
   /** The number of queued cards to draw in front of the receiver. */
@@ -22,11 +23,12 @@ const CARD_WIDTH_PX = 6;
  * the receiver backwards. The edge is clickable but not a tab stop: keyboard users reach it from the service panels.
  */
 export const GraphEdgeLine = memo(function GraphEdgeLine(props: GraphEdgeLineProps) {
-  const { from, to, path, reversedPath, cardGap, queuedCards, level, isSelected } = props;
+  const { from, to, path, reversedPath, arrowPath, cardGap, queuedCards, level, isSelected } = props;
   return (
     <a href={edgeUrl(from, to)} tabIndex={-1} className={isSelected ? "edge chosen" : "edge"}>
       <path className="reach" d={path} />
       <path className={cardGap > 0 || queuedCards > 0 ? "rail" : "rail still"} d={path} />
+      <path className="arrow" d={arrowPath} />
       {cardGap > 0 && level !== "blocked" && (
         <path className="cards" d={path} strokeDasharray={`${CARD_WIDTH_PX} ${cardGap - CARD_WIDTH_PX}`} style={{ "--gap": `${cardGap}px` } as React.CSSProperties} />
       )}
@@ -50,6 +52,15 @@ interface RateProps {
 export const Rate = memo(function Rate({ x, y, isSteep, text }: RateProps) {
   return (
     <span className={isSteep ? "rate beside" : "rate"} style={{ left: x, top: y }}>
+      {text}
+    </span>
+  );
+});
+
+/** Renders an edge's connection keys, centred on `x` and cut off at `width`. */
+export const EdgeKeys = memo(function EdgeKeys({ x, y, width, text }: { x: number; y: number; width: number; text: string }) {
+  return (
+    <span className="edge-keys" style={{ left: x, top: y, maxWidth: width }}>
       {text}
     </span>
   );

@@ -2,13 +2,14 @@ import { useState } from "react";
 import * as api from "../api/calls";
 import type { Parked, ParkedQueue } from "../api/records";
 import type { DeviceFacts } from "../model/headline";
-import { groupsByReason, ownersOf, ownerOf, reasonKeyOf, withoutRemoved } from "../model/parked";
+import { groupsByReason, isTruncated, ownersOf, ownerOf, reasonKeyOf, withoutRemoved } from "../model/parked";
 import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { AllParkedButton } from "./AllParkedButton";
 import { KanbanContent } from "./KanbanContent";
 import { ErrorMessage } from "./ErrorMessage";
 import { StaleDataNotice } from "./StaleDataNotice";
+import { StackTrace } from "./StackTrace";
 import { ParkedReasons } from "./ParkedReasons";
 import { flowUrl, KANBAN_URL, PICKS_URL } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
@@ -19,8 +20,6 @@ import { CauseText } from "./ServiceDiagnosis";
 const POLL_INTERVAL_MS = 3_000;
 /** Maximum number of kanban to show. Further ones appear as these are removed. */
 const MAX_ROWS = 100;
-/** How far RabbitMQ's count may exceed the length of the list before the list is considered truncated. */
-const COUNT_TOLERANCE = 10;
 /** Maximum age of RabbitMQ's message count. */
 const MAX_COUNT_AGE_MS = 10_000;
 
@@ -97,9 +96,9 @@ function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }:
   // AION limits the length of the list, so a much higher count means that the list is truncated. Right after a removal, RabbitMQ's count is
   // still too high, so wait until the count is current.
   const isCountCurrent = [...hiddenUntil.values()].every((until) => (receivedAt ?? 0) > until + MAX_COUNT_AGE_MS);
-  const isTruncated = isCountCurrent && ids.length > 0 && brokerCount > (value?.length ?? 0) + COUNT_TOLERANCE;
+  const isPartial = isCountCurrent && ids.length > 0 && isTruncated(brokerCount, value?.length ?? 0);
   // For a truncated, unfiltered list, the count and "drop all" cover the whole queue.
-  const coversWholeQueue = isTruncated && !owner && !reason;
+  const coversWholeQueue = isPartial && !owner && !reason;
   const hide = (id: string) => setHiddenUntil((previous) => new Map(previous).set(id, Date.now() + POLL_INTERVAL_MS));
   const onRemoved = (id: string, text: string) => {
     hide(id);
@@ -112,7 +111,7 @@ function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }:
         {title} {kanban && kanban.length > 0 && <span className="quiet">{words.format.count(coversWholeQueue ? brokerCount : kanban.length)}</span>}
       </h2>
       <p className="quiet">
-        {description} {isTruncated && words.queue.onlyOldest(words.format.count(value?.length ?? 0))}
+        {description} {isPartial && words.queue.onlyOldest(words.format.count(value?.length ?? 0))}
       </p>
       {groups.some(({ count }) => count > 1) && <ParkedReasons groups={groups} selectedKey={reason} onSelect={setSelectedReason} disabled={busy} />}
       <div className="together">
@@ -186,6 +185,7 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
         <a className="link" href={flowUrl(parked.trail.flow)}>
           {words.openFlow}
         </a>
+        <StackTrace parked={parked} />
         <details>
           <summary>{words.body}</summary>
           {kanban ? <KanbanContent id={id} metadata={kanban.metadata} files={kanban.fileList} /> : <pre className="text">{escapeHidden(text)}</pre>}

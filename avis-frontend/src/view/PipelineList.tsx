@@ -7,7 +7,7 @@ import { useWords } from "../words";
 import { Icon } from "./Icon";
 import { ServiceName } from "./ServiceName";
 import { serviceUrl } from "./route";
-import { missesCycles, alarmsText, nodeText } from "./statusText";
+import { missesCycles, alarmsText, deadLettersText, nodeText } from "./statusText";
 
 /** The width available for a name on the narrowest phone, and the width of one character. */
 const NAME_WIDTH_PX = 190;
@@ -25,6 +25,7 @@ export function PipelineList({ graph, live, isStale, matches, label }: { graph: 
         const waiting = liveNode?.waiting ?? 0;
         const rate = Math.max(liveNode?.counts.inRate ?? 0, liveNode?.counts.outRate ?? 0);
         const alarms = isStale ? "" : alarmsText(live, node.id, words);
+        const deadLetters = isStale ? "" : deadLettersText(live, node.id, words);
         const isLongName = node.name.length * CHAR_WIDTH_PX > NAME_WIDTH_PX;
         return (
           <li key={node.id} className={`${kind} ${alarms && "alarmed"} ${matches.has(node.id) ? "hit" : ""}`}>
@@ -39,8 +40,8 @@ export function PipelineList({ graph, live, isStale, matches, label }: { graph: 
               <span className={isLongName ? "name long" : "name"}>
                 <ServiceName name={node.name} width={NAME_WIDTH_PX} isLong={isLongName} />
                 <small>
-                  <Icon icon={alarms ? "failed" : !isStale && missesCycles(liveNode) ? "warning" : kind} />
-                  {node.device ? words.onDevice(node.device) : isStale ? words.asOf(words.format.eventTime(live.at)) : alarms || (liveNode && nodeText(liveNode, live.at, words))}
+                  <Icon icon={alarms ? "failed" : deadLetters || (!isStale && missesCycles(liveNode)) ? "warning" : kind} />
+                  {node.device ? words.onDevice(node.device) : isStale ? words.asOf(words.format.eventTime(live.at)) : alarms || deadLetters || (liveNode && nodeText(liveNode, live.at, words))}
                 </small>
               </span>
               <span className="value">

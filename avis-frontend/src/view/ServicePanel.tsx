@@ -24,6 +24,7 @@ import { Panel, PanelSection } from "./Panel";
 import { ALARMS_URL, cycleUrl, edgeUrl, fileUrl, flowUrl, queueUrl, kanbanSearchUrl, sendUrl, serviceUrl, workerUrl } from "./route";
 import { nodeText, stateText, waitingText } from "./statusText";
 import { ServiceCurve } from "./ServiceCurve";
+import { ServiceDeadLetters } from "./ServiceDeadLetters";
 import { PolledCapacityAdvice } from "./CapacityAdvice";
 import { TrackPictures } from "./TrackPictures";
 import { usePolled } from "./usePolled";
@@ -79,6 +80,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
         {nodeText(node, live.at, words)}
       </p>
       <ServiceDiagnosis service={id} instanceCount={state.instanceCount} />
+      <ServiceDeadLetters service={id} facts={live.facts} />
       {alarms.length > 0 && (
         <PanelSection title={words.alarms.title} aside={<a className="link" href={ALARMS_URL}>{words.alarms.alarmCount(alarms.length)}</a>}>
           <ul>{alarms.slice(0, 10).map((alarm) => <AlarmLine key={alarm.id} alarm={alarm} calls={{}} isOnline now={live.at} />)}</ul>

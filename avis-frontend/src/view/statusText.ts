@@ -1,6 +1,7 @@
 import { worstCycleOf } from "../model/cycle";
+import { deadLetterAlerts } from "../model/headline";
 import type { LiveState, LiveNode } from "../model/live";
-import type { DisplayState } from "../model/state";
+import { isInTrouble, type DisplayState } from "../model/state";
 import type { Words } from "../words/words";
 
 /** Uptime is shown in steps of 10 s. Otherwise every box would change every second after a start. */
@@ -42,6 +43,14 @@ export function nodeText(node: LiveNode, now: number, words: Words): string {
 export function alarmsText({ facts, nodes }: LiveState, service: string, words: Words): string {
   const count = facts.raisedAlarms?.filter((alarm) => alarm.service === service).length ?? 0;
   return count > 0 && nodes.get(service)?.state.kind === "running" ? words.alarms.alarmCount(count) : "";
+}
+
+/** Returns the status line that counts a service's dead letters, or an empty string if it has none or its own state is a problem. */
+export function deadLettersText({ facts, nodes }: LiveState, service: string, words: Words): string {
+  const alert = deadLetterAlerts(facts).find(({ subject }) => subject === service);
+  if (!alert || isInTrouble(nodes.get(service)?.state.kind ?? "waiting")) return "";
+  // Older workers send no count.
+  return words.deadLetters(alert.figures?.count ? words.format.count(alert.figures.count) : null);
 }
 
 /** Returns whether a service is running but misses its goal for on-time cycles. */

@@ -20,7 +20,8 @@ import java.util.Objects;
  * @param figures the numeric details, by name. An alert about a microservice's instances has the {@code number} of the
  *     worst one, the count of {@code affected} ones, and the total of {@code instances}. One about a cycle has
  *     {@code onTime} and {@code goal}, in percent. One about a disk has {@code percent} or {@code hours}, and one about
- *     the log has {@code seconds}. One about a node counts the {@code affected} services that wait for its fencing
+ *     the log has {@code seconds}. One about a node counts the {@code affected} services that wait for its fencing.
+ *     One about dead letters has their {@code count}
  */
 public record DeviceTrouble(
         String code,

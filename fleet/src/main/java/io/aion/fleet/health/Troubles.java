@@ -231,8 +231,9 @@ final class Troubles {
         board.warnings().forEach((service, reason) -> alerts.add(PipelineTrouble.WARNING.createAlert(service, reason)));
         String hint = "'aionctl dead list' shows ";
         addIf(board.parked() > 0 && deadLetters.isEmpty(), PipelineTrouble.DEAD.createAlert("", hint + board.parked()));
-        deadLetters.forEach((name, details) -> alerts.add(PipelineTrouble.DEAD.createAlert(
-                name, hint + details.count() + ". The last reason: " + details.reason())));
+        deadLetters.forEach((name, details) -> alerts.add(PipelineTrouble.DEAD
+                .createAlert(name, hint + details.count() + ". The last reason: " + details.reason())
+                .withFigures(Map.of("count", (double) details.count()))));
     }
 
     private void checkOtherServices(HealthFacts facts) {

@@ -1,7 +1,9 @@
 package io.aion.broker.instances;
 
+import io.aion.spring.StartFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -26,7 +28,29 @@ public record Exit(OptionalInt code, Instant endedAt, boolean stopRequested, Str
     /** The exit code for a program that was not found. */
     public static final int NOT_FOUND = 127;
 
+    /** The number of last lines that {@link #summarize} needs to find Spring Boot's report. */
+    public static final int EXAMINED_LINES = 60;
+
     private static final int SIGNAL_EXIT_BASE = 128;
+    private static final int QUOTED_LINES = 3;
+    private static final int MAX_QUOTED_CHARS = 500;
+
+    /**
+     * Returns one line of limited length that tells why a run ended: Spring Boot's description of a failed start, or
+     * else the last lines of the output.
+     */
+    public static String summarize(String output) {
+        String failure = String.join(" | ", StartFailure.describe(output));
+        if (!failure.isEmpty()) {
+            return failure.length() > MAX_QUOTED_CHARS ? failure.substring(0, MAX_QUOTED_CHARS) + "..." : failure;
+        }
+        List<String> lines = output.strip().lines().toList();
+        String joined = String.join(" | ", lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()))
+                .strip();
+        return joined.length() > MAX_QUOTED_CHARS
+                ? "..." + joined.substring(joined.length() - MAX_QUOTED_CHARS)
+                : joined;
+    }
 
     /** Returns a copy with a different end time. */
     public Exit withEndTime(Instant time) {

@@ -35,11 +35,6 @@ final class LocalRun {
     /** How long the wrapper script may take to record the exit code. */
     private static final Duration EXIT_CODE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How much of the last output is kept with the exit. */
-    private static final int EXIT_OUTPUT_LINES = 3;
-
-    private static final int EXIT_OUTPUT_MAX_CHARS = 500;
-
     private final RunFolder folder;
     private final RunRecord record;
     private final List<String> secrets;
@@ -214,16 +209,13 @@ final class LocalRun {
         try {
             // A full disk deletes the record of the run's start, together with all earlier output.
             lastOutput = new RunStarts(output())
-                    .lastLinesOfEndedRun(false, EXIT_OUTPUT_LINES)
-                    .orElseGet(() -> output().lastLines(EXIT_OUTPUT_LINES))
+                    .lastLinesOfEndedRun(false, Exit.EXAMINED_LINES)
+                    .orElseGet(() -> output().lastLines(Exit.EXAMINED_LINES))
                     .strip();
         } catch (RuntimeException e) {
             lastOutput = "(its output can't be read)";
         }
-        if (lastOutput.length() > EXIT_OUTPUT_MAX_CHARS) {
-            lastOutput = "..." + lastOutput.substring(lastOutput.length() - EXIT_OUTPUT_MAX_CHARS);
-        }
-        exit = new Exit(folder.readExitCode(), endedAt, wasRequested, lastOutput.replace("\n", " | "));
+        exit = new Exit(folder.readExitCode(), endedAt, wasRequested, Exit.summarize(lastOutput));
         onChange.run();
     }
 

@@ -313,7 +313,7 @@ class LocalRuntimeTest extends RealProcesses {
                 Map.of(
                         "SERVER_PRIVATE_KEY",
                         "-----BEGIN PRIVATE KEY-----\r\n" + "tigertiger\n".repeat(5) + "lion-43=\nno\n"));
-        assertThat(awaitEnd().lastLines()).isEqualTo("*** |   no");
+        assertThat(awaitEnd().lastLines()).isEqualTo("*** |   *** |   no");
         assertThat(runtime.log(ID).orElseThrow().lastLines(5))
                 .doesNotContain("tiger")
                 .doesNotContain("lion");

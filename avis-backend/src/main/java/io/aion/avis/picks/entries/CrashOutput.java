@@ -1,7 +1,9 @@
 package io.aion.avis.picks.entries;
 
+import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StoredLine;
+import io.aion.spring.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,19 @@ public record CrashOutput(LogicalEntry entry, List<StoredLine> context) {
      */
     public static Optional<CrashOutput> of(
             List<StoredLine> lines, long since, Function<LogLine, String> suppressingRule) {
+        // In a plain-text log, Spring Boot's report of a failed start has one line for each sentence.
+        List<StoredLine> report = lines.stream()
+                .dropWhile(line ->
+                        line.line().timestamp() <= since || !line.line().text().equals(StartFailure.TITLE))
+                .dropWhile(line -> !line.line().text().equals("Description:"))
+                .skip(1)
+                .filter(line -> !line.line().text().isBlank())
+                .limit(MAX_CONTEXT_LINES)
+                .toList();
+        if (!report.isEmpty()) {
+            return Optional.of(new CrashOutput(
+                    new LogicalEntry(report.getFirst(), report, report.size(), LineLevel.NONE, false, ""), report));
+        }
         List<LogicalEntry> entries = new ArrayList<>();
         EntryAssembler assembler = new EntryAssembler(entries::add);
         lines.forEach(line -> assembler.add(line, suppressingRule.apply(line.line())));

@@ -3,6 +3,7 @@ package io.aion.avis.picks.entries;
 import io.aion.avis.logs.lines.LevelDetector;
 import io.aion.avis.logs.lines.LineLevel;
 import io.aion.avis.logs.lines.VisibleText;
+import io.aion.spring.StartFailure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,10 +24,14 @@ public final class LineMessage {
 
     private LineMessage() {}
 
-    /** Returns a log line's message, up to its first line break. */
+    /** Returns a log line's message, up to its first line break. For a failed start of Spring Boot, returns its description. */
     public static String of(String line) {
         String text = VisibleText.withoutColours(line).stripLeading();
         if (text.startsWith("{")) {
+            List<String> startFailure = StartFailure.describe(text);
+            if (!startFailure.isEmpty()) {
+                return String.join(" ", startFailure);
+            }
             for (String name : MESSAGE_FIELDS) {
                 Optional<String> message = LineFields.find(text, name)
                         .filter(value -> !value.isBlank())

@@ -6,6 +6,7 @@ import io.aion.avis.picks.entries.LineMessage;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.groups.Pick.ContextLine;
 import io.aion.avis.picks.state.PickReasons.RatedReason;
+import io.aion.spring.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,10 @@ final class PickFactory {
     private static List<ContextLine> toContext(List<StoredLine> lines, long mainSequence) {
         List<ContextLine> context = new ArrayList<>(lines.size());
         for (StoredLine line : lines) {
-            String text = LineMessage.truncate(line.line().text(), MAX_LINE_CHARS);
+            String startFailure =
+                    String.join(" ", StartFailure.describe(line.line().text()));
+            String text =
+                    LineMessage.truncate(startFailure.isEmpty() ? line.line().text() : startFailure, MAX_LINE_CHARS);
             context.add(new ContextLine(
                     LineId.of(line).format(), line.line().timestamp(), text, line.sequence() == mainSequence));
         }

@@ -64,6 +64,30 @@ class PickCountsTest extends PicksFixture {
     }
 
     @Test
+    void failedStartOfSpringBootIsOneReadablePick() {
+        say(
+                "stock",
+                "{\"message\":\"\\n***\\nAPPLICATION FAILED TO START\\n***\\nDescription:\\nPort in use.\",\"level\":\"ERROR\"}");
+        pass(1_000);
+        picks.recordCrash("stock", 1, 1, now, said, moment());
+        pass(5_000);
+        assertThat(all()).singleElement().satisfies(pick -> {
+            assertThat(pick.text()).isEqualTo("Port in use.");
+            assertThat(pick.context().getLast().text()).isEqualTo("Port in use.");
+        });
+    }
+
+    @Test
+    void failedStartInAPlainLogIsPickedByItsDescription() {
+        "ERROR reporter :\n***\nAPPLICATION FAILED TO START\n***\nDescription:\nPort in use.\nAction:\nStop it."
+                .lines()
+                .forEach(line -> say("stock", line));
+        pass(1_000);
+        picks.recordCrash("stock", 1, 1, now, said, moment());
+        assertThat(all()).extracting(PickView::text).contains("Port in use.");
+    }
+
+    @Test
     void aRuleFindsTheTextThatAPersonSees() {
         rules("rules: [{name: check, pattern: '^Pr\u00FCfung failed', field: {status: '500'}}]");
         say("reader", "\u001B[1mPru\u0308fung\u001B[0m failed \u001B[36mstatus\u001B[0m=500");

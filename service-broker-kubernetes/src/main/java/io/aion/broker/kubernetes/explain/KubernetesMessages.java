@@ -1,5 +1,6 @@
 package io.aion.broker.kubernetes.explain;
 
+import io.aion.broker.instances.Exit;
 import io.aion.broker.kubernetes.objects.Containers;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ final class KubernetesMessages {
 
     /** Returns a clause that quotes the last lines of a container's output. */
     static String lastLines(@Nullable String text) {
-        String lines = text == null ? "" : Containers.lastLines(text);
+        String lines = text == null ? "" : Exit.summarize(text);
         return lines.isEmpty() ? "; it printed nothing" : "; last lines: " + lines;
     }
 

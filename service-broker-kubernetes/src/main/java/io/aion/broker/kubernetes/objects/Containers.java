@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,7 +22,6 @@ public final class Containers {
 
     static final String NO_POD_REASON = "its pod is being created";
 
-    private static final int MAX_LINES = 3;
     private static final int MAX_CHARACTERS = 500;
 
     private Containers() {}
@@ -118,13 +116,6 @@ public final class Containers {
                 false,
                 // RunMasker shortens the output, because a secret can't be found after a cut.
                 lines);
-    }
-
-    /** Joins the last lines of a text into one line of limited length. */
-    public static String lastLines(String text) {
-        List<String> lines = text.strip().lines().toList();
-        String joined = String.join(" | ", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
-        return joined.length() > MAX_CHARACTERS ? "..." + joined.substring(joined.length() - MAX_CHARACTERS) : joined;
     }
 
     /** Truncates a long text. */

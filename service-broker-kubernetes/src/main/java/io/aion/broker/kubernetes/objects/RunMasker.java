@@ -26,6 +26,6 @@ public final class RunMasker {
                                 exit.code(),
                                 exit.endedAt(),
                                 exit.stopRequested(),
-                                Containers.lastLines(Variables.mask(exit.lastLines(), secrets)))));
+                                Exit.summarize(Variables.mask(exit.lastLines(), secrets)))));
     }
 }
