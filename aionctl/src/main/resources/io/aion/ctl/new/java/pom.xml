@@ -30,6 +30,11 @@
       <artifactId>kanban-spring-boot-starter</artifactId>
       <version>{{version}}</version>
     </dependency>
+    <!-- Health and metrics, over JMX. With a web starter, Actuator also serves them over HTTP. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
@@ -43,6 +48,18 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+      <!-- Builds an image without Docker: mvn compile jib:buildTar -->
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>3.5.2</version>
+        <configuration>
+          <from><image>eclipse-temurin:25-jre</image></from>
+          <to><image>latonaio/{{name}}</image></to>
+          <!-- The user that owns AION's folders on a device. -->
+          <container><user>10010:10010</user></container>
+        </configuration>
       </plugin>
     </plugins>
   </build>
