@@ -20,25 +20,26 @@ export async function fetchPlant() {
  * Fetches the settings of a machine's tags (its variables). `thing` names the machine if the service reads several.
  *
  * In the result, `settingsOf(tag)` returns a tag's alarm limits and unit. For a service that sends only changes, `hold` is the maximum
- * interval between two readings, in milliseconds.
+ * interval between two readings, in milliseconds. `renamed` has the former names of services, under which the log has older values.
  */
 async function fetchTagFacts({ service, thing }: MachineName) {
-  const { hold, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);
+  const { hold, renamed, limits, units } = await fetchJson<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${toQueryString({ machine: thing || service })}`);
   const settingsOf = (tag: string) => {
     const field = fieldOf(tag);
     return { limits: limits.filter((limit) => limit.field === field), unit: (Object.hasOwn(units, field) && units[field]) || "" };
   };
-  return { hold, settingsOf };
+  return { hold, renamed, settingsOf };
 }
 
 /** The requests of the trend views. Values come from the kanban log; limits and alarms come from the alarm rules. */
 export const trendCalls = {
   async trend(query: TrendQuestion): Promise<Trend> {
-    const { hold, settingsOf } = await fetchTagFacts(query);
-    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...query, hold })}`)), ...settingsOf(query.field) };
+    const { hold, renamed, settingsOf } = await fetchTagFacts(query);
+    return { ...(await fetchJson<Trend>(`api/kanban/trend?${toQueryString({ ...query, hold, renamed })}`)), ...settingsOf(query.field) };
   },
   async tags(machine: MachineName): Promise<MachineTags> {
-    const [{ settingsOf }, machineTags] = await Promise.all([fetchTagFacts(machine), fetchExactJson(`api/kanban/tags?${toQueryString(machine)}`) as Promise<MachineTags>]);
+    const { renamed, settingsOf } = await fetchTagFacts(machine);
+    const machineTags = (await fetchExactJson(`api/kanban/tags?${toQueryString({ ...machine, renamed })}`)) as MachineTags;
     return { ...machineTags, tags: machineTags.tags.map((tag) => ({ ...tag, ...settingsOf(tag.field) })) };
   },
   alarms: (query = {}) => fetchJson<AlarmHistory>(`api/pages/alarms?${toQueryString(query)}`),

@@ -43,6 +43,12 @@ public final class ServicesView {
     private final Path servicesFile;
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
+    private final RevisionHistory renameHistory;
+    private ServicesFile pastRenames = ServicesFile.empty();
+    private ServicesFile withRenames = ServicesFile.empty();
+    /** The file from which {@link #withRenames} was made. */
+    private ServicesFile withoutRenames = ServicesFile.empty();
+
     private Path loadedPath;
     private FileTime lastModified = NEVER_READ;
     private volatile ServicesFile current = ServicesFile.empty();
@@ -58,6 +64,7 @@ public final class ServicesView {
     public ServicesView(Path servicesFile) {
         this.servicesFile = servicesFile;
         this.loadedPath = servicesFile;
+        renameHistory = new RevisionHistory(servicesFile.resolveSibling("revisions"), Pattern.compile("renamedFrom"));
     }
 
     /** Returns the last valid file, or an empty file until there is one. */
@@ -79,6 +86,16 @@ public final class ServicesView {
     /** Returns whether a reload by {@link #current(Duration)} is overdue, because the storage does not answer. */
     public boolean isStalled() {
         return storage.isStalled();
+    }
+
+    /** Returns {@link #current()} with the renames of all earlier revisions, also those that a rollback has made. */
+    public synchronized ServicesFile currentWithRenames() {
+        if (!current.equals(withoutRenames)) {
+            renameHistory.readNew().forEach(file -> pastRenames = file.withRenamesOf(pastRenames));
+            withoutRenames = current;
+            withRenames = current.withRenamesOf(pastRenames);
+        }
+        return withRenames;
     }
 
     /**

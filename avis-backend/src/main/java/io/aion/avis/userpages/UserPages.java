@@ -83,7 +83,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
     }
 
     ServicesFile servicesFile() {
-        return servicesView.current();
+        return servicesView.currentWithRenames();
     }
 
     PageDependencies dependencies() {
@@ -195,7 +195,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         PipelineAccess existing = pipeline;
         if (!configuredPages.isEmpty()) {
             PipelineAccess access =
-                    existing == null ? PipelineAccess.of(dependencies, servicesView::current, series) : existing;
+                    existing == null ? PipelineAccess.of(dependencies, this::servicesFile, series) : existing;
             pipeline = access;
             access.feed().tick();
             configuredPages.values().forEach(page -> serve(page, access));

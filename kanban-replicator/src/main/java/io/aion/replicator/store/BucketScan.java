@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * end.
  *
  * <p>If the scan accepts {@linkplain LogSummaries summaries}, they take the place of their periods' buckets in the
- * section's list.
+ * sections' lists.
  */
 final class BucketScan {
 
@@ -99,18 +99,20 @@ final class BucketScan {
         // A scan without sections reads all buckets. Any other scan reads the buckets of its sections, plus those that
         // older releases wrote without sections (key null).
         addBucketList(sections.isEmpty() ? headers.newestFirst(timeRange) : headers.findBySection(null, timeRange));
-        if (scan.summaryKey().isEmpty()) {
+        if (scan.summaryKeys().isEmpty()) {
             sections.forEach(key -> addBucketList(headers.findBySection(key, timeRange)));
         } else {
-            addBucketList(headers.findBySection(sections.getFirst(), timeRange.since(periodsEnd)));
-            queueNext(summariesOrBuckets(sections.getFirst(), headers, summaries));
+            sections.forEach(key -> addBucketList(headers.findBySection(key, timeRange.since(periodsEnd))));
+            queueNext(summariesOrBuckets(sections, headers, summaries));
         }
-        // As LogScan specifies, late kanban are read only for the first section. The key "" means all sections.
-        queueNext(headers.findSentLate(sections.isEmpty() ? "" : sections.getFirst(), timeRange.to())
-                .map(bucket -> new Candidate(
-                        Objects.requireNonNull(bucket.lateTo()) * 1_000, bucket.id(), bucket.bytes(), true, null))
-                .sorted(NEWEST_FIRST)
-                .iterator());
+        // The key "" means all sections.
+        for (String section : sections.isEmpty() ? List.of("") : sections) {
+            queueNext(headers.findSentLate(section, timeRange.to())
+                    .map(bucket -> new Candidate(
+                            Objects.requireNonNull(bucket.lateTo()) * 1_000, bucket.id(), bucket.bytes(), true, null))
+                    .sorted(NEWEST_FIRST)
+                    .iterator());
+        }
         ByteSearch prefilter = new ByteSearch(scan.searchTexts());
         for (var batch = nextBatch(contents); !batch.isEmpty(); ) {
             // The store reads the next batch while this thread inflates the current one.
@@ -139,26 +141,38 @@ final class BucketScan {
     }
 
     /** Lazily lists each period's summary, or its buckets if the summary is missing or the scan can't use it. */
-    private Iterator<Candidate> summariesOrBuckets(String section, BucketHeaders headers, LogSummaries summaries) {
-        Map<LogPeriod, Optional<byte[]>> fetched = new HashMap<>();
+    private Iterator<Candidate> summariesOrBuckets(
+            List<String> sections, BucketHeaders headers, LogSummaries summaries) {
+        Map<LogPeriod, Optional<List<byte[]>>> fetched = new HashMap<>();
         return IntStream.range(0, periods.size())
                 .boxed()
                 .flatMap(index -> {
                     LogPeriod period = periods.get(index);
                     if (fetched.isEmpty()) {
                         var batch = periods.subList(index, Math.min(periods.size(), index + summaries.batchSize()));
-                        var found = summaries.fetch(batch, scan.summaryKey());
+                        var found = summaries.fetch(batch, scan.summaryKeys());
                         batch.forEach(next -> fetched.put(next, Optional.ofNullable(found.get(next))));
                     }
                     // The list of late buckets has the kanban that were sent after the time range.
                     return Objects.requireNonNull(fetched.remove(period))
                             .filter(_ -> period.end() <= timeRange.to())
-                            .flatMap(summary -> summary.length == 0 ? Optional.of(() -> {}) : scan.readSummary(summary))
+                            .flatMap(this::readAll)
                             .map(action -> Stream.of(new Candidate(period.end() - 1, "", 0, false, action)))
-                            .orElseGet(() -> headers.findInPeriod(section, period, timeRange)
-                                    .map(Candidate::of));
+                            .orElseGet(() -> sections.stream()
+                                    .flatMap(section -> headers.findInPeriod(section, period, timeRange))
+                                    .map(Candidate::of)
+                                    .distinct()
+                                    .sorted(NEWEST_FIRST));
                 })
                 .iterator();
+    }
+
+    /** Returns the action that adds a period's summaries, or empty unless the scan can use all of them. */
+    private Optional<Runnable> readAll(List<byte[]> summaries) {
+        List<Runnable> actions = summaries.stream()
+                .flatMap(summary -> scan.readSummary(summary).stream())
+                .toList();
+        return actions.size() < summaries.size() ? Optional.empty() : Optional.of(() -> actions.forEach(Runnable::run));
     }
 
     /** Queues a list's next bucket. Skips a bucket that is already queued from another list. */

@@ -8,8 +8,7 @@ public interface LogScan {
 
     /**
      * Returns the keys of the index partitions ({@link LogSection}) to read, or an empty list for all. A late kanban
-     * was measured within the time range, but sent after it. Late kanban are read only from the first partition in the
-     * list.
+     * was measured within the time range, but sent after it. Late kanban are read from the same partitions.
      */
     List<String> sectionKeys();
 
@@ -28,9 +27,9 @@ public interface LogScan {
     /** Processes one kanban. */
     void add(StoredKanban kanban);
 
-    /** Returns the key of the summaries that can replace the buckets of the scan's only section, or an empty string. */
-    default String summaryKey() {
-        return "";
+    /** Returns the keys of the summaries that together can replace the buckets of the scan's sections, if any. */
+    default List<String> summaryKeys() {
+        return List.of();
     }
 
     /**

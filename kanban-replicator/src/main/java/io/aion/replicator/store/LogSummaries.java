@@ -29,9 +29,6 @@ import org.springframework.data.mongodb.core.MongoOperations;
  */
 final class LogSummaries {
 
-    /** The summary of a key without any kanban in the period. */
-    static final byte[] EMPTY = {};
-
     /** Is part of each digest. Raise it when the format or the meaning of summaries changes, so that they are rebuilt. */
     private static final long VERSION = 2;
 
@@ -129,23 +126,26 @@ final class LogSummaries {
         return Math.clamp(MAX_BATCH_BYTES / largestSummaryBytes, 1, MAX_BATCH_SIZE);
     }
 
-    /** Returns one key's summaries. The result lacks the periods without valid summaries. */
-    Map<LogPeriod, byte[]> fetch(List<LogPeriod> periods, String key) {
+    /** Returns the summaries of the keys that have kanban in each period. The result lacks the periods without valid summaries. */
+    Map<LogPeriod, List<byte[]>> fetch(List<LogPeriod> periods, List<String> keys) {
         List<String> ids = periods.stream()
-                .flatMap(period -> Stream.of(summaryId(period.start(), key), manifestId(period.start())))
+                .flatMap(period -> Stream.concat(
+                        keys.stream().map(key -> summaryId(period.start(), key)),
+                        Stream.of(manifestId(period.start()))))
                 .toList();
         Map<Object, Document> found = new HashMap<>();
         find(Filters.in(KanbanFields.ID, ids)).forEach(document -> found.put(document.get(KanbanFields.ID), document));
-        Map<LogPeriod, byte[]> summaries = new HashMap<>();
+        Map<LogPeriod, List<byte[]>> summaries = new HashMap<>();
         for (LogPeriod period : periods) {
             Document manifest = found.get(manifestId(period.start()));
             if (manifest != null && manifest.getLong("digest") == period.digest() && manifest.getBoolean("usable")) {
-                Document summary = found.get(summaryId(period.start(), key));
                 summaries.put(
                         period,
-                        summary == null
-                                ? EMPTY
-                                : summary.get("data", Binary.class).getData());
+                        keys.stream()
+                                .flatMap(key -> Stream.ofNullable(found.get(summaryId(period.start(), key))))
+                                .map(summary ->
+                                        summary.get("data", Binary.class).getData())
+                                .toList());
             }
         }
         return summaries;

@@ -6,6 +6,7 @@ import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Selects the readings of one machine from the kanban of a microservice. After the first match, it accepts only
@@ -13,14 +14,14 @@ import java.util.List;
  */
 final class MachineReadings {
 
-    final String service;
+    /** The microservice's current and former names. */
+    final List<String> services;
+
     private final String groupField;
-    private final String groupValue;
-    /**
-     * A text that every matching kanban contains, so that a scan need not decode the others. It is empty if there is no
-     * such text.
-     */
-    final String searchText;
+    /** The machine's current and former values in {@link #groupField}; empty for any value. */
+    private final List<String> groupValues;
+
+    private final ServiceRenames renames;
 
     /** The machine of the first accepted reading; empty until then. */
     private String selectedMachine = "";
@@ -31,29 +32,45 @@ final class MachineReadings {
      * @param groupField the metadata field that tells machines apart, such as {@code machine.name}
      * @param groupValue the required value of the field named by {@code groupField}, or empty for any value
      */
-    MachineReadings(String service, String groupField, String groupValue) {
-        this.service = service;
+    MachineReadings(String service, String groupField, String groupValue, ServiceRenames renames) {
         this.groupField = groupField;
-        this.groupValue = groupValue;
+        this.renames = renames;
+        services = renames.allNames(service);
+        boolean namesConnector =
+                List.of(LimitTable.MACHINE_FIELD, MachineId.SOURCE_FIELD).contains(groupField);
+        groupValues =
+                groupValue.isEmpty() ? List.of() : namesConnector ? renames.allNames(groupValue) : List.of(groupValue);
+    }
+
+    /** Returns texts of which every matching kanban contains one, so that a scan need not decode the others. */
+    List<String> searchTexts() {
         // Numbers and booleans are not stored as text, so a text search can't find them. For a name such as
         // connector/press1, search only for the machine's own part, press1.
-        searchText = groupValue.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(groupValue);
+        return groupValues.isEmpty()
+                ? List.of("")
+                : groupValues.stream()
+                        .map(value -> value.matches("[-0-9.]*|true|false") ? "" : MachineId.unitOf(value))
+                        .toList();
     }
 
     /**
-     * Returns the key of the {@link LogSection}, the partition of the log, that holds this machine's readings. The log
+     * Returns the keys of the {@link LogSection}s, the partitions of the log, that hold this machine's readings. The log
      * is partitioned by machine name. The list is empty, which means all partitions, if no name is given or the machine
      * is selected by another field.
      */
     List<String> sectionKeys() {
-        return groupField.equals(LimitTable.MACHINE_FIELD) && !groupValue.isEmpty()
-                ? List.of(LogSection.keyOf(groupValue))
-                : List.of();
+        return machineNames().map(LogSection::keyOf).distinct().toList();
     }
 
-    /** Returns the key of this machine's summaries, or an empty string if it is not selected by its name. */
-    String summaryKey() {
-        return sectionKeys().isEmpty() ? "" : MachineSummary.keyOf(service, groupValue);
+    /** Returns the keys of this machine's summaries, or none if it is not selected by its name. */
+    List<String> summaryKeys() {
+        return machineNames()
+                .flatMap(name -> services.stream().map(service -> MachineSummary.keyOf(service, name)))
+                .toList();
+    }
+
+    private Stream<String> machineNames() {
+        return groupField.equals(LimitTable.MACHINE_FIELD) ? groupValues.stream() : Stream.empty();
     }
 
     /** Rejects an empty kanban and a bare "online" notice, which would look like a full reading without any tags. */
@@ -66,12 +83,13 @@ final class MachineReadings {
         if (!isReading(kanban)) {
             return false;
         }
-        if (!groupValue.isEmpty() && !groupValue.equals(TagValues.groupName(kanban.metadata(), groupField, service))) {
+        if (!groupValues.isEmpty()
+                && !groupValues.contains(TagValues.groupName(kanban.metadata(), groupField, kanban.service()))) {
             return false;
         }
-        String machine = MachineId.of(kanban.metadata(), service);
+        String machine = MachineId.of(kanban.metadata(), kanban.service());
         selectedMachine = selectedMachine.isEmpty() ? machine : selectedMachine;
-        return selectedMachine.equals(machine);
+        return renames.isSameMachine(selectedMachine, machine);
     }
 
     /**
@@ -81,8 +99,9 @@ final class MachineReadings {
     boolean isSubjectOf(StoredKanban alarm) {
         String alarmMachine = TagValues.groupName(alarm.metadata(), groupField, "");
         return alarmMachine.isEmpty()
-                || alarmMachine.equals(groupValue)
-                || (groupValue.isEmpty() && (selectedMachine.isEmpty() || alarmMachine.equals(selectedMachine)));
+                || groupValues.contains(alarmMachine)
+                || (groupValues.isEmpty()
+                        && (selectedMachine.isEmpty() || renames.isSameMachine(selectedMachine, alarmMachine)));
     }
 
     String machine() {

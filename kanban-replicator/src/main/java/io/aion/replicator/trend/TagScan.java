@@ -56,12 +56,12 @@ final class TagScan implements LogScan {
 
     @Override
     public List<String> searchTexts() {
-        return List.of(readings.searchText);
+        return readings.searchTexts();
     }
 
     @Override
     public boolean acceptsService(String service) {
-        return service.equals(readings.service);
+        return readings.services.contains(service);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.dao.DataAccessException;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +55,8 @@ public final class TrendController {
      * @param step the milliseconds per point, for a caller that pages through a trend. Each request then returns after
      *     about half a second, and reports texts and booleans as states. Whole minutes are much faster, because
      *     they are read from summaries
+     * @param renamed the former names of microservices, as comma-separated pairs such as {@code old=new}. The kanban
+     *     of those names count too
      */
     @GetMapping("/api/kanban/trend")
     Trend trend(
@@ -66,7 +69,8 @@ public final class TrendController {
             @RequestParam(defaultValue = "0") long hold,
             @RequestParam(defaultValue = "") String rules,
             @RequestParam(defaultValue = "false") boolean exact,
-            @RequestParam(defaultValue = "0") long step)
+            @RequestParam(defaultValue = "0") long step,
+            @RequestParam(defaultValue = "") String renamed)
             throws InterruptedException {
         long end = effectiveEnd(to);
         long start = from > 0 ? from : end - DEFAULT_SPAN.toMillis();
@@ -76,14 +80,19 @@ public final class TrendController {
         }
         // Widen a requested step that would yield too many points.
         long effectiveStep = step <= 0 ? 0 : Math.max(step, (end - start) / (2 * TrendScan.MAX_POINTS));
-        var query = new TrendScan.TrendQuery(
-                field, start, end, hold, StringUtils.commaDelimitedListToSet(rules), exact, effectiveStep);
-        LogSelection selection = rules.isEmpty() ? LogSelection.ALL.ofServices(Set.of(service)) : LogSelection.ALL;
+        ServiceRenames renames = ServiceRenames.parse(renamed);
+        Set<String> ruleNames = StringUtils.commaDelimitedListToSet(rules).stream()
+                .flatMap(rule -> renames.allNames(rule).stream())
+                .collect(Collectors.toSet());
+        var query = new TrendScan.TrendQuery(field, start, end, hold, ruleNames, exact, effectiveStep);
+        var readings = new MachineReadings(service, by, thing, renames);
+        LogSelection selection =
+                rules.isEmpty() ? LogSelection.ALL.ofServices(Set.copyOf(readings.services)) : LogSelection.ALL;
         // Scan somewhat beyond the end, because a reading is sent after it is measured.
         return runScan(
                         selection,
                         end + LogSection.LATE_THRESHOLD_MILLIS,
-                        budget -> new TrendScan(new MachineReadings(service, by, thing), query, budget))
+                        budget -> new TrendScan(readings, query, budget))
                 .result(oldestLogMillis(), clock.millis());
     }
 
@@ -117,18 +126,22 @@ public final class TrendController {
      * @param thing the machine, identified by its value in the field that {@code by} names; defaults to the machine
      *     that sent last
      * @param to the time of the machine's last reading in epoch milliseconds, if known
+     * @param renamed the former names of microservices, as comma-separated pairs such as {@code old=new}. The kanban
+     *     of those names count too
      */
     @GetMapping("/api/kanban/tags")
     TagScan.MachineTags tags(
             @RequestParam String service,
             @RequestParam(defaultValue = LimitTable.MACHINE_FIELD) String by,
             @RequestParam(defaultValue = "") String thing,
-            @RequestParam(defaultValue = "0") long to)
+            @RequestParam(defaultValue = "0") long to,
+            @RequestParam(defaultValue = "") String renamed)
             throws InterruptedException {
+        var readings = new MachineReadings(service, by, thing, ServiceRenames.parse(renamed));
         return runScan(
-                        LogSelection.ALL.ofServices(Set.of(service)),
+                        LogSelection.ALL.ofServices(Set.copyOf(readings.services)),
                         effectiveEnd(to) + LogSection.LATE_THRESHOLD_MILLIS,
-                        budget -> new TagScan(new MachineReadings(service, by, thing), budget::hasTimeLeft))
+                        budget -> new TagScan(readings, budget::hasTimeLeft))
                 .result(clock.millis());
     }
 

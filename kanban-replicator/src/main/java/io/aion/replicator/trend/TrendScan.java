@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,18 +95,22 @@ final class TrendScan implements LogScan {
         List<String> sections = readings.sectionKeys();
         return sections.isEmpty() || query.rules().isEmpty()
                 ? sections
-                : List.of(sections.getFirst(), LogSection.ALARMS_KEY);
+                : Stream.concat(sections.stream(), Stream.of(LogSection.ALARMS_KEY))
+                        .toList();
     }
 
     @Override
     public List<String> searchTexts() {
         // Every alarm kanban has a field named "since".
-        return query.rules().isEmpty() ? List.of(readings.searchText) : List.of(readings.searchText, "since");
+        return query.rules().isEmpty()
+                ? readings.searchTexts()
+                : Stream.concat(readings.searchTexts().stream(), Stream.of("since"))
+                        .toList();
     }
 
     @Override
     public boolean acceptsService(String service) {
-        return service.equals(readings.service)
+        return readings.services.contains(service)
                 || service.equals(ManualAction.SERVICE)
                 || query.rules().contains(service);
     }
@@ -169,13 +174,13 @@ final class TrendScan implements LogScan {
     private void startPageAt(long timeMillis) {
         long minute = Math.ceilDiv(timeMillis, TagSummary.MINUTE_MILLIS) * TagSummary.MINUTE_MILLIS;
         if (timeMillis > coveredFrom) {
-            coveredFrom = summaryKey().isEmpty() || minute >= query.to() ? timeMillis : minute;
+            coveredFrom = summaryKeys().isEmpty() || minute >= query.to() ? timeMillis : minute;
         }
     }
 
     @Override
     public void add(StoredKanban kanban) {
-        if (!kanban.service().equals(readings.service)) {
+        if (!readings.services.contains(kanban.service())) {
             addEvent(kanban);
             return;
         }
@@ -199,9 +204,9 @@ final class TrendScan implements LogScan {
 
     /** Summaries give the same points as the readings if each step consists of whole minutes. */
     @Override
-    public String summaryKey() {
+    public List<String> summaryKeys() {
         boolean hasWholeMinutes = query.step() > 0 && query.step() % TagSummary.MINUTE_MILLIS == 0;
-        return hasWholeMinutes && !query.exact() && query.rules().isEmpty() ? readings.summaryKey() : "";
+        return hasWholeMinutes && !query.exact() && query.rules().isEmpty() ? readings.summaryKeys() : List.of();
     }
 
     @Override

@@ -355,7 +355,7 @@ class SummariesTest {
     private Trend trend(Question question, LongSupplier nanoClock) {
         long to = START + question.to();
         TrendScan scan = new TrendScan(
-                new MachineReadings("plcs", "machine.name", "a"),
+                new MachineReadings("plcs", "machine.name", "a", ServiceRenames.parse("")),
                 new TrendScan.TrendQuery(
                         question.field(),
                         START + question.from(),

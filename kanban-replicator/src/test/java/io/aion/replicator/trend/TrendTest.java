@@ -73,7 +73,7 @@ class TrendTest {
         write("scaled", "default", 2, "'heat':400," + own);
         store.flush();
         read(3, "'heat':5," + own);
-        assertThat(line(log.trend("plcs", "heat", by, thing, START, START + 9_000, 0, "", false, 0)))
+        assertThat(line(log.trend("plcs", "heat", by, thing, START, START + 9_000, 0, "", false, 0, "")))
                 .isEqualTo("1:4 3:5");
     }
 
@@ -123,7 +123,7 @@ class TrendTest {
                 .anyMatch(one -> one.min() == -5);
         Trend newest = trend(0, 6_000, 0, true);
         assertThat(newest.reached()).isGreaterThan(START);
-        Trend rest = log.trend("plcs", "heat", "machine.name", "", START, newest.reached(), 0, "", true, 0);
+        Trend rest = log.trend("plcs", "heat", "machine.name", "", START, newest.reached(), 0, "", true, 0, "");
         assertThat(rest.points().size() + newest.points().size()).isEqualTo(6_000);
     }
 
@@ -136,7 +136,7 @@ class TrendTest {
         write("limits", "cleared", 5, alarm("a", "heat", ""));
         write("limits", "cleared", 6, alarm("a", "heat", ",'reason':'removed'"));
         store.flush();
-        assertThat(log.trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0)
+        assertThat(log.trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0, "")
                         .events())
                 .containsExactly(new Trend.Event(START + 1_000, "raised"), new Trend.Event(START + 5_000, "cleared"));
     }
@@ -148,11 +148,11 @@ class TrendTest {
         read(2, "'heat':null,'bar':4,'machine':{'name':'a','partial':true,'faults':{'bar':'Uncertain'}}");
         write("plcs", "online", 3, "'machine':{'name':'a'}");
         read(3, "'heat':null,'machine':{'name':'b','offline':'no answer'}");
-        assertThat(log.tags("plcs", "machine.name", "a", 0).tags())
+        assertThat(log.tags("plcs", "machine.name", "a", 0, "").tags())
                 .map(tag -> tag.field() + " " + tag.value() + " " + tag.quality() + " " + (tag.at() - START))
                 .containsExactly(
                         "bar 4 uncertain 2000", "gone 1 good 0", "heat null bad 2000", "motor.amps 3 good 2000");
-        assertThat(log.tags("plcs", "machine.name", "b", 0).tags())
+        assertThat(log.tags("plcs", "machine.name", "b", 0, "").tags())
                 .map(TagScan.TagValue::quality)
                 .containsExactly("offline");
     }
@@ -163,7 +163,7 @@ class TrendTest {
             writeBody("plcs", "default", second, "{'heat':7,'note':'" + "x".repeat(second) + "','tank':'north'}");
         }
         store.flush();
-        assertThat(line(log.trend("plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0)))
+        assertThat(line(log.trend("plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0, "")))
                 .isEqualTo("0:7 1:7 2:7 3:7 4:7 5:7");
     }
 
@@ -216,7 +216,7 @@ class TrendTest {
         store.flush();
         List<Trend.Point> all = new ArrayList<>();
         for (long to = START + 13_000_000; to > START; ) {
-            Trend part = log.trend("plcs", "heat", "machine.name", "a", START, to, 0, "", true, 1);
+            Trend part = log.trend("plcs", "heat", "machine.name", "a", START, to, 0, "", true, 1, "");
             assertThat(part.reached()).isLessThan(to);
             assertThat(part.points()).hasSizeLessThan(6_001);
             all.addAll(part.points());
@@ -264,7 +264,7 @@ class TrendTest {
             read(second, words.get(second) + "'machine':{'partial':true}");
         }
         for (String bit : List.of("faults.3", "faults bit3")) {
-            Trend trend = log.trend("plcs", bit, "machine.name", "", START, START + 9_000, 0, "", false, 1);
+            Trend trend = log.trend("plcs", bit, "machine.name", "", START, START + 9_000, 0, "", false, 1, "");
             assertThat(line(trend)).isEqualTo("| 0:0 1:1 2:1 | 4:0");
             assertThat(trend.points()).map(Trend.Point::state).containsOnly("true", "false");
         }
@@ -279,7 +279,17 @@ class TrendTest {
 
     private Trend part(String thing, long from, long to, long step) throws InterruptedException {
         return log.trend(
-                "plcs", "heat", "machine.name", thing, START + from * 1_000, START + to * 1_000, 0, "", false, step);
+                "plcs",
+                "heat",
+                "machine.name",
+                thing,
+                START + from * 1_000,
+                START + to * 1_000,
+                0,
+                "",
+                false,
+                step,
+                "");
     }
 
     private static String alarm(String machine, String tag, String more) {
@@ -288,7 +298,7 @@ class TrendTest {
 
     private Trend trend(long from, long to, long hold, boolean exact) throws InterruptedException {
         return log.trend(
-                "plcs", "heat", "machine.name", "", START + from * 1_000, START + to * 1_000, hold, "", exact, 0);
+                "plcs", "heat", "machine.name", "", START + from * 1_000, START + to * 1_000, hold, "", exact, 0, "");
     }
 
     private static String line(Trend trend) {

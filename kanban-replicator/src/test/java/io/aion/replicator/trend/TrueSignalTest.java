@@ -291,7 +291,17 @@ class TrueSignalTest {
         try {
             for (long end = START + to * 1_000L; end > start; ) {
                 Trend page = log.trend(
-                        "plcs", field, "machine.name", "m" + machineNumber, start, end, hold, "", false, step * 1_000L);
+                        "plcs",
+                        field,
+                        "machine.name",
+                        "m" + machineNumber,
+                        start,
+                        end,
+                        hold,
+                        "",
+                        false,
+                        step * 1_000L,
+                        "");
                 points.addAll(0, page.points());
                 end = page.reached();
             }

@@ -11,6 +11,7 @@ import io.aion.status.rules.RuleHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,8 +41,9 @@ public final class TagController {
      * @param units the unit of each field, from the tag list
      * @param hold the maximum gap between readings over which the last value stays valid, in milliseconds. It is 0
      *     unless the readings are sent only on a change (the setting {@code onlyChanges})
+     * @param renamed the former names of all microservices, as comma-separated pairs such as {@code old=new}
      */
-    record TagFacts(List<TagLimit> limits, Map<String, String> units, long hold) {}
+    record TagFacts(List<TagLimit> limits, Map<String, String> units, long hold, String renamed) {}
 
     /**
      * The limits of one alarm.
@@ -67,9 +69,9 @@ public final class TagController {
     /** Returns the limits and units of one machine's tags. */
     @GetMapping("/api/board/tags/{service}")
     TagFacts tags(@PathVariable String service, @RequestParam(defaultValue = "") String machine) {
-        ServicesFile servicesFile = servicesView.current();
+        ServicesFile servicesFile = servicesView.currentWithRenames();
         if (!(servicesFile.microservice(service).orElse(null) instanceof Microservice source)) {
-            return new TagFacts(List.of(), Map.of(), 0);
+            return new TagFacts(List.of(), Map.of(), 0, "");
         }
         List<TagLimit> limits = receiverNames(source)
                 .flatMap(name -> servicesFile.microservice(name).stream())
@@ -86,7 +88,10 @@ public final class TagController {
                         .mapToLong(TagController::maxSilenceMillis)
                         .max()
                         .orElse(0);
-        return new TagFacts(limits, units, maxSilenceMillis);
+        String renamed = servicesFile.servicesByFormerName().entrySet().stream()
+                .map(former -> former.getKey() + "=" + former.getValue().name())
+                .collect(Collectors.joining(","));
+        return new TagFacts(limits, units, maxSilenceMillis, renamed);
     }
 
     /** Returns the ranges in an alarm rule's limit list, and the comparisons in its {@code when} condition. */

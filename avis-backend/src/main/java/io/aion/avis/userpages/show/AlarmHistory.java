@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +98,11 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 .flatMap(Function.identity())
                 .distinct()
                 .collect(Collectors.joining(","));
+        String loggedRules = rules.stream()
+                .flatMap(rule -> Stream.concat(Stream.of(rule), file.formerNames(rule).stream()))
+                .collect(Collectors.joining(","));
         JsonNode response = calls.queryLog(
-                "alarms", Map.of("rules", String.join(",", rules), "fields", fields, "from", from, "to", to));
+                "alarms", Map.of("rules", loggedRules, "fields", fields, "from", from, "to", to));
         JsonNode listed = to.matches("0?") ? listedAlarms(calls) : null;
         return toPart(response, listed, thing);
     }
@@ -115,7 +119,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     /** Converts the log's response and the list of current alarms. */
     Part toPart(JsonNode response, @Nullable JsonNode listed, String thing) {
         Map<String, List<String>> alarmFields = alarmFields();
-        Function<Stream<JsonNode>, List<Event>> toEvents = entries -> entries.filter(
+        Function<Stream<JsonNode>, List<Event>> toEvents = entries -> entries.map(this::withCurrentNames).filter(
                         logged -> alarmFields.containsKey(logged.path("rule").asString()))
                 .flatMap(logged -> toEvent(logged, alarmFields, thing).stream())
                 .toList();
@@ -130,6 +134,26 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                                 .map(alarm -> JsonMapper.shared().treeToValue(alarm, PlantAlarm.class))
                                 .filter(PlantAlarm::isRaised)
                                 .flatMap(this::asLogged)));
+    }
+
+    /** Returns a logged event with the current names of its rule, its sender, and a machine that is named after that. */
+    private JsonNode withCurrentNames(JsonNode logged) {
+        JsonNode event = logged.deepCopy();
+        JsonNode fields = event.path("fields");
+        // The entries of 'machines' keep their names.
+        rename(fields, LimitTable.MACHINE_FIELD, reader -> reader.setting("machines").isEmpty());
+        rename(fields, MachineId.SOURCE_FIELD, _ -> true);
+        rename(fields.path("alarm"), "source", _ -> true);
+        rename(event, "rule", _ -> true);
+        return event;
+    }
+
+    private void rename(JsonNode parent, String field, Predicate<Microservice> applies) {
+        String name = asName(parent.path(field));
+        String former = MachineId.connectorOf(name);
+        file.microservice(file.renames().latestNames().getOrDefault(former, ""))
+                .filter(applies)
+                .ifPresent(service -> ((ObjectNode) parent).put(field, service.name() + name.substring(former.length())));
     }
 
     /** Returns each rule's identifying fields. Only the rule knows whether its machines share one alarm. */

@@ -56,6 +56,7 @@ public final class ShowTrends {
         Stream.of("field", "from", "to", "exact", "step").forEach(name -> query.put(name, requestParam.apply(name)));
         // `hold` is how long a source that sends only changes may be silent, in milliseconds.
         query.put("hold", tagMetadata.path("hold").asString());
+        query.put("renamed", tagMetadata.path("renamed").asString(""));
         // The query parameter `rules` adds the alarm events of these rules to the trend. A caller that sets `step` (the
         // milliseconds per point) fetches the trend in parts, and gets the events from the alarm history instead.
         if (requestParam.apply("step").isEmpty()) {
@@ -81,8 +82,9 @@ public final class ShowTrends {
                 .map(nameField -> pipeline.followed().values(nameField).get(requestParam.apply("thing")))
                 .ifPresent(lastReading ->
                         query.put("to", Long.toString(lastReading.value().at())));
-        ObjectNode response = pipeline.calls().queryLog("tags", query);
         JsonNode tagMetadata = fetchTagMetadata(service, requestParam);
+        query.put("renamed", tagMetadata.path("renamed").asString(""));
+        ObjectNode response = pipeline.calls().queryLog("tags", query);
         Map<String, List<JsonNode>> limits = limitsByField(tagMetadata);
         for (JsonNode tag : response.path("tags")) {
             String field = tag.path("field").asString();

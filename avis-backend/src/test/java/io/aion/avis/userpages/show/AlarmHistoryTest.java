@@ -76,6 +76,27 @@ class AlarmHistoryTest {
         assertThat(read("limits: limits.csv", null, "").raised()).isNull();
     }
 
+    @Test
+    void anAlarmFromBeforeARenameHasTheCurrentNames() {
+        JsonNode logged = json("""
+                {'events': [{'rule': 'warm', 'fields': {'machine.name': 'kilns/left', 'machine.source': 'kilns',
+                  'alarm': {'state': 'raised', 'since': '2026-03-02T08:00:00Z'}}}]}
+                """);
+        assertThat(read("renamedFrom: kilns", "when: heat > 80", logged, null, "ovens/left").events())
+                .singleElement()
+                .extracting("service", "machine", "trend.service", "trend.thing")
+                .containsExactly("hot", "ovens/left", "ovens", "ovens/left");
+    }
+
+    @Test
+    void aMachineWithANameOfItsOwnKeepsItThroughARename() {
+        JsonNode logged = json(TWO_OVENS.replace("oven-1", "kilns"));
+        String reader = "renamedFrom: kilns, readyMade: {modbus: {machines: machines.csv, read: {heat: 40001 INT}}}";
+        assertThat(read(reader, "when: heat > 80", logged, null, "").events())
+                .map(AlarmHistory.Event::machine)
+                .containsExactly("kilns", "oven-2");
+    }
+
     private static List<String> keys(String settings) {
         return read(settings, null, "").events().stream()
                 .map(AlarmHistory.Event::by)
@@ -91,7 +112,7 @@ class AlarmHistoryTest {
         String file = """
                 microservices:
                   ovens: {%s, nextService: {default: [{name: hot}]}}
-                  hot: {readyMade: {alarm: {%s}}}
+                  hot: {renamedFrom: warm, readyMade: {alarm: {%s}}}
                 """.formatted(sender, settings);
         var parsed = ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml");
         return new AlarmHistory(parsed.file().orElseThrow(), List.of("hot"), (_, _) -> true)

@@ -1,0 +1,113 @@
+package io.aion.replicator.trend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.kanban.Trail;
+import io.aion.replicator.Entries;
+import io.aion.replicator.Stores;
+import io.aion.replicator.store.KanbanDocument;
+import io.aion.replicator.store.KanbanStore;
+import io.aion.spring.ProblemException;
+import io.aion.store.EmbeddedStore;
+import io.aion.store.StoreOptions;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The microservice {@code old} became {@code mid}, and then {@code new}. */
+class RenamedTrendTest {
+
+    private static final long START = Entries.START / 1_000;
+    private static final long MINUTE = 60_000;
+    private static final String RENAMED = "mid=new,old=new,gone=other";
+
+    private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
+    private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
+    private final TrendController log =
+            new TrendController(store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC));
+    private int written;
+
+    @BeforeEach
+    void writeAnHour() {
+        store.prepare();
+        for (int minute = 0; minute < 60; minute++) {
+            String name = minute < 20 ? "old" : minute < 40 ? "mid" : "new";
+            write(name, minute, 1, Map.of("name", "press-1", "source", name));
+            write(name, minute, 2, Map.of("unit", "left", "source", name));
+            write(name, minute, 3, Map.of("source", name));
+            write("scaled", minute, 4, Map.of("source", name));
+            write("gone", minute, 99, Map.of("name", "press-1"));
+            store.flush();
+        }
+        write(
+                "old",
+                200,
+                2,
+                Map.of(
+                        "unit",
+                        "left",
+                        "source",
+                        "old",
+                        "history",
+                        true,
+                        "time",
+                        Instant.ofEpochMilli(START + 1_000).toString()));
+        store.flush();
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+        embedded.close();
+    }
+
+    @Test
+    void aTrendHasEachReadingOfTheFormerNamesOnce() throws InterruptedException {
+        for (boolean hasSummaries : List.of(false, true)) {
+            if (hasSummaries) {
+                try (SummaryTask task = new SummaryTask(store)) {
+                    task.summarizeAll();
+                }
+            }
+            assertReadings("new", "press-1", 1, 60);
+            assertReadings("new", "new/left", 2, 61);
+            assertReadings("new", "new", 3, 60);
+            assertReadings("scaled", "new", 4, 60);
+            assertReadings("scaled", "", 4, 60);
+        }
+    }
+
+    @Test
+    void aMachineThatWasLastHeardBeforeTheRenameKeepsItsTags() throws InterruptedException {
+        assertThat(log.tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
+                        .tags())
+                .map(TagScan.TagValue::field)
+                .containsExactly("heat");
+        assertThatThrownBy(() -> log.tags("new", "machine.name", "", 0, "old"))
+                .isInstanceOf(ProblemException.class)
+                .hasMessageContaining("'renamed'");
+    }
+
+    private void assertReadings(String service, String thing, double heat, int count) throws InterruptedException {
+        int found = 0;
+        for (long to = START + 75 * MINUTE; to > START; ) {
+            Trend page = log.trend(service, "heat", "machine.name", thing, START, to, 0, "", false, MINUTE, RENAMED);
+            assertThat(page.points()).as("%s of %s", thing, service).allMatch(point -> point.mean() == heat);
+            found += page.points().stream().mapToInt(Trend.Point::count).sum();
+            to = page.reached();
+        }
+        assertThat(found).as("%s of %s", thing, service).isEqualTo(count);
+    }
+
+    private void write(String service, int minute, int heat, Map<String, Object> machine) {
+        String id = "k" + written++;
+        Trail trail = Entries.trail(id, id, service, minute * MINUTE * 1_000);
+        store.write(KanbanDocument.of(Entries.entry(trail, Map.of("heat", heat, "machine", machine)), trail.sent()));
+    }
+}
