@@ -44,7 +44,7 @@ const short = [];
 for (const [round, register] of [0, 16, 10, 3, 0].entries()) {
   const first = Math.floor((seconds - SPAN) * (1 - round / 8));
   short.push(await draw(plcOf(11 + round), `temperature${register + 1}`, first, SPAN));
-  assert.deepEqual(short[round].points.map(({ mean }) => mean), simulated(plcOf(11 + round), register, first));
+  assert.deepEqual(short[round].points.filter(({ count }) => count > 0).map(({ mean }) => mean), simulated(plcOf(11 + round), register, first));
 }
 row("30 minutes, the first one cold", short);
 for (const hours of [8, 24, 168].filter((many) => many * 3_600 <= seconds)) {

@@ -5,7 +5,7 @@ import { alarmText } from "./alarms";
 import { placeLabels, timeTicks, valueAxis } from "./axes";
 import { alarmCsvRow, isDuring, neededFrom, toPastAlarms } from "./pastAlarms";
 import { csvPage, labelledLimitsOf, parseTimeParams, machineOf, zoomAndPan, timeRangeOf, toTimeParams, alarmTrendUrl, parseTrendParams } from "./trend";
-import { nextPart, pointAt, runsOf, statesOf, statisticsOf, withPart } from "./trendLine";
+import { nextPart, pointAt, runsOf, statisticsOf, withPart } from "./trendLine";
 
 const point = (at: number, mean: number, more = {}) => ({ at, min: mean, mean, max: mean, gap: false, ...more });
 const part = { unit: "", points: [], from: 0, to: 1_000_000, reached: 0, step: 500, held: false, oldest: 0, now: 1_000_000, events: [], limits: [] };
@@ -45,7 +45,6 @@ it("weighs a mean by readings, or by time if values hold, and shows nothing in a
   expect(statisticsOf({ ...part, points, held: true }, part)?.mean).toBeCloseTo(11);
   expect(runsOf({ ...part, points })).toHaveLength(1);
   expect([8_000, 30_000].map((at) => pointAt({ ...part, points, held: true }, at, 10)?.mean)).toEqual([10, undefined]);
-  expect(statesOf({ ...part, points: ["a", "a", "b", "b"].map((state, at) => point(at, 0, { state })) })).toEqual([{ state: "a", from: 0, to: 2 }, { state: "b", from: 2, to: 3 }]);
 });
 
 it("counts a held value once when a newer part has its rest, and not in a gap or before the range", () => {

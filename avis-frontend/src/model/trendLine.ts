@@ -40,7 +40,7 @@ export function nextPart(line: TrendLine | undefined, range: TimeRange, now: num
 export const endOf = ({ at, duration = 0 }: CurvePoint) => at + duration;
 
 /** Returns how long a point lasts within the range. */
-const timeWithin = (point: CurvePoint, { from, to }: TimeRange) => Math.max(0, Math.min(endOf(point), to) - Math.max(point.at, from));
+export const timeWithin = (point: CurvePoint, { from, to }: TimeRange) => Math.max(0, Math.min(endOf(point), to) - Math.max(point.at, from));
 
 /** Merges a fetched part into the line: replaces the points in the part's time range, and drops those before the visible range. */
 export function withPart(line: TrendLine | undefined, field: string, part: Trend, range: TimeRange): TrendLine {
@@ -69,12 +69,6 @@ export function runsOf(line: Trend) {
   }
   return runs.filter((run) => run.length > 0);
 }
-
-/** Returns each state with the time for which it lasted. */
-export const statesOf = (line: Trend) =>
-  runsOf(line).flatMap((run) =>
-    run.filter(({ state }, index) => state !== run[index - 1]?.state).map(({ at, state }, index, changes) => ({ state: state ?? "", from: at, to: (changes[index + 1] ?? run.at(-1))?.at ?? at })),
-  );
 
 /** Returns minimum, mean and maximum, or null without numbers. If values apply until the next one (`held`), the mean is time-weighted. */
 export function statisticsOf(line: Trend, range: TimeRange) {

@@ -3,9 +3,11 @@ import { AXIS_INTERVALS, placeLabels, timeTicks, valueAxis } from "../model/axes
 import { gapsOf } from "../model/curve";
 import type { PastAlarm } from "../model/pastAlarms";
 import { escapeHidden } from "../model/safeText";
-import { isBooleanState, labelledLimitsOf, type TimeRange } from "../model/trend";
-import { endOf, hasStates, pointAt, runsOf, statesOf, statisticsOf, type TrendLine } from "../model/trendLine";
-import { useWords, type Words } from "../words";
+import { sharesOf } from "../model/states";
+import { labelledLimitsOf, type TimeRange } from "../model/trend";
+import { endOf, hasStates, pointAt, runsOf, statisticsOf, type TrendLine } from "../model/trendLine";
+import { useWords } from "../words";
+import { StateLane, stateText } from "./States";
 import { useGestures, type ZoomHandler } from "./useGestures";
 import { useSize } from "./useSize";
 
@@ -21,8 +23,6 @@ interface TrendChartProps {
   onZoom: ZoomHandler;
   onSelect: (from: number, to: number) => void;
 }
-
-const stateText = (state: string, { screen }: Words) => (isBooleanState(state) ? screen[state === "true" ? "on" : "off"] : escapeHidden(state));
 
 /**
  * Draws the history of a machine's tags (measured fields). Numeric tags are lines, with one axis per unit. Tags with text or boolean values
@@ -56,7 +56,7 @@ export function TrendChart(props: TrendChartProps) {
   const { step, ticks } = timeTicks(range, Math.max(3, plotArea.width / 95));
   // The text for screen readers.
   const summaries = series.map(({ line, statistics }) => {
-    const states = hasStates(line) && [...new Set(statesOf(line).map(({ state }) => stateText(state, words)))].slice(0, 10).join(", ");
+    const states = hasStates(line) && sharesOf(line, range).slice(0, 10).map(({ state }) => stateText(state, words)).join(", ");
     return `${escapeHidden(line.field)}: ${statistics ? screen.between(format.measurement(statistics.min, statistics), format.measurement(statistics.max, statistics)) : states || screen.noValues}`;
   });
   return (
@@ -105,16 +105,14 @@ export function TrendChart(props: TrendChartProps) {
                 );
               }),
             )}
-            {lanes.map(({ line, colourClass }, row) =>
-              statesOf(line).filter(({ to }) => to >= range.from).map(({ state, from, to }, index) => (
-                <svg key={`${row} ${index}`} className={`lane ${colourClass}`} {...xExtent(from, to)} y={plotHeight + row * laneHeight + 8} height={laneHeight - 8}>
-                  {state !== "false" && <rect width="100%" height="100%" opacity={0.2} />}
-                  <path d={state === "false" ? `M1 0V${laneHeight - 9}H${plotArea.width}` : `M1 ${laneHeight}V1H${plotArea.width}`} />
-                  {x(to) - x(from) > 30 && <text x={8} y={laneHeight / 2 + 1}>{stateText(state, words)}</text>}
-                </svg>
-              )),
-            )}
+            {lanes.map(({ line, colourClass }, row) => (
+              <g key={colourClass} className={`lane ${colourClass}`} transform={`translate(0 ${plotHeight + row * laneHeight + 6})`}>
+                <StateLane line={line} range={range} width={plotArea.width} height={laneHeight - 6} />
+              </g>
+            ))}
           </svg>
+          {/* The mark beside a lane has the colour of its tag in the legend. */}
+          {lanes.map(({ colourClass }, row) => <rect key={colourClass} className={colourClass} x={-20} y={plotHeight + (row + 0.5) * laneHeight + 2} width={16} height={3} />)}
           {axes.length + lanes.length === 0 && <text x={plotArea.width / 2} y={plotArea.height / 2} textAnchor="middle">{isLoading ? words.loading : screen.noValues}</text>}
         </g>
       </svg>
@@ -152,8 +150,13 @@ function Cursor({ lines, range, onZoom, onSelect, plotArea }: TrendChartProps & 
   const time = range.from + (cursor ?? 0) * span;
   const textOf = (line: TrendLine) => {
     // Allow a distance of 6 pixels, converted to time.
-    const point = pointAt(line, time, (6 * span) / plotArea.width);
-    if (typeof point?.state === "string") return stateText(point.state, words);
+    const tolerance = (6 * span) / plotArea.width;
+    const point = pointAt(line, time, tolerance);
+    if (typeof point?.state === "string") {
+      // Also name the short states in the bar under the pointer, which nobody could hit exactly.
+      const near = line.points.filter((other) => other === point || (Math.abs(other.at - time) <= tolerance / 2 && (other.duration ?? 0) <= tolerance / 2));
+      return [...new Set(near.flatMap(({ state, states }) => (states ? Object.keys(states) : (state ?? []))))].map((state) => stateText(state, words)).join(", ");
+    }
     const statistics = point && statisticsOf(line, range);
     const measurement = (value: number) => words.format.measurement(value, statistics);
     return point ? `${measurement(point.mean)} ${escapeHidden(line.unit)} ${point.max > point.min ? `(${words.screen.range(measurement(point.min), measurement(point.max))})` : ""}` : words.screen.noValue;

@@ -3,9 +3,10 @@ import { escapeHidden } from "../model/safeText";
 import { formatValue } from "../model/screen";
 import { byName } from "../model/things";
 import { fieldOf, fieldsOf, isBooleanState, limitsOf, trendUrl, toFieldParams, type TimeRange, type TrendParams } from "../model/trend";
-import { statisticsOf, type TrendLine } from "../model/trendLine";
+import { hasStates, statisticsOf, type TrendLine } from "../model/trendLine";
 import { useWords } from "../words";
 import { navigate } from "./route";
+import { StateShares } from "./States";
 import { usePolled } from "./usePolled";
 import type { LogCalls } from "./useLogParts";
 
@@ -67,7 +68,7 @@ export function TrendLegend({ params, lines, range, calls, now, children }: Tren
                   {(typeof tag?.value === "number" && !Number.isInteger(tag.value) ? format.measurement(tag.value, statistics) : tag && formatValue(JSON.stringify(tag.value), undefined, words)) ?? "–"} {escapeHidden(line.unit)}{" "}
                   {tag && <small className="quiet">{now - tag.at > STALE_AFTER_MS ? words.screen.age(format.roughDuration(now - tag.at)) : tag.quality !== "good" && texts.quality[tag.quality]}</small>}
                 </td>
-                {(["min", "mean", "max"] as const).map((name) => <td key={name} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
+                {hasStates(line) ? <td colSpan={3}><StateShares line={line} range={range} /></td> : (["min", "mean", "max"] as const).map((name) => <td key={name} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
               </tr>
             );
           })}

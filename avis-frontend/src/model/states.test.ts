@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { barsOf, hashOf, sharesOf, stripesOf, withColours } from "./states";
+
+const point = (at: number, duration: number, state: string, more = {}) => ({ at, duration, state, min: 0, mean: 0, max: 0, gap: false, ...more });
+const line = { unit: "", from: 0, to: 10_000, reached: 0, step: 100, held: true, oldest: 0, now: 0, events: [], limits: [] };
+
+it("gives each state its share of the known time within the range", () => {
+  const points = [point(0, 3_000, "RUN"), point(3_000, 100, "RUN", { states: { RUN: 50, SETUP: 40 } }), point(8_000, 900, "SETUP", { gap: true })];
+  expect(sharesOf({ points }, { from: 2_000, to: 10_000 })).toEqual([{ state: "RUN", share: 0.525 }, { state: "SETUP", share: 0.47 }, { state: null, share: 0.005 }]);
+  expect(sharesOf({ points: [point(5, 0, "OK")] }, line)).toEqual([{ state: "OK", share: null }]);
+});
+
+it("draws a short state between two long ones on top of them, and nothing in a gap", () => {
+  const points = [point(0, 2_000, "IDLE"), point(2_000, 2_010, "IDLE"), point(4_010, 1, "FAULT"), point(4_011, 989, "IDLE"), point(9_000, 1_000, "IDLE", { gap: true })];
+  expect(barsOf({ ...line, points }, line, 50).map(({ from, to, times }) => `${from}-${to} ${[...times.keys()].join()}`)).toEqual(["0-4010 IDLE", "4011-5000 IDLE", "9000-10000 IDLE", "4000-4050 FAULT"]);
+});
+
+it("stacks the states of one bar, and keeps the shortest visible", () => {
+  const points = [point(0, 100, "RUN", { states: { RUN: 99, FAULT: 1 } }), point(100, 100, "SETUP")];
+  const stripes = barsOf({ ...line, points }, line, 300).flatMap(stripesOf);
+  expect(stripes.map(({ state }) => state)).toEqual(["FAULT", "RUN", "SETUP"]);
+  expect(Math.min(...stripes.map(({ height }) => height))).toBeGreaterThan(1 / 8);
+  expect(stripes.reduce((sum, { height }) => sum + height, 0)).toBeCloseTo(1);
+});
+
+it("gives states different colours, which stay when others appear", () => {
+  const first = withColours([], ["m"]);
+  // "a" and "m" have the same colour by their names.
+  const all = withColours(first, ["a", "m", "停止"]);
+  expect(all.indexOf(hashOf("m"))).toBe(first.indexOf(hashOf("m")));
+  expect(all.filter((owner) => owner !== null)).toHaveLength(3);
+});
