@@ -74,7 +74,7 @@ test("one tap leads from an alarm to its trend, which a person can extend, downl
   await expect(page.getByText("Seen at").first()).toBeVisible();
   await read("plc-01", 42, { current3: null });
   await page.getByLabel("Add a tag").selectOption("current2");
-  await expect(page.locator(".past-alarms a", { hasText: "current17" })).toHaveText(/ [\d:]+ to [\d:]+\. Seen at [\d:]+\. Measured 90\.5\.$/);
+  await expect(page.locator(".past-alarms a", { hasText: "current17" })).toHaveText(/ [\d:]+ to [\d:]+\. Seen at [\d:]+\. Measured 90\.5 A\.$/);
   await expect(page.locator(".limit")).toHaveText(["H 75", "L 5"]);
   await page.getByRole("button", { name: "Zoom in" }).click();
   await page.reload();
@@ -126,6 +126,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await page.getByRole("button", { name: "7 d" }).click();
   await expect(page.locator(".alarm-history")).toContainText("This list reaches back to");
   await accessible(page);
+  await expect(page.locator(".past-alarms")).toContainText(/H 75 · Measured [\d.]+ A/);
   await page.locator(".past-alarms a").click();
   await chart(page, "and 94.9");
   await page.getByRole("button", { name: "Seen" }).click();
@@ -136,6 +137,9 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await expect(page.getByRole("button", { name: "8 h" })).toHaveAttribute("aria-pressed", "true");
   for (const tag of ["flow", "pump", "mode"]) await page.getByLabel("Add a tag").selectOption(tag);
   await chart(page, "pump: on, off; mode: setup, automatic");
+  // 90 minutes of setup, and 351 of automatic outside the gap.
+  await expect(page.locator(".shares").last()).toHaveText(/automatic 79\.6 %\s+setup 20\.4 %/);
+  await expect(page.locator(".lane").last().locator(".state")).toHaveCount(2);
   await expect(page.locator(".outage")).toHaveCount(1);
   await expect(page.locator(".alarmed rect")).toHaveCount(1);
   await page.locator(".pointing").hover();
@@ -218,6 +222,22 @@ test("on a tablet, the whole chart is in view, with its raised alarm beside it",
   await chart(page, "current18: between 2 and 10");
   for (const part of [".trend .curve", ".trend table", ".beside .alarm-line button"]) await expect(page.locator(part).first()).toBeInViewport({ ratio: 1 });
 });
+
+for (const locale of ["en", "ja"]) {
+  test(`the plot has half the height, and a phone's buttons at most a quarter (${locale})`, async ({ browser }) => {
+    const page = await browser.newPage({ locale, viewport: { width: 1366, height: 768 } });
+    const box = async (selector: string) => (await page.locator(selector).boundingBox()) ?? { y: NaN, width: NaN, height: NaN };
+    await page.goto(`${plant}#trend?service=plcs&by=machine.name&thing=plc-03&field=current1&second=current2&third=faults.3&fourth=faults.2`);
+    await expect(page.locator(".lane")).toHaveCount(2);
+    await expect(page.locator(".beside")).toBeHidden();
+    expect((await box(".pointing")).height).toBeGreaterThanOrEqual(768 / 2);
+    await expect(page.locator(".legend tbody")).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: 375, height: 667 });
+    const bar = await box(".moves");
+    expect(bar.y + bar.height).toBeLessThanOrEqual(667 / 4);
+    await page.close();
+  });
+}
 
 test("the history has a row for each machine's alarm, also if it began before the range", async ({ page }) => {
   const row = (name: string) => page.getByRole("row", { name });

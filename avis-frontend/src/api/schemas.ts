@@ -2,7 +2,7 @@
 export interface AdmissionsApplicant { address: string; asked: string; host: string; id: string; name: string }
 export interface AlarmAlarm { by: Record<string, unknown>; measured: number | null; number: number; priority: string; seen: ListedAlarmSeen | null; sender: string; service: string; shelved: ListedAlarmShelved | null; since: string; state: string; text: string; value: unknown | null }
 export interface AlarmAlarmRequest { by?: Record<string, unknown> | null; duration?: string | null; number?: number | null; reason?: string | null; service?: string | null; since?: string | null; user?: string | null; value?: string | null }
-export interface AlarmHistoryEvent { at: number; by: string; id: string; machine: string; priority: string; reason: string; service: string; since: number; state: string; text: string; trend: AlarmHistoryEvidence | null; user: string }
+export interface AlarmHistoryEvent { at: number; by: string; id: string; limit: string; machine: string; priority: string; reason: string; service: string; since: number; state: string; text: string; trend: AlarmHistoryEvidence | null; unit: string; user: string }
 export interface AlarmHistoryEvidence { by: string; field: string; raised: number; service: string; thing: string; value: string }
 export interface AlarmHistoryPart { events: AlarmHistoryEvent[]; now: number; oldest: number; raised: AlarmHistoryEvent[] | null; reached: number }
 export interface AlarmKeptEntry { by: Record<string, unknown>; changed: string; fields: Record<string, unknown>; number: number }

@@ -68,7 +68,8 @@ export function urgencyOf(alarm: ShowAlarm, frozenSince = Infinity) {
 /** Compares by `urgencyOf`, and then newest first. */
 export const byUrgency = (a: ShowAlarm, b: ShowAlarm, frozenSince = Infinity) => urgencyOf(a, frozenSince) - urgencyOf(b, frozenSince) || b.since - a.since;
 
-export const alarmValueText = ({ value }: Pick<ShowAlarm, "value">, words: Words) => (value ? words.alarms.measured(formatValue(value, undefined, words) ?? "") : "");
+export const alarmValueText = ({ value, unit = "" }: Pick<ShowAlarm, "value"> & { unit?: string }, words: Words) =>
+  value ? words.alarms.measured(`${formatValue(value, undefined, words) ?? ""} ${escapeHidden(unit)}`.trim()) : "";
 
 /** Describes when an alarm was raised, its current state, and the value that raised it. */
 export const describeAlarm = (alarm: ShowAlarm, now: number, words: Words) => `${describeState(alarm, now, words)} ${alarmValueText(alarm, words)}`.trim();

@@ -37,7 +37,8 @@ export function valueAxis(values: readonly number[], language: string) {
 const LABEL_HEIGHT_PX = 16;
 
 /**
- * Places the label of each limit above its line, or at the top edge below it. A label that would cover the previous one moves to its right.
+ * Places the label of each limit at the height of its line. A label that would cover the previous one moves to its right. The lines must
+ * start beyond the `right` of all labels.
  *
  * @param limits the limits, the highest first
  * @param yOf converts a value to pixels from the top
@@ -45,9 +46,9 @@ const LABEL_HEIGHT_PX = 16;
 export function placeLabels(limits: readonly { value: number; label: string }[], yOf: (value: number) => number, charWidth: number) {
   let previous = { y: -Infinity, right: 0 };
   return limits.map(({ value, label }) => {
-    const y = Math.max(LABEL_HEIGHT_PX, yOf(value) - 5);
+    const y = yOf(value) + 5;
     const x = 8 + (y - previous.y < LABEL_HEIGHT_PX ? previous.right : 0);
     previous = { y, right: x + label.length * charWidth };
-    return { value, label, x, y };
+    return { value, label, x, y, right: previous.right };
   });
 }

@@ -9,6 +9,9 @@ import { csvCell, type TimeRange } from "./trend";
 export interface PastAlarm extends Pick<AlarmEvent, "id" | "service" | "text" | "by" | "since" | "trend">, Partial<Record<AlarmEvent["state"], AlarmEvent>> {
   until: number;
   value: string;
+  /** The limit that the value violated, such as `HH 95`, or empty. */
+  limit: string;
+  unit: string;
   machine: string;
   priority: ShowAlarm["priority"];
   /** How the alarm ended. Without a `cleared` event, it counts as `raised` only if the list of raised alarms confirms that. */
@@ -21,7 +24,7 @@ const idOf = ({ service, by, since }: AlarmEvent) => JSON.stringify([service, by
 export function toPastAlarms(events: readonly AlarmEvent[], raised: readonly AlarmEvent[] = []): PastAlarm[] {
   const alarms = new Map<string, Omit<PastAlarm, "status">>();
   for (const event of [...events, ...raised].sort((a, b) => a.at - b.at || Number(b.state === "raised") - Number(a.state === "raised"))) {
-    const { service, by, since, text, trend, state, at, machine = "", priority = "normal" } = event;
+    const { service, by, since, text, trend, state, at, machine = "", priority = "normal", limit = "", unit = "" } = event;
     const id = idOf(event);
     // Despite its name, `trend.raised` is the time of the reading that caused this event, even if the event is "cleared".
     //
@@ -29,8 +32,8 @@ export function toPastAlarms(events: readonly AlarmEvent[], raised: readonly Ala
     // time instead.
     const measuredAt = trend?.raised ?? since;
     // `value` is the value that raised the alarm. It stays empty if the first known event is "cleared", whose value ended the alarm.
-    const alarm = alarms.get(id) ?? { id, service, text, by, machine, priority, trend, since: measuredAt, until: Infinity, value: state === "cleared" ? "" : (trend?.value ?? "") };
-    alarms.set(id, { ...alarm, [state]: event, ...(state === "cleared" && { until: measuredAt === since ? at : measuredAt }) });
+    const alarm = alarms.get(id) ?? { id, service, text, by, machine, priority, trend, limit: "", unit, since: measuredAt, until: Infinity, value: state === "cleared" ? "" : (trend?.value ?? "") };
+    alarms.set(id, { ...alarm, limit: alarm.limit || limit, [state]: event, ...(state === "cleared" && { until: measuredAt === since ? at : measuredAt }) });
   }
   const raisedIds = new Set(raised.map(idOf));
   const statusOf = ({ id, cleared, shelved, unshelved }: Omit<PastAlarm, "status">) => {

@@ -75,7 +75,7 @@ function AlarmRow({ alarm, now }: { alarm: PastAlarm; now: number }) {
   const withoutMachine = (name: string) => (name === machine ? "" : machine && name.startsWith(`${machine}, `) ? name.slice(machine.length + 2) : name);
   const [title, subject] = [withoutMachine(text) || text, withoutMachine(by)];
   const namesSubject = title.startsWith(`${subject.replace(/, trip$/, "")} `);
-  const details = [!namesSubject && escapeHidden(subject), alarmValueText(alarm, words), shelved && texts.shelvedAt(timeOf(alarm, shelved.at, now, words), escapeHidden(shelved.user), escapeHidden(shelved.reason))];
+  const details = [!namesSubject && escapeHidden(alarm.limit ? subject.replace(/, trip$/, "") : subject), alarm.limit, alarmValueText(alarm, words), shelved && texts.shelvedAt(timeOf(alarm, shelved.at, now, words), escapeHidden(shelved.user), escapeHidden(shelved.reason))];
   return (
     <tr className={status}>
       <td>{texts.priorities[priority]}</td>
@@ -102,7 +102,7 @@ function AlarmRow({ alarm, now }: { alarm: PastAlarm; now: number }) {
 const timeOf = ({ since }: PastAlarm, at: number, now: number, { format }: Words) => (format.eventTime(since, now) === format.timestamp(since) ? format.timestamp(at) : format.eventTime(at, now));
 
 /** Says whether the list is complete. `reached` is the time back to which it is, if that is later than the start of the range. */
-function HistoryStatus({ alarms, failure, complete, reached }: ReturnType<typeof usePastAlarms>) {
+export function HistoryStatus({ alarms, failure, complete, reached }: ReturnType<typeof usePastAlarms>) {
   const { trend: texts, format, loading } = useWords();
   return (
     <span className={failure ? "bad" : "quiet"}>

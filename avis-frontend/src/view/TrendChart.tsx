@@ -11,7 +11,7 @@ import { StateLane, stateText } from "./States";
 import { useGestures, type ZoomHandler } from "./useGestures";
 import { useSize } from "./useSize";
 
-const [TOP_MARGIN_PX, BOTTOM_MARGIN_PX, LANE_HEIGHT_PX, CHAR_WIDTH_PX] = [28, 46, 36, 9];
+const [TOP_MARGIN_PX, BOTTOM_MARGIN_PX, LANE_HEIGHT_PX, CHAR_WIDTH_PX] = [24, 42, 28, 9];
 
 interface TrendChartProps {
   lines: readonly TrendLine[];
@@ -53,14 +53,20 @@ export function TrendChart(props: TrendChartProps) {
   const plotHeight = plotArea.height - lanes.length * laneHeight;
   const x = (at: number) => ((at - range.from) / (range.to - range.from)) * plotArea.width;
   const xExtent = (from: number, to: number) => ({ x: Math.max(0, x(from)), width: Math.max(2, x(Math.min(to, range.to)) - Math.max(0, x(from))) });
+  const y = (fraction: number) => 1 + (plotHeight - 2) * (1 - fraction);
+  const limitAxis = axes.find(({ axisSeries }) => axisSeries[0]?.line === firstLine);
+  const limitLabels = limitAxis ? placeLabels(limits, (value) => y(limitAxis.fractionOf(value)), CHAR_WIDTH_PX) : [];
+  const limitsLeft = Math.max(...limitLabels.map(({ right }) => right)) + 4;
   const { step, ticks } = timeTicks(range, Math.max(3, plotArea.width / 95));
   // The text for screen readers.
   const summaries = series.map(({ line, statistics }) => {
     const states = hasStates(line) && sharesOf(line, range).slice(0, 10).map(({ state }) => stateText(state, words)).join(", ");
     return `${escapeHidden(line.field)}: ${statistics ? screen.between(format.measurement(statistics.min, statistics), format.measurement(statistics.max, statistics)) : states || screen.noValues}`;
   });
+  // The plot of the numbers takes at least half the window's height.
+  const minHeight = `calc(50vh + ${TOP_MARGIN_PX + BOTTOM_MARGIN_PX + (axes.length > 0 ? lanes.length * LANE_HEIGHT_PX : 0)}px)`;
   return (
-    <div ref={measureRef} className="curve" role="img" aria-label={summaries.join("; ") || words.loading}>
+    <div ref={measureRef} className="curve" style={{ minHeight }} role="img" aria-label={summaries.join("; ") || words.loading}>
       <svg width={width} height={height}>
         <g transform={`translate(${plotArea.left} ${TOP_MARGIN_PX})`}>
           {ticks.map((at, index) => {
@@ -69,15 +75,15 @@ export function TrendChart(props: TrendChartProps) {
             return (
               <g key={at} transform={`translate(${Math.round(x(at))} ${plotArea.height})`} textAnchor="middle">
                 <path className="grid" d={`M0 6V${-plotArea.height}`} />
-                <text y={22}>{time}</text>
-                <text y={40}>{offset ?? (format.day(at) !== format.day(ticks[index - 1] ?? Number.NaN) && format.day(at))}</text>
+                <text y={20}>{time}</text>
+                <text y={37}>{offset ?? (format.day(at) !== format.day(ticks[index - 1] ?? Number.NaN) && format.day(at))}</text>
               </g>
             );
           })}
           {axes[0]?.labels.map((_, row) => <path key={row} className="grid" d={`M0 ${(plotHeight * row) / AXIS_INTERVALS}h${plotArea.width}`} />)}
           {axes.map(({ labels, unit, axisSeries }, index) => (
             <g key={index} className={axes.length > 1 ? axisSeries[0]?.colourClass : undefined} textAnchor={index % 2 ? "start" : "end"} transform={`translate(${index % 2 ? plotArea.width + 8 + axesWidth(1, index) : -8 - axesWidth(0, index)})`}>
-              <text y={-14}>{unit}</text>
+              <text y={-12}>{unit}</text>
               {labels.map((label, row) => <text key={row} y={plotHeight * (1 - row / AXIS_INTERVALS) + 5}>{label}</text>)}
             </g>
           ))}
@@ -89,28 +95,19 @@ export function TrendChart(props: TrendChartProps) {
               </g>
             ))}
             <g className="alarmed">{alarms.map(({ id, since, until }) => <rect key={id} {...xExtent(since, until)} height={plotArea.height} />)}</g>
-            {axes.flatMap(({ axisSeries, fractionOf }) =>
-              axisSeries.map(({ line, colourClass }) => {
-                const y = (value: number) => 1 + (plotHeight - 2) * (1 - fractionOf(value));
-                return (
-                  <g key={colourClass} className={colourClass}>
-                    <NumericLine line={line} x={x} y={y} />
-                    {line === firstLine && placeLabels(limits, y, CHAR_WIDTH_PX).map(({ label, value, ...position }) => (
-                      <g key={label} className="limit">
-                        <path d={`M0 ${y(value)}h${plotArea.width}`} />
-                        <text {...position}>{label}</text>
-                      </g>
-                    ))}
-                  </g>
-                );
-              }),
-            )}
+            {axes.flatMap(({ axisSeries, fractionOf }) => axisSeries.map(({ line, colourClass }) => <g key={colourClass} className={colourClass}><NumericLine line={line} x={x} y={(value) => y(fractionOf(value))} /></g>))}
             {lanes.map(({ line, colourClass }, row) => (
               <g key={colourClass} className={`lane ${colourClass}`} transform={`translate(0 ${plotHeight + row * laneHeight + 6})`}>
                 <StateLane line={line} range={range} width={plotArea.width} height={laneHeight - 6} />
               </g>
             ))}
           </svg>
+          {limitLabels.map((limit) => (
+            <g key={limit.label} className="limit">
+              <path d={`M${limitsLeft} ${limit.y - 5}H${plotArea.width}`} />
+              <text x={limit.x} y={limit.y}>{limit.label}</text>
+            </g>
+          ))}
           {/* The mark beside a lane has the colour of its tag in the legend. */}
           {lanes.map(({ colourClass }, row) => <rect key={colourClass} className={colourClass} x={-20} y={plotHeight + (row + 0.5) * laneHeight + 2} width={16} height={3} />)}
           {axes.length + lanes.length === 0 && <text x={plotArea.width / 2} y={plotArea.height / 2} textAnchor="middle">{isLoading ? words.loading : screen.noValues}</text>}

@@ -49,7 +49,7 @@ export function TrendLegend({ params, lines, range, calls, now, children }: Tren
   const tags = usePolled(`${lines.length > 0}`, async () => (lines.length > 0 ? fetchCurrentTags(calls, params) : []), POLL_INTERVAL_MS).value ?? [];
   return (
     <>
-      <table>
+      <table className="legend">
         <thead>
           <tr>{texts.legend.map((column) => <th key={column}>{column}</th>)}</tr>
         </thead>
@@ -68,7 +68,7 @@ export function TrendLegend({ params, lines, range, calls, now, children }: Tren
                   {(typeof tag?.value === "number" && !Number.isInteger(tag.value) ? format.measurement(tag.value, statistics) : tag && formatValue(JSON.stringify(tag.value), undefined, words)) ?? "–"} {escapeHidden(line.unit)}{" "}
                   {tag && <small className="quiet">{now - tag.at > STALE_AFTER_MS ? words.screen.age(format.roughDuration(now - tag.at)) : tag.quality !== "good" && texts.quality[tag.quality]}</small>}
                 </td>
-                {hasStates(line) ? <td colSpan={3}><StateShares line={line} range={range} /></td> : (["min", "mean", "max"] as const).map((name) => <td key={name} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
+                {hasStates(line) ? <td colSpan={3}><StateShares line={line} range={range} /></td> : (["min", "mean", "max"] as const).map((name, column) => <td key={name} data-label={texts.legend[column + 2]} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
               </tr>
             );
           })}

@@ -5,7 +5,7 @@ import { escapeHidden } from "../model/safeText";
 import { CSV_HEADER, csvPage, fieldOf, fieldsOf, zoomAndPan, timeRangeOf, toTimeParams, trendUrl, type TimeRange, type TrendParams } from "../model/trend";
 import { useWords } from "../words";
 import { zoneName } from "../words/plantTime";
-import { PastAlarms } from "./AlarmHistory";
+import { HistoryStatus, PastAlarms } from "./AlarmHistory";
 import { navigate } from "./route";
 import { SaveResults } from "./SaveResults";
 import { TimeBar } from "./TimeBar";
@@ -24,7 +24,7 @@ interface TrendViewProps {
   calls: LogCalls;
   /** The current time on the device's clock. */
   now: number;
-  /** The tag's raised alarms with their buttons. They stand beside the chart. */
+  /** The tag's raised alarms with their buttons. They stand beside the chart, like the past ones. */
   raisedAlarms?: ReactNode;
   /** The links back to the previous views. */
   children?: ReactNode;
@@ -93,15 +93,18 @@ export default function TrendView({ params, calls, now, raisedAlarms, children }
           onSelect={(start, end) => showRange({ from: range.from + start * span, to: range.from + end * span })}
         />
         <TrendLegend params={params} lines={lines} range={range} calls={calls} now={now}>
-          {firstLine && <span className="quiet">{texts.logReachesBack(format.dateTime(firstLine.oldest))}</span>}
+          <span className="quiet">
+            {alarms.length === 0 && (history.failure || !history.complete || history.reached !== undefined && history.reached > (firstLine?.oldest ?? 0) ? <>{texts.alarmsInRange}: <HistoryStatus {...history} alarms={alarms} /></> : texts.noAlarmsInRange)}{" "}
+            {firstLine && texts.logReachesBack(format.dateTime(firstLine.oldest))}
+          </span>
           <SaveResults fetchPage={fetchCsvPage} fileName={`${thing || service} ${field}.csv`} label={screen.download} header={CSV_HEADER} />
         </TrendLegend>
       </div>
       <div className="chart-sheet beside">
         <div tabIndex={0}>
           {raisedAlarms}
-          <h2>{texts.alarmsInRange}</h2>
-          <PastAlarms {...history} alarms={alarms} now={now} />
+          {alarms.length > 0 && <h2>{texts.alarmsInRange}</h2>}
+          {alarms.length > 0 && <PastAlarms {...history} alarms={alarms} now={now} />}
         </div>
       </div>
     </section>

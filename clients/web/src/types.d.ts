@@ -136,6 +136,10 @@ export interface AlarmEvent extends Pick<ShowAlarm, "id" | "service" | "by" | "s
   /** The first part of `by`, which names the machine. Empty if the alarm names none. */
   machine?: string;
   priority?: ShowAlarm["priority"];
+  /** The limit that the value violates, such as `HH 95`. Empty if it is unknown, or without `trend`. */
+  limit?: string;
+  /** The unit of the value. May be empty. */
+  unit?: string;
 }
 
 /** The unit and alarm limits of a tag (a named value of a machine). */

@@ -151,7 +151,7 @@ public final class PagesController {
                 .toList();
         // The last argument allows access to every field, because this endpoint serves the operator UI.
         return new AlarmHistory(file, rules, (_, _) -> true)
-                .read(new ServiceCalls(pages.dependencies()), thing, from, to);
+                .read(new ServiceCalls(pages.dependencies()), thing, from, to, (_, _) -> "");
     }
 
     /** Returns this service's input for the device's health check. */

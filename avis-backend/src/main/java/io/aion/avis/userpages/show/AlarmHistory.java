@@ -9,11 +9,14 @@ import io.aion.rules.MachineId;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -61,6 +65,8 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
      * @param trend the trend chart that shows the alarm's cause, or null
      * @param machine the first part of {@code by}, which names the machine; may be empty
      * @param priority {@code high}, {@code normal} or {@code low}
+     * @param limit the limit that the value violates, such as {@code HH 95}; empty if it is unknown, or without a trend
+     * @param unit the unit of the value; may be empty
      */
     public record Event(
             String id,
@@ -74,7 +80,9 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
             String reason,
             @Nullable Evidence trend,
             String machine,
-            String priority) {}
+            String priority,
+            String limit,
+            String unit) {}
 
     /**
      * Identifies the trend chart that shows an alarm's cause.
@@ -88,10 +96,15 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
      */
     public record Evidence(String service, String field, String by, String thing, long raised, String value) {}
 
-    /** Returns the newest events in a time range. A non-empty {@code thing} omits the alarms about other machines. */
-    public Part read(ServiceCalls calls, String thing, String from, String to) throws InterruptedException {
+    /**
+     * Returns the newest events in a time range. A non-empty {@code thing} omits the alarms about other machines.
+     *
+     * @param shownUnit returns the unit that the page gives a microservice's field, or an empty string
+     */
+    public Part read(ServiceCalls calls, String thing, String from, String to, BinaryOperator<String> shownUnit)
+            throws InterruptedException {
         String fields = Stream.of(
-                        Stream.of("alarm", "tag", "level", "side", "value", "machine.source"),
+                        Stream.of("alarm", "tag", "level", "side", "low", "high", "bit", "value", "machine.source"),
                         alarmFields().values().stream().flatMap(List::stream),
                         rules.stream().map(this::thingField),
                         rules.stream().flatMap(rule -> comparedTag(rule).stream()))
@@ -101,10 +114,31 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         String loggedRules = rules.stream()
                 .flatMap(rule -> Stream.concat(Stream.of(rule), file.formerNames(rule).stream()))
                 .collect(Collectors.joining(","));
-        JsonNode response = calls.queryLog(
-                "alarms", Map.of("rules", loggedRules, "fields", fields, "from", from, "to", to));
+        JsonNode response =
+                calls.queryLog("alarms", Map.of("rules", loggedRules, "fields", fields, "from", from, "to", to));
         JsonNode listed = to.matches("0?") ? listedAlarms(calls) : null;
-        return toPart(response, listed, thing);
+        Map<String, JsonNode> listedUnits = new HashMap<>();
+        return toPart(response, listed, thing, (service, field) -> {
+            String unit = shownUnit.apply(service, field);
+            return unit.isEmpty()
+                    ? listedUnits
+                            .computeIfAbsent(service, _ -> unitsOf(calls, service))
+                            .path(Limit.fieldOf(field))
+                            .asString("")
+                    : unit;
+        });
+    }
+
+    /** Returns the units of a microservice's tag list by field, or none if status-kanban does not answer. */
+    private static JsonNode unitsOf(ServiceCalls calls, String service) {
+        try {
+            return calls.tagMetadata(service, service).path("units");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return MissingNode.getInstance();
+        } catch (ErrorResponseException e) {
+            return MissingNode.getInstance();
+        }
     }
 
     /** Returns the list of current alarms, or null if status-kanban does not answer. The log is useful without it. */
@@ -117,11 +151,11 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /** Converts the log's response and the list of current alarms. */
-    Part toPart(JsonNode response, @Nullable JsonNode listed, String thing) {
+    Part toPart(JsonNode response, @Nullable JsonNode listed, String thing, BinaryOperator<String> unitOf) {
         Map<String, List<String>> alarmFields = alarmFields();
-        Function<Stream<JsonNode>, List<Event>> toEvents = entries -> entries.map(this::withCurrentNames).filter(
-                        logged -> alarmFields.containsKey(logged.path("rule").asString()))
-                .flatMap(logged -> toEvent(logged, alarmFields, thing).stream())
+        Function<Stream<JsonNode>, List<Event>> toEvents = entries -> entries.map(this::withCurrentNames)
+                .filter(logged -> alarmFields.containsKey(logged.path("rule").asString()))
+                .flatMap(logged -> toEvent(logged, alarmFields, thing, unitOf).stream())
                 .toList();
         return new Part(
                 toEvents.apply(response.path("events").valueStream()),
@@ -141,7 +175,10 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         JsonNode event = logged.deepCopy();
         JsonNode fields = event.path("fields");
         // The entries of 'machines' keep their names.
-        rename(fields, LimitTable.MACHINE_FIELD, reader -> reader.setting("machines").isEmpty());
+        rename(
+                fields,
+                LimitTable.MACHINE_FIELD,
+                reader -> reader.setting("machines").isEmpty());
         rename(fields, MachineId.SOURCE_FIELD, _ -> true);
         rename(fields.path("alarm"), "source", _ -> true);
         rename(event, "rule", _ -> true);
@@ -153,7 +190,8 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         String former = MachineId.connectorOf(name);
         file.microservice(file.renames().latestNames().getOrDefault(former, ""))
                 .filter(applies)
-                .ifPresent(service -> ((ObjectNode) parent).put(field, service.name() + name.substring(former.length())));
+                .ifPresent(
+                        service -> ((ObjectNode) parent).put(field, service.name() + name.substring(former.length())));
     }
 
     /** Returns each rule's identifying fields. Only the rule knows whether its machines share one alarm. */
@@ -194,7 +232,11 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /** Converts a logged event. Returns empty if a thing is requested and the event is about another thing. */
-    private Optional<Event> toEvent(JsonNode logged, Map<String, List<String>> alarmFields, String requestedThing) {
+    private Optional<Event> toEvent(
+            JsonNode logged,
+            Map<String, List<String>> alarmFields,
+            String requestedThing,
+            BinaryOperator<String> unitOf) {
         String rule = logged.path("rule").asString();
         JsonNode fields = logged.path("fields");
         JsonNode alarm = fields.path("alarm");
@@ -232,6 +274,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
         JsonNode value = fields.path(comparedTag(rule).orElse("value"));
+        Optional<Evidence> cause = evidence(rule, sender, fields, measuredAt > 0 ? measuredAt : raisedAt, value);
         return Optional.of(new Event(
                 logged.path("id").asString(),
                 rule,
@@ -242,10 +285,39 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 alarm.path("text").asString(""),
                 asName(alarm.path("user")),
                 alarm.path("reason").asString(""),
-                evidence(rule, sender, fields, measuredAt > 0 ? measuredAt : raisedAt, value)
-                        .orElse(null),
+                cause.orElse(null),
                 thing,
-                alarm.path("priority").asString("normal")));
+                alarm.path("priority").asString("normal"),
+                cause.isPresent() && value.isNumber() ? violatedLimit(rule, fields, value.asDouble()) : "",
+                cause.map(tag -> unitOf.apply(tag.service(), tag.field())).orElse("")));
+    }
+
+    /** Names the limit that a value violates. The log has those of a limit list. Those of {@code when} are the present ones. */
+    private String violatedLimit(String rule, JsonNode fields, double value) {
+        if (!hasLimitsFile(rule)) {
+            return TagValues.limitsInCondition(setting(rule, "when")).stream()
+                    .filter(limit -> comparedTag(rule).orElse("").equals(limit.tag()))
+                    .filter(limit -> value > limit.high() || value < limit.low())
+                    .map(limit -> value > limit.high() ? limitLabel("H", limit.high()) : limitLabel("L", limit.low()))
+                    .findFirst()
+                    .orElse("");
+        }
+        String side = asName(fields.path("side"));
+        String level = asName(fields.path("level"));
+        // A bit has no limit. A test with = or != logs its operand as the high limit.
+        boolean isBeyond = fields.path(side).isNumber()
+                && (side.equals("low")
+                        ? value <= fields.path(side).asDouble()
+                        : value >= fields.path(side).asDouble());
+        return isBeyond && !fields.has("bit") && !level.matches("(trip )?!?= .*")
+                ? limitLabel(
+                        (side.equals("low") ? "L" : "H").repeat(level.startsWith("trip") ? 2 : 1),
+                        fields.path(side).asDouble())
+                : "";
+    }
+
+    private static String limitLabel(String name, double limit) {
+        return name + " " + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString();
     }
 
     /** Returns the trend that shows the cause of an alarm with these fields, if the caller may see it. */

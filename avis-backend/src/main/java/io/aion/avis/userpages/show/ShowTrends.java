@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -102,7 +103,8 @@ public final class ShowTrends {
                         pipeline.calls(),
                         requestParam.apply("thing"),
                         requestParam.apply("from"),
-                        requestParam.apply("to"));
+                        requestParam.apply("to"),
+                        (service, field) -> unit(service, field, MissingNode.getInstance()));
     }
 
     /** Adds the field that raised an alarm, and a link to its trend, if the page may show them. */

@@ -82,7 +82,8 @@ class AlarmHistoryTest {
                 {'events': [{'rule': 'warm', 'fields': {'machine.name': 'kilns/left', 'machine.source': 'kilns',
                   'alarm': {'state': 'raised', 'since': '2026-03-02T08:00:00Z'}}}]}
                 """);
-        assertThat(read("renamedFrom: kilns", "when: heat > 80", logged, null, "ovens/left").events())
+        assertThat(read("renamedFrom: kilns", "when: heat > 80", logged, null, "ovens/left")
+                        .events())
                 .singleElement()
                 .extracting("service", "machine", "trend.service", "trend.thing")
                 .containsExactly("hot", "ovens/left", "ovens", "ovens/left");
@@ -95,6 +96,29 @@ class AlarmHistoryTest {
         assertThat(read(reader, "when: heat > 80", logged, null, "").events())
                 .map(AlarmHistory.Event::machine)
                 .containsExactly("kilns", "oven-2");
+    }
+
+    @Test
+    void anEventNamesTheViolatedLimitAndTheUnit() {
+        String limits = "limits: limits.csv";
+        assertThat(limit(limits, "'side': 'high', 'level': 'trip', 'low': 1, 'high': 95.0"))
+                .isEqualTo("HH 95 °C");
+        assertThat(limit(limits, "'side': 'low', 'low': 100.5")).isEqualTo("L 100.5 °C");
+        assertThat(limit(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
+        assertThat(limit(limits, "'side': 'high', 'level': '= 99', 'high': 99")).isEqualTo("°C");
+        assertThat(limit("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
+        // The limit has been raised since, so the present one did not cause this alarm.
+        assertThat(limit("when: heat > 120", "'heat': 99")).isEqualTo("°C");
+    }
+
+    private static String limit(String settings, String fields) {
+        JsonNode logged = json("""
+                {'events': [{'rule': 'hot', 'fields': {'tag': 'heat', 'value': 99, %s,
+                  'alarm': {'state': 'raised', 'since': '2026-03-02T08:00:00Z'}}}]}
+                """.formatted(fields));
+        AlarmHistory.Event event =
+                read("always: yes", settings, logged, null, "").events().getFirst();
+        return (event.limit() + " " + event.unit()).strip();
     }
 
     private static List<String> keys(String settings) {
@@ -116,7 +140,11 @@ class AlarmHistoryTest {
                 """.formatted(sender, settings);
         var parsed = ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml");
         return new AlarmHistory(parsed.file().orElseThrow(), List.of("hot"), (_, _) -> true)
-                .toPart(logged, listed, thing);
+                .toPart(
+                        logged,
+                        listed,
+                        thing,
+                        (service, field) -> (service + "." + field).equals("ovens.heat") ? "°C" : "");
     }
 
     private static JsonNode json(String text) {
