@@ -8,12 +8,14 @@ inlet ─┬─ convert ─┬─ short ── long     two windows
        │           └─ archive           from the first `fill` on. It gives `convert` a group of its own
        ├─ tally ── lookup ── ledger     a handler with state, and a request for each of its counts
        │        └─ probe ── sink        changes its kind, its settings and its receiver in one edit
+       ├─ loaded ── spread ─┬─ slow     from the first `overload` on. A receiver that can't keep up
+       │                    └─ witness  shows which edit is in effect
        └─ a second device
 
 meters ─┬─ history                      readings of many machines, in batches
         └─ sums ── summed               a window
 
-All outputs after the inlet, but those for the PLC and the archive, become rows of one table.
+All outputs after the inlet, but those for the PLC, the archive and `slow`, become rows of one table.
 """
 
 import json
@@ -79,6 +81,7 @@ class Ports:
     link: int
     lookup: int
     meters: int
+    slow: int
 
 
 def name(version: Version, role: str) -> str:
@@ -93,7 +96,7 @@ def changed(version: Version, key: str, value: object) -> Version:
 def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str:
     """`handler` has the keys that start tally in this place."""
     services = {role: {"readyMade": ready_made} for role, ready_made in ready_mades(version, ports).items()} | {"tally": dict(handler)}
-    services |= probe(version, handler)
+    services |= probe(version, handler) | slow_branch(version, ports)
     for key, extra in EXTRAS.items():
         if version.get(key):
             rule = services[key.split(".")[0]]["readyMade"]
@@ -111,6 +114,8 @@ def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str
         if version.get(f"{role}.soFar"):
             service["nextService"]["soFar"] = []
     services["inlet"]["nextService"]["default"].append({"name": "copies", "device": "far"})
+    if "loaded" in services:
+        services["inlet"]["nextService"]["default"].append({"name": "loaded"})
     services["hot"]["nextService"] |= {key: [{"name": "rows"}] for key in ("seen", "shelved", "unshelved")}
     lines = ["deviceName: near", f"devices: {{far: {{addr: {ports.host}, aionPort: {ports.link}}}}}", "microservices:"]
     return "\n".join([*lines, *(f"  {name(version, role)}: {json.dumps(service)}" for role, service in services.items()), ""])
@@ -128,6 +133,20 @@ def probe(version: Version, handler: dict[str, Any]) -> dict[str, dict[str, Any]
     return {
         "probe": kinds[version.get("probe.kind", "rule")] | {"nextService": {"default": [{"name": f"sink-{edit}"}, {"name": "rows"}]}},
         f"sink-{edit}": {"readyMade": {"compute": {"set": {"sink": str(edit)}}}, "nextService": {"default": [{"name": "rows"}]}},
+    }
+
+
+def slow_branch(version: Version, ports: Ports) -> dict[str, dict[str, Any]]:
+    """Each edit changes `spread`, and gives it another witness."""
+    if not (edit := version.get("spread.edit")):
+        return {}
+    witness = f"witness-{edit}"
+    receivers = [{"name": name(version, "slow")}, {"name": witness}]
+    return {
+        "loaded": {"readyMade": {"compute": {"where": "$exists(loads)"}}, "nextService": {"default": [{"name": "spread"}]}},
+        "spread": {"readyMade": {"compute": {"split": "loads", "set": {"spread": str(edit)}}}, "nextService": {"default": receivers}},
+        "slow": {"readyMade": {"webhook": {"url": f"http://{ports.host}:{ports.slow}/"}}},
+        witness: {"readyMade": {"compute": {"where": "loads < 0", "set": {"witness": str(edit)}}}, "nextService": {"default": [{"name": "rows"}]}},
     }
 
 

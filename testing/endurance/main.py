@@ -31,7 +31,7 @@ class Run:
     def __init__(self, device: Device, far: Device, base: int, batches: bool) -> None:
         self.batches = batches
         self.device, self.far, self.history = device, far, History()
-        self.ports = Ports(device.host, inlet=base + 1, mail=base + 2, plc=base + 3, link=base + 4, lookup=base + 5, meters=base + 6)
+        self.ports = Ports(device.host, inlet=base + 1, mail=base + 2, plc=base + 3, link=base + 4, lookup=base + 5, meters=base + 6, slow=base + 7)
         self.operations = Operations(device, self.ports, base + 112, self.history)
         self.failed: list[str] = []
         self.over = threading.Event()

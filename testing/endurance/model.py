@@ -13,6 +13,8 @@ UNATTENDED, FLAPPING, STEADY, QUIET = "a", "b", "c", "d"
 MAX_AGE, DECIDED, NOTICED = 5, 3, 90
 # The shapes of readings that are too costly for the two splits, and of those that give so many rows there.
 COSTLY, SPLIT, PAIRS = ("wide", "crossed"), ("narrow", "deep"), 6
+# The number of requests that the slow receiver makes for a reading of the shape "load".
+LOADS = 100
 
 Row = dict[str, Any]
 
@@ -49,6 +51,8 @@ class History:
     subjects: list[str] = field(default_factory=list)
     # The handler's count in each request of the lookup.
     lookups: list[int] = field(default_factory=list)
+    # The reading's number and the part, of each request of the slow receiver.
+    loads: list[tuple[int, int]] = field(default_factory=list)
     # The reading's number and the time.
     writes: list[tuple[int, float]] = field(default_factory=list)
     # The time, the number of rows, and whether AION said that it is well.
@@ -59,7 +63,7 @@ class History:
 
 
 def violations(history: History) -> list[str]:
-    checks = (counts, meters, lookups, edits, seconds, orders, splits, alarms, standing_alarms, writes, dead, health)
+    checks = (counts, meters, lookups, edits, loads, seconds, orders, splits, alarms, standing_alarms, writes, dead, health)
     return [found for check in checks for found in check(history)]
 
 
@@ -119,6 +123,13 @@ def edits(history: History) -> Iterator[str]:
     yield from some("readings on the routes before their edit", (row["n"] for row in rows if row["edit"] > row["sink"]))
     arrived = {row["n"] for row in rows}
     yield from some("readings missing after the probe", (one.n for one in history.readings if one.confirmed and one.n not in arrived))
+
+
+def loads(history: History) -> Iterator[str]:
+    """The slow receiver gets each part of each reading, though some perhaps twice."""
+    parts = Counter(n for n, _ in set(history.loads))
+    due = (one.n for one in history.readings if one.confirmed and one.shape == "load")
+    yield from some("readings incomplete at the slow receiver", (n for n in due if parts[n] != LOADS))
 
 
 def seconds(history: History) -> Iterator[str]:

@@ -1,5 +1,7 @@
 """Carries the steps out. A person tries again while the device does not answer, and so do these."""
 
+import contextlib
+import json
 import os
 import shutil
 import tempfile
@@ -22,7 +24,9 @@ class Operations:
         self.editing = threading.Lock()
         self.machines = plant.Machines(ports.inlet, history)
         self.slow = threading.Event()
+        self.overloaded = threading.Event()
         self.counterparts = {
+            "slow": plant.Counterpart(ports.host, ports.slow, partial(plant.slow_server, history, self.overloaded)),
             "mail": plant.Counterpart(ports.host, ports.mail, partial(plant.mail, history)),
             "plc": plant.Counterpart(ports.host, ports.plc, partial(plant.plc, history)),
             "lookup": plant.Counterpart(ports.host, ports.lookup, partial(plant.lookup, history, self.slow)),
@@ -138,6 +142,33 @@ class Operations:
         self.rename("convert")
         time.sleep(seconds / 2)
         send_signal(pids, "CONT")
+
+    def overload(self) -> None:
+        """Renames a slow receiver whose queue is full, and changes its sender. The edit must take effect before the backlog is gone."""
+        self._edit_spread({})
+        self.overloaded.set()
+        # 90 MB, so the sender refills the old queue while its 64 MB move to the new one.
+        for _ in range(45):
+            until("the inlet takes a reading", partial(self.machines.send, shape="load"))
+        # Another lane may have stalled the receiver, which then has a spill instead.
+        with contextlib.suppress(TimeoutError):
+            until("the queue is full", lambda: "is full" in json.dumps(self.device.call("GET", "/services")), 60)
+        self._edit_spread({"slow.name": f"slow-at{len(self.history.readings)}", "slow.renamedFrom": name(self.extras, "slow")})
+        self.overloaded.clear()
+
+    def _edit_spread(self, changes: Version) -> None:
+        """Waits until a reading has passed both the new sender and its new witness."""
+        with self.editing:
+            edit = self.extras.get("spread.edit", 0) + 1
+            self.extras |= changes | {"spread.edit": edit}
+            self._apply(rollback=False)
+
+        def has_taken_effect() -> bool:
+            self.machines.send(shape="ping")
+            rows = map(json.loads, self.device.select("rows", "metadata"))
+            return any(row.get("spread") == row.get("witness") == edit for row in rows)
+
+        until(f"edit {edit} of the slow receiver's sender takes effect", has_taken_effect)
 
     def fill_disk(self, seconds: int) -> None:
         """Leaves 500 MB, which is half of what RabbitMQ asks for."""

@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable
 
 from application import TOKEN
-from model import FLAPPING, PAIRS, QUIET, STEADY, UNATTENDED, History, Reading
+from model import FLAPPING, LOADS, PAIRS, QUIET, STEADY, UNATTENDED, History, Reading
 
 HEADERS = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
 METER_NUMBERS = itertools.count()
@@ -27,6 +27,8 @@ SHAPES: dict[str, dict[str, object]] = {
     "crossed": {"parts": list(range(200)), "sizes": list(range(200))},
     "deep": FEW | {"nested": json.loads('{"in":' * 90 + "1" + "}" * 90)},
     "large": {"samples": "x" * 900_000},
+    "load": {"loads": list(range(LOADS)), "samples": "x" * 20_000},
+    "ping": {"loads": [-1]},
 }
 
 
@@ -135,6 +137,17 @@ def lookup(history: History, slow: threading.Event, connection: socket.socket) -
             if slow.is_set():
                 time.sleep(1)
             connection.sendall(b"HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%b" % (len(body), body))
+
+
+def slow_server(history: History, is_overloaded: threading.Event, connection: socket.socket) -> None:
+    """HTTP. While it is overloaded, it takes one request a second."""
+    with connection.makefile("rb") as requests:
+        while requests.readline():
+            body = json.loads(requests.read(int(http.client.parse_headers(requests)["Content-Length"])))
+            history.loads.append((body["n"], body["loads"]))
+            if is_overloaded.is_set():
+                time.sleep(1)
+            connection.sendall(b"HTTP/1.1 204 No Content\r\n\r\n")
 
 
 def link(port: int, connection: socket.socket, host: str = "127.0.0.1") -> None:

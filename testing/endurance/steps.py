@@ -27,11 +27,11 @@ def steps_of(seed: int, seconds: int, parts: Sequence[str]) -> list[Step]:
     lanes = {"people": changes(dice), "device": failures(dice, parts), "plant": outages(dice), "load": bursts(dice), "care": care(dice)}
     # A further lane comes last, so that each seed keeps its other steps.
     lanes |= {"extras": extras(dice), "shapes": shapes(dice), "queues": fills(dice), "disk": full_disks(dice), "lookup": lookups(dice)}
-    lanes |= {"meters": meters(dice), "combined": combined(dice)}
+    lanes |= {"meters": meters(dice), "combined": combined(dice), "slow": overloads(dice)}
     steps = []
     for lane, draws in lanes.items():
         # A short run has no time for a full queue or disk.
-        at = dice.randint(1, 20) + {"queues": 45, "disk": 100}.get(lane, 0)
+        at = dice.randint(1, 20) + {"queues": 45, "disk": 100, "slow": 100}.get(lane, 0)
         while at < seconds:
             length, operation, arguments = next(draws)
             steps.append(Step(at, lane, operation, arguments))
@@ -93,6 +93,11 @@ def fills(dice: random.Random) -> Draws:
     while True:
         seconds = dice.choice([20, 100])
         yield seconds + dice.randint(120, 300), "fill", [seconds]
+
+
+def overloads(dice: random.Random) -> Draws:
+    while True:
+        yield dice.randint(300, 600), "overload", []
 
 
 def full_disks(dice: random.Random) -> Draws:

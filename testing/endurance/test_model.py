@@ -62,6 +62,7 @@ class Model(unittest.TestCase):
             "parked": lambda history: history.dead.append({"queue": "dead", "service": "long", "reason": "late"}),
             "(rows, parked)": lambda history: setattr(history.readings[0], "shape", "wide"),
             "missing in the archive": lambda history: setattr(history.readings[0], "shape", "large"),
+            "incomplete at the slow receiver": lambda history: setattr(history.readings[0], "shape", "load"),
             "health was good": lambda history: history.health.insert(1, (95, 5, True)) or history.health.pop(),
         }.items():
             with self.subTest(expected):
