@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * A health alert of a device.
  *
- * @param code the kind of alert, such as {@code down}; docs/operating/trouble.md lists all codes
+ * @param code the kind of alert, such as {@code down}; docs/operating/health-alerts.md lists all codes
  * @param worker the affected worker, which is a device that the reporting device manages; empty for the reporting
  *     device itself
  * @param subject the affected microservice, page or server; empty for the whole device

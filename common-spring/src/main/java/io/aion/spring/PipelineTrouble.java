@@ -120,7 +120,7 @@ public enum PipelineTrouble {
         return severity;
     }
 
-    /** Returns the code that docs/operating/trouble.md lists. */
+    /** Returns the code that docs/operating/health-alerts.md lists. */
     public String code() {
         return this == NONE ? "" : name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
