@@ -154,7 +154,7 @@ def origins_in_conditions() -> Iterator[tuple[str, Files]]:
 
 def bad_values() -> Iterator[tuple[str, Files]]:
     """Breaks the sensor `main` in several ways, while the sensor `spare` falls and rises."""
-    breaks = {
+    breaks: dict[str, tuple[dict[str, int | None], dict[str, str]]] = {
         "unreadable": ({"main": None}, {"main": "NaN"}),
         "doubtful": ({"main": 20}, {"main": "uncertain"}),
         "null": ({"main": None}, {}),
