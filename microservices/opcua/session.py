@@ -79,7 +79,7 @@ class Certificates:
         uris = alt_names[0].get_values_for_type(x509.UniformResourceIdentifier) if alt_names else []
         if not uris:
             raise SystemExit(
-                "the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/machines.md shows how to make one"
+                "the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/opcua.md shows how to make one"
             )
         der = serialization.Encoding.DER
         self.uri: str = uris[0]

@@ -26,7 +26,7 @@ class Users:
 
 @pytest.fixture(scope="module")
 def pems(tmp_path_factory):
-    """Certificate and key of the server and of the device, made as docs/ready-made/machines.md says."""
+    """Certificate and key of the server and of the device, made as docs/ready-made/opcua.md says."""
     folder = tmp_path_factory.mktemp("opcua")
     for name in ("server", "device"):
         request = f"req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN={name} -keyout {name}.key -out {name}.pem"
