@@ -3,7 +3,7 @@
 #   camera ──> detector ──> counter ──changed──> alert
 #      └─────────silent, or there again────────────┘
 #
-# `make run SERVICES=examples/camera-watch/services.yml` starts it. docs/guides/camera.md has all settings.
+# `make run SERVICES=examples/camera-watch/services.yml` starts it. README.md has all settings.
 deviceName: this-machine
 
 microservices:

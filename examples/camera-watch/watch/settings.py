@@ -45,7 +45,7 @@ def path(name: str) -> Path:
     A relative path starts at the folder of services.yml, unless the file exists only in the folder of the programs.
     """
     if not text(name):
-        raise ValueError(f"{name} is not set; docs/guides/camera.md says what it takes")
+        raise ValueError(f"{name} is not set; examples/camera-watch/README.md says what it takes")
     beside_services = Path(os.environ.get("AION_SERVICES_DIR", "."), text(name))
     beside_programs = PROGRAM_FOLDER / text(name)
     return beside_programs if beside_programs.exists() and not beside_services.exists() else beside_services
