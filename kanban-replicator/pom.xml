@@ -72,7 +72,7 @@
       <groupId>org.mongodb</groupId>
       <artifactId>bson</artifactId>
     </dependency>
-    <!-- Writes OTLP's JSON. The OpenTelemetry SDK for these few fields costs what docs/operating/telemetry.md says. -->
+    <!-- Writes OTLP's JSON. The OpenTelemetry SDK for these few fields costs what README.md says. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
