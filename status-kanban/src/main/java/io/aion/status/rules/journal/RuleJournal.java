@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /**
  * Holds everything that a rule instance needs to survive a crash: its state, its clock, its unconfirmed outputs, and
- * the IDs of its most recent inputs. docs/internals/status-kanban.md lists the stored fields.
+ * the IDs of its most recent inputs. This module's README.md lists the stored fields.
  *
  * <p>A rule is a built-in microservice, such as an alarm, that runs inside AION. Each call of a rule yields a
  * {@link Step}: its outputs and state changes. The journal collects them, and a <em>commit</em> writes them atomically
