@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import { EMPTY } from '../src/kanban.js';
 import { StaticKanban, type StaticEntry } from '../src/static.js';
 
-/** What status-kanban says to these requests, as docs/clients/amqp.md has it. `cut` ends the subscriptions. */
+/** What status-kanban says to these requests, as docs/clients/amqp-extensions.md has it. `cut` ends the subscriptions. */
 class Kept {
   readonly entries: { id: string; kanban: unknown }[] = [];
   readonly subscribers = new Set<ServerResponse>();

@@ -85,7 +85,7 @@ public final class KanbanCodec {
 
     /**
      * Decodes a body according to its content type. Extra JSON members are added to the metadata, as
-     * docs/clients/amqp.md specifies.
+     * docs/clients/message-format.md specifies.
      *
      * <p>A body is foreign if it is in another format, or is JSON without any field of {@code StatusKanban}. JSON is
      * also foreign if it has both an invalid field and an extra member.
