@@ -403,6 +403,8 @@ data:
     # shellcheck shell=bash
     # Server startup code shared by scripts/lib/packages.sh and container.sh. Both set `state` to a folder on the disk that holds the data.
 
+    wal_bytes=16777216 # the size at which RabbitMQ starts a new write-ahead log
+
     free_megabytes() { df -Pk "$state" | awk 'NR == 2 { print int($4 / 1000) }'; }
 
     # rabbitmq_boot_settings FOLDER REPORT: call this in the subshell that starts RabbitMQ. It makes RabbitMQ's own VM run the two scripts in
@@ -413,7 +415,7 @@ data:
       export ERL_AFLAGS="-eval 'file:eval(os:getenv(\"AION_BEFORE_BOOT\"))'" ERL_ZFLAGS="-eval 'file:eval(os:getenv(\"AION_AFTER_BOOT\"))'"
       # Set the write-ahead log's size here. RabbitMQ 4.3 ignores the old key in rabbitmq.conf and uses 512 MB, and older versions reject the
       # new key.
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -rabbit quorum_wal_max_size_bytes 16777216"
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -rabbit quorum_wal_max_size_bytes $wal_bytes"
       # Preallocate the write-ahead log, so that most syncs write one block and skip the file system's journal. Don't do so on a nearly full
       # disk, where startup needs the space.
       [ "$(free_megabytes)" -lt 1500 ] || RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -ra wal_pre_allocate true"
@@ -568,7 +570,7 @@ metadata:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/part-of: aion
-  name: rabbitmq-88dc85fgcg
+  name: rabbitmq-5fhgbdkkkk
   namespace: prj
 ---
 apiVersion: v1
@@ -2169,7 +2171,7 @@ spec:
                 path: after-boot.script
               - key: kubernetes.conf
                 path: conf.d/20-kubernetes.conf
-              name: rabbitmq-88dc85fgcg
+              name: rabbitmq-5fhgbdkkkk
           - secret:
               items:
               - key: definitions.json

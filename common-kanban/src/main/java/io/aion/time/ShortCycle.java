@@ -1,4 +1,4 @@
-package io.aion.time;
+package io.aion.text;
 
 /**
  * Defines which cycles are short. A microservice's {@code cycle} is the period within which it must handle each kanban.

@@ -1,4 +1,4 @@
-package io.aion.time;
+package io.aion.text;
 
 import java.time.Clock;
 import java.time.Duration;

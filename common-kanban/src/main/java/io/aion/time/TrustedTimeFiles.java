@@ -1,4 +1,4 @@
-package io.aion.time;
+package io.aion.text;
 
 import java.io.IOException;
 import java.nio.file.Files;

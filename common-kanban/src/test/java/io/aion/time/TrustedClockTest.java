@@ -1,4 +1,4 @@
-package io.aion.time;
+package io.aion.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,7 +2,7 @@ package io.aion.lists;
 
 import static java.util.Map.entry;
 
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;

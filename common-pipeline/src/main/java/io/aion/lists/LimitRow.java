@@ -8,7 +8,7 @@ import io.aion.rules.Limit;
 import io.aion.rules.LimitTerms;
 import io.aion.rules.LimitTerms.Comparison;
 import io.aion.rules.TagPath;
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

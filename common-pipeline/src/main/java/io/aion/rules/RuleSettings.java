@@ -1,6 +1,6 @@
 package io.aion.rules;
 
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

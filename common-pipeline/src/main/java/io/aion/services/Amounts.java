@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import io.aion.text.TextRule;
 import java.math.BigDecimal;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.aion.services;
 import io.aion.catalog.NullSetting;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
+import io.aion.text.TimeSpans;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
+import io.aion.lists.ColumnMapping;
 import io.aion.lists.LimitsFile;
 import io.aion.services.ParsedServices;
 import io.aion.services.ServicesFile;
@@ -77,6 +78,7 @@ final class GeneratedPipeline {
     private boolean isWhole = true;
 
     private String csv = "";
+    private Map<String, String> columns = Map.of();
 
     GeneratedPipeline(Random random) {
         this.random = random;
@@ -157,6 +159,12 @@ final class GeneratedPipeline {
         if (random.nextInt(3) == 0) {
             settings.put("limits", "limits.csv");
             csv = "tag,high,delay\n" + field + ",80," + oneOf("0s", "15s") + (isWhole ? "\nbar,80,0s\n" : "\n");
+            columns = Map.of();
+            if (random.nextBoolean()) {
+                columns = Map.of("high", "ceiling");
+                settings.put("columns", columns);
+                csv = csv.replaceFirst("high", "ceiling");
+            }
         } else if (random.nextInt(20) == 0) {
             settings.put("silence", "20s");
         } else {
@@ -240,7 +248,7 @@ final class GeneratedPipeline {
     /** Runs the readings of each step through new rules. */
     Run run(IntFunction<List<Reading>> readingsOfStep) {
         ServicesFile file = parse().file().orElseThrow(() -> new AssertionError(parse().faults() + "\n" + this));
-        LimitTable limits = LimitsFile.of("limits.csv", csv.getBytes(StandardCharsets.UTF_8))
+        LimitTable limits = LimitsFile.of("limits.csv", csv.getBytes(StandardCharsets.UTF_8), ColumnMapping.of(columns))
                 .limits();
         Run run = new Run(ruleSettings.size());
         for (int position = 0; position < ruleSettings.size(); position++) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.parser.ServicesParser;
+import io.aion.text.TimeSpans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

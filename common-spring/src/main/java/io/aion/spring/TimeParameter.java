@@ -1,6 +1,6 @@
 package io.aion.spring;
 
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -1,6 +1,6 @@
 package io.aion.ctl.command;
 
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 

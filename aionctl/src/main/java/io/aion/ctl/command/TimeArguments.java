@@ -1,7 +1,7 @@
 package io.aion.ctl.command;
 
 import io.aion.ctl.CommandFailedException;
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -1,6 +1,5 @@
 package io.aion.rules.tracking;
 
-import io.aion.rules.Metadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -150,10 +149,10 @@ public final class Scene {
 
     /** Reads a stored object whose values are pairs of whole numbers. */
     static <T> void readPairs(@Nullable Object stored, Map<String, T> target, BiFunction<Long, Long, T> create) {
-        Metadata.asObject(stored).forEach((name, value) -> {
+        (stored instanceof Map<?, ?> pairs ? pairs : Map.of()).forEach((name, value) -> {
             if (value instanceof List<?> pair) {
                 target.put(
-                        name,
+                        String.valueOf(name),
                         create.apply(
                                 number(pair, 0).longValue(), number(pair, 1).longValue()));
             }

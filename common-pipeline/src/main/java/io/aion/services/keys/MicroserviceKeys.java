@@ -1,8 +1,6 @@
 package io.aion.services.keys;
 
 import io.aion.services.Cycle;
-import io.aion.services.TextRule;
-import io.aion.services.TimeSpans;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Choice;
@@ -12,6 +10,8 @@ import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
+import io.aion.text.TextRule;
+import io.aion.text.TimeSpans;
 import java.util.List;
 
 /**

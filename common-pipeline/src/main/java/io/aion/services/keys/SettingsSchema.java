@@ -1,7 +1,5 @@
 package io.aion.services.keys;
 
-import io.aion.services.TextRule;
-import io.aion.services.TimeSpans;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -12,6 +10,8 @@ import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
+import io.aion.text.TextRule;
+import io.aion.text.TimeSpans;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

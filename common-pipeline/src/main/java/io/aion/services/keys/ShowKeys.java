@@ -2,7 +2,6 @@ package io.aion.services.keys;
 
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
-import io.aion.services.TextRule;
 import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.ParsedItem.Fields;
@@ -15,6 +14,7 @@ import io.aion.services.shape.Shape.Scalar;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.shape.TextRules;
+import io.aion.text.TextRule;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package io.aion.services.keys;
 
-import io.aion.services.TextRule;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.TextRules;
+import io.aion.text.TextRule;
 import java.util.List;
 
 /**

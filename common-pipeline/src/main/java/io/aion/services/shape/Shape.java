@@ -1,6 +1,6 @@
 package io.aion.services.shape;
 
-import io.aion.services.TextRule;
+import io.aion.text.TextRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.aion.services.shape;
 
-import io.aion.services.TextRule;
 import io.aion.services.Volumes;
 import io.aion.services.yaml.Lookalikes;
+import io.aion.text.TextRule;
 
 /**
  * The validation rules for the names and texts in services.yml. The arguments of {@link TextRule#of} are the pattern,

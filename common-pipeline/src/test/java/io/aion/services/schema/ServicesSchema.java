@@ -1,7 +1,5 @@
 package io.aion.services.schema;
 
-import io.aion.services.TextRule;
-import io.aion.services.TimeSpans;
 import io.aion.services.keys.MicroserviceKeys;
 import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.Key;
@@ -15,6 +13,8 @@ import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.split.DeviceValues;
 import io.aion.services.yaml.Scalars;
+import io.aion.text.TextRule;
+import io.aion.text.TimeSpans;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.aion.sweeper.erase;
 
-import io.aion.time.SteadyClock;
+import io.aion.text.SteadyClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,6 @@ import static io.aion.services.shape.FieldValues.list;
 import static io.aion.services.shape.FieldValues.text;
 
 import io.aion.services.Faults;
-import io.aion.services.TextRule;
 import io.aion.services.shape.FieldValues;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.ParsedItem.Fields;
@@ -16,6 +15,7 @@ import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.WholeNumber;
 import io.aion.services.yaml.TextEncoding;
+import io.aion.text.TextRule;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalTime;

@@ -2,7 +2,7 @@ package io.aion.sweeper.sweep;
 
 import io.aion.sweeper.rules.DiskTrend;
 import io.aion.sweeper.rules.DiskUsage;
-import io.aion.time.SteadyClock;
+import io.aion.text.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;

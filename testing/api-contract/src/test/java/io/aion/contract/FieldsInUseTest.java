@@ -31,9 +31,9 @@ class FieldsInUseTest {
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
         try (Stream<Path> files = Files.walk(Path.of("../../aionctl/src/main/java"))) {
-            // These read a backup, an object of Kubernetes and a JSON Schema.
+            // These read a backup, an object of Kubernetes, a JSON Schema and a program's log line.
             for (Path file : files.filter(Files::isRegularFile)
-                    .filter(file -> Stream.of("Restore.java", "BackupPod.java", "MachineList.java")
+                    .filter(file -> Stream.of("Restore.java", "BackupPod.java", "MachineList.java", "StackTraces.java")
                             .noneMatch(file::endsWith))
                     .toList()) {
                 String source = Files.readString(file);

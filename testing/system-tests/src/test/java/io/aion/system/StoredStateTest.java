@@ -167,7 +167,9 @@ class StoredStateTest {
             return now.size() == then.size()
                     && IntStream.range(0, then.size()).allMatch(i -> holds(now.get(i), then.get(i)));
         }
-        return now.equals(then);
+        // The reason of an unrouted kanban ends with a hint from today's services.yml, which is not stored.
+        return now.equals(then)
+                || (then.isString() && now.isString() && now.asString().startsWith(then.asString() + ". The keys "));
     }
 
     /** Earlier versions listed kanban of the same microsecond in any order. Today their ids decide. */

@@ -3,7 +3,7 @@ package io.aion.ctl.command.logs;
 import io.aion.ctl.CommandFailedException;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.json.Json;
-import io.aion.services.TimeSpans;
+import io.aion.text.TimeSpans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.aion.services;
+package io.aion.text;
 
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.aion.services;
+package io.aion.text;
 
 import java.util.function.Function;
 import java.util.regex.Pattern;
