@@ -67,6 +67,8 @@ class TrueSignalTest {
     private final TreeMap<Long, Map<String, @Nullable Object>> sent = new TreeMap<>();
 
     private int machineNumber;
+    /** The second from which the reader takes 20 s for each reading. */
+    private int slowFrom;
 
     @BeforeEach
     void prepare() {
@@ -93,6 +95,7 @@ class TrueSignalTest {
                 for (int step : List.of(1, 7, 60, 360)) {
                     int from = random.nextInt(LENGTH / 3);
                     int to = LENGTH - 120 - random.nextInt(LENGTH / 3);
+                    to = isSlowRateNew(to) ? slowFrom : to;
                     from = Math.max(from, to - 4_000 * step);
                     assertNumbers(trend("kw", from, to, reader.hold, step), from, to, step);
                     assertStates(trend("mode", from, to, reader.hold, step), from, to);
@@ -184,13 +187,14 @@ class TrueSignalTest {
     private void simulate(Reader reader, Random random) {
         Map<String, @Nullable Object> values = new HashMap<>(Map.of("kw", 0, "mode", "RUN"));
         Map<String, @Nullable Object> lastSent = new HashMap<>();
-        int slowFrom = random.nextInt(LENGTH);
+        slowFrom = random.nextInt(LENGTH);
         boolean isBusy = false;
         int backlogEnd = 0;
         int backlogDelay = random.nextBoolean() ? 1 : 90;
         int nextFull = 0;
         for (int second = 0, length; second < LENGTH; second += length) {
-            boolean isOutage = second > backlogEnd && !lastSent.isEmpty() && random.nextInt(900) == 0;
+            boolean isOutage =
+                    second > backlogEnd && !lastSent.isEmpty() && random.nextInt(900) == 0 && !isSlowRateNew(second);
             length = isOutage ? 1 + random.nextInt(400) : second >= slowFrom && second < slowFrom + 1_500 ? 20 : 1;
             isBusy ^= random.nextInt(isBusy ? 10 : 60) == 0;
             if (isBusy) {
@@ -227,6 +231,11 @@ class TrueSignalTest {
                 send(sentAt, reader == Reader.ONLY_CHANGES ? values : changes, machine);
             }
         }
+    }
+
+    /** Returns whether the slow readings are still too few to tell them from those of a failing connection. */
+    private boolean isSlowRateNew(int second) {
+        return second >= slowFrom && second <= slowFrom + 20 * (Pauses.STEADY_COUNT + 1);
     }
 
     private void assertNumbers(List<Point> points, int from, int to, int step) {
