@@ -49,7 +49,7 @@ class Line:
         for at, second in enumerate(seconds):
             failing = failure if self.start <= at < self.start + self.length else "none"
             raw = 5 if failing == "none" else Doubtful(5, "doubtful") if self.is_doubtful else Unreadable(NAN)
-            values = {"raw": raw, "heat": HOT if sum(toggle <= at for toggle in self.toggles) % 2 else COLD}
+            values: dict[str, object] = {"raw": raw, "heat": HOT if sum(toggle <= at for toggle in self.toggles) % 2 else COLD}
             metadata = Reading(values, datetime.fromtimestamp(0, UTC)).metadata({"source": "in"} | ({"name": "p"} if self.is_named else {}))
             second["readings"] = [] if failing == "unplugged" else [{"sender": "in", "metadata": metadata}]
         return {"services": json.dumps({"microservices": services}), "seconds": seconds}

@@ -44,6 +44,7 @@ Y
     --from-literal="management-url=http://aion:$password@$(plant):15672"
   quietly k create secret generic aion-redis --from-literal="url=redis://$(plant):6379/1"
   # It ends with the test, which deletes the file.
+  # shellcheck disable=SC2094 # the server only checks that the file exists
   PYTHONPATH=$project/examples/fridges/simulator python3 -uB -c 'import asyncio, os, sys, mail_server
 mail_server.ADDRESS, mail_server.PORT = sys.argv[1], int(sys.argv[2])
 async def serve():
