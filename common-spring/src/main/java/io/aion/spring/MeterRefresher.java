@@ -2,8 +2,6 @@ package io.aion.spring;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
@@ -15,7 +13,8 @@ final class MeterRefresher implements SmartLifecycle {
 
     private final List<MeterSource> sources;
     private final Duration interval;
-    private final CountDownLatch stopSignal = new CountDownLatch(1);
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("meters"));
     private volatile boolean running;
 
     MeterRefresher(List<MeterSource> sources, Duration interval) {
@@ -27,17 +26,7 @@ final class MeterRefresher implements SmartLifecycle {
     public void start() {
         running = true;
         if (!sources.isEmpty()) {
-            Thread.ofVirtual().name("meters").start(this::run);
-        }
-    }
-
-    private void run() {
-        try {
-            do {
-                sources.forEach(MeterRefresher::refresh);
-            } while (!stopSignal.await(interval.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            scheduler.repeat(Duration.ZERO, interval, () -> sources.forEach(MeterRefresher::refresh));
         }
     }
 
@@ -52,7 +41,7 @@ final class MeterRefresher implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        stopSignal.countDown();
+        scheduler.stopGracefully();
     }
 
     @Override

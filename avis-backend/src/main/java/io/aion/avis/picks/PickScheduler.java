@@ -1,5 +1,6 @@
 package io.aion.avis.picks;
 
+import io.aion.spring.SerialScheduler;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,9 @@ public final class PickScheduler implements AutoCloseable {
     private final CrashPoller crashPoller;
     private final TroublePoller troublePoller;
     private final PickNotifier notifier;
-    private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("picks-rounds"));
+    private int nextRound;
 
     /**
      * The total number of lines from microservices, as of the previous round, or -1 before the first round. Only the
@@ -56,18 +59,7 @@ public final class PickScheduler implements AutoCloseable {
         rules.reload();
         // Start the picker after loading the rules, because it restores saved counters only for loaded rules.
         picker.start();
-        thread.start();
-    }
-
-    private void run() {
-        try {
-            for (int round = 0; ; round++) {
-                runRound(round);
-                Thread.sleep(ROUND_INTERVAL);
-            }
-        } catch (InterruptedException e) {
-            LOG.debug("the periodic check for important log lines has stopped", e);
-        }
+        scheduler.repeat(Duration.ZERO, ROUND_INTERVAL, () -> runRound(nextRound++));
     }
 
     /** Runs the tasks that are due in a round. Rounds count from 0. */
@@ -98,6 +90,6 @@ public final class PickScheduler implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        scheduler.close();
     }
 }

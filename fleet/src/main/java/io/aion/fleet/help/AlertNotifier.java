@@ -6,6 +6,7 @@ import io.aion.services.ServicesFile;
 import io.aion.services.TroubleTargets;
 import io.aion.spring.AionHome;
 import io.aion.spring.SecretFiles;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.WorkerHealth;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,7 +29,8 @@ public final class AlertNotifier implements AutoCloseable {
     private final Supplier<ServicesFile> servicesFile;
     private final AlertNotifications notifications;
     private final Heartbeat heartbeat;
-    private final Thread thread = Thread.ofVirtual().name("help-caller").unstarted(this::run);
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofVirtual().name("help-caller"), e -> LOG.error("the health check failed; AION will retry", e));
     private volatile String sendFailure = "";
 
     public AlertNotifier(
@@ -53,7 +55,17 @@ public final class AlertNotifier implements AutoCloseable {
 
     /** Starts the background thread. */
     public void start() {
-        thread.start();
+        long startNanos = System.nanoTime();
+        scheduler.repeat(Duration.ZERO, CHECK_INTERVAL, () -> {
+            String previousFailure = failure();
+            try {
+                check(Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
+            } finally {
+                if (previousFailure.isEmpty() && !failure().isEmpty()) {
+                    LOG.warn("{}", failure());
+                }
+            }
+        });
     }
 
     /**
@@ -68,27 +80,7 @@ public final class AlertNotifier implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
-    }
-
-    private void run() {
-        long startNanos = System.nanoTime();
-        try {
-            while (true) {
-                String previousFailure = failure();
-                try {
-                    check(Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
-                } catch (RuntimeException e) {
-                    LOG.error("the health check failed; AION will retry", e);
-                }
-                if (previousFailure.isEmpty() && !failure().isEmpty()) {
-                    LOG.warn("{}", failure());
-                }
-                Thread.sleep(CHECK_INTERVAL);
-            }
-        } catch (InterruptedException e) {
-            LOG.debug("stopped sending health alerts", e);
-        }
+        scheduler.close();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.aion.fleet.master;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.Revision;
 import io.aion.services.ProgramPins;
+import io.aion.spring.SerialScheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +37,9 @@ public final class ProgramSweeper implements AutoCloseable {
     private final FleetStore store;
     private final BooleanSupplier isLeader;
     private final Clock clock;
-    private final Thread thread = Thread.ofVirtual().name("program-sweeper").unstarted(this::run);
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofVirtual().name("program-sweeper"),
+            e -> log.warn("old versions of programs can't be deleted: {}", e.toString()));
 
     /**
      * Creates a sweeper.
@@ -52,22 +55,7 @@ public final class ProgramSweeper implements AutoCloseable {
 
     /** Starts the background thread. */
     public void start() {
-        thread.start();
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                Thread.sleep(SWEEP_INTERVAL);
-                try {
-                    sweep();
-                } catch (IOException e) {
-                    log.warn("old versions of programs can't be deleted: {}", e.toString());
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        scheduler.repeat(SWEEP_INTERVAL, this::sweep);
     }
 
     void sweep() throws IOException {
@@ -95,6 +83,6 @@ public final class ProgramSweeper implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        scheduler.close();
     }
 }

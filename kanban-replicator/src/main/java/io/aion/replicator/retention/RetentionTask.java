@@ -3,14 +3,13 @@ package io.aion.replicator.retention;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogSelection;
+import io.aion.spring.SerialScheduler;
 import io.aion.text.SteadyClock;
 import io.aion.text.TrustedClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +39,8 @@ public final class RetentionTask implements AutoCloseable {
     private final SteadyClock monotonicClock;
     private final Instant startedAt;
     private @Nullable TrustedClock trustedClock;
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("log-sweeper"));
     private final AtomicLong removedCount = new AtomicLong();
 
     /**
@@ -66,28 +66,23 @@ public final class RetentionTask implements AutoCloseable {
 
     /** Starts sweeping periodically until the task is closed. */
     public void start() {
-        Thread.ofVirtual().name("log-sweeper").start(() -> {
+        // The setting may be 0, which a scheduler rejects.
+        scheduler.repeat(Duration.ofMillis(Math.max(1, interval.toMillis())), () -> {
             try {
-                while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-                    try {
-                        migrate();
-                        long count = sweep();
-                        if (count > 0) {
-                            log.info("removed {} kanban that exceeded the retention limits", count);
-                        }
-                    } catch (DataAccessException e) {
-                        log.debug("could not apply the retention limits; retrying later: {}", e.getMessage());
-                    }
+                migrate();
+                long count = sweep();
+                if (count > 0) {
+                    log.info("removed {} kanban that exceeded the retention limits", count);
                 }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+            } catch (DataAccessException e) {
+                log.debug("could not apply the retention limits; retrying later: {}", e.getMessage());
             }
         });
     }
 
     private void migrate() {
         boolean hasMore = true;
-        while (hasMore && closed.getCount() > 0) {
+        while (hasMore && !scheduler.isStopped()) {
             hasMore = store.migrateBatch();
         }
     }
@@ -152,7 +147,7 @@ public final class RetentionTask implements AutoCloseable {
     /** Removes the oldest selected kanban in batches, up to {@code limit}, and returns their number. */
     private long remove(LogSelection selection, long limit) {
         long count = 0;
-        for (int batch = 0; batch < MAX_BATCHES && count < limit && closed.getCount() > 0; batch++) {
+        for (int batch = 0; batch < MAX_BATCHES && count < limit && !scheduler.isStopped(); batch++) {
             int batchSize = (int) Math.min(BATCH_SIZE, limit - count);
             long deleted = store.removeOldest(selection, batchSize, (int) Math.min(Integer.MAX_VALUE, limit - count));
             count += deleted;
@@ -170,6 +165,6 @@ public final class RetentionTask implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        scheduler.stopGracefully();
     }
 }

@@ -9,6 +9,7 @@ import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ReverseConnections;
 import io.aion.send.transfer.Transfers;
+import io.aion.spring.SerialScheduler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,8 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,8 @@ public final class DeviceReceiver implements AutoCloseable {
     /** The number of open connections that other devices initiated. */
     private final AtomicInteger acceptedSocketCount = new AtomicInteger();
 
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("clean-staging"));
     private final PortBinder binder;
     private volatile @Nullable ServerSocket serverSocket;
 
@@ -136,18 +136,9 @@ public final class DeviceReceiver implements AutoCloseable {
     /** Starts listening in the background. If the port is in use, it keeps retrying. */
     public void start() {
         binder.open(sockets::refusalToListen, this::listen);
-        Thread.ofVirtual().name("clean-staging").start(this::runCleanupLoop);
-    }
-
-    /** Periodically deletes the staging folders of old file transfers, until the receiver is closed. */
-    private void runCleanupLoop() {
-        try {
-            do {
-                context.fileStore().deleteExpired(clock.instant());
-            } while (!closed.await(CLEANUP_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        // Delete the staging folders of old file transfers.
+        scheduler.repeat(
+                Duration.ZERO, CLEANUP_INTERVAL, () -> context.fileStore().deleteExpired(clock.instant()));
     }
 
     /** Returns the actual port, or 0 while not listening. */
@@ -179,7 +170,7 @@ public final class DeviceReceiver implements AutoCloseable {
     }
 
     private void accept(ServerSocket socket) throws IOException {
-        while (closed.getCount() > 0) {
+        while (!scheduler.isStopped()) {
             Socket accepted = socket.accept();
             Thread.ofVirtual().name("device-connection").start(() -> handshakeAndServe(accepted));
         }
@@ -237,7 +228,7 @@ public final class DeviceReceiver implements AutoCloseable {
         try (IncomingConnection connection = new IncomingConnection(frames, device, context, memoryBudget, processId)) {
             connections.add(connection);
             try {
-                if (closed.getCount() > 0) {
+                if (!scheduler.isStopped()) {
                     task.run(connection);
                 }
             } finally {
@@ -252,7 +243,7 @@ public final class DeviceReceiver implements AutoCloseable {
      */
     @Override
     public void close() {
-        closed.countDown();
+        scheduler.stopGracefully();
         binder.close();
         ServerSocket socket = serverSocket;
         if (socket != null) {
