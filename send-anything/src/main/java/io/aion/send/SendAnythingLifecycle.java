@@ -7,12 +7,11 @@ import io.aion.send.outgoing.DeviceSenders;
 import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.OwnAddress;
 import io.aion.send.trust.TrustedSockets;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -41,8 +40,8 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
 
     private final Transfers transfers;
     private final TrustedSockets sockets;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("devices-file").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofPlatform().daemon().name("devices-file"));
     private final AtomicBoolean isPortRequested = new AtomicBoolean();
     private volatile boolean running;
 
@@ -71,11 +70,9 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         servicesView.onChange(_ -> applyServicesFile());
         originalListener.start();
         // fileEvery is the interval at which services.yml is checked for changes.
-        long intervalMillis = properties.fileEvery().toMillis();
-        scheduler.scheduleWithFixedDelay(
-                this::reloadServicesFile, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        scheduler.repeat(properties.fileEvery(), this::reloadServicesFile);
         // Sample the byte counts once a second, for the transfer rates.
-        scheduler.scheduleAtFixedRate(() -> transfers.sample(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
+        scheduler.repeat(Duration.ofSeconds(1), () -> transfers.sample(System.nanoTime()));
         running = true;
     }
 
@@ -113,7 +110,6 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
         try {
             servicesView.reload();
         } catch (RuntimeException e) {
-            // An escaping exception would cancel the schedule.
             LOG.error("could not reload services.yml: {}", e, e);
         }
     }
@@ -137,7 +133,7 @@ final class SendAnythingLifecycle implements SmartLifecycle, TrustController.Dev
     @Override
     public void stop() {
         running = false;
-        scheduler.shutdownNow();
+        scheduler.close();
         originalListener.close();
         receiver.close();
         senders.close();

@@ -15,6 +15,7 @@ import io.aion.spring.AtomicFile;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.Notices;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.TroubleReader;
 import io.aion.spring.leadership.Leadership;
 import java.io.IOException;
@@ -24,8 +25,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,7 +50,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class ClusterReporter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterReporter.class);
-    private static final int INTERVAL_SECONDS = 10;
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /**
      * How far back restarts are reported. This is much shorter than the hour for which a notice is kept. When a restart
@@ -71,8 +70,8 @@ final class ClusterReporter implements AutoCloseable {
     private final Leadership leadership;
     private final EventPlanner eventPlanner = new EventPlanner();
     private final long startNanos = System.nanoTime();
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("cluster-reporter").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("cluster-reporter"));
     private String lastReportedRevision = "";
     private boolean failureLogged;
 
@@ -106,7 +105,7 @@ final class ClusterReporter implements AutoCloseable {
 
     @EventListener(ApplicationReadyEvent.class)
     void start() {
-        scheduler.scheduleWithFixedDelay(this::report, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        scheduler.repeat(INTERVAL, this::report);
     }
 
     /**
@@ -117,7 +116,7 @@ final class ClusterReporter implements AutoCloseable {
     void onFileRefused(FileController.FileRefusedEvent refused) {
         // True makes the Event a warning.
         DueEvent event = new DueEvent(true, "RefusedFile", "A new services.yml was refused. " + refused.firstError());
-        scheduler.execute(() -> {
+        scheduler.runAfter(Duration.ZERO, () -> {
             try {
                 eventWriter.accept(event);
             } catch (UncheckedIOException e) {
@@ -204,6 +203,6 @@ final class ClusterReporter implements AutoCloseable {
 
     @Override
     public void close() {
-        scheduler.shutdownNow();
+        scheduler.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.aion.status;
 
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import io.aion.status.api.BoardFeed;
 import io.aion.status.gateway.DirectSender;
@@ -14,9 +15,6 @@ import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.DepthWatch;
 import io.aion.status.watch.LogWatch;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -40,8 +38,8 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     private final GrpcServer server;
     private final RuleHost rules;
     private final RuleOwnership ruleOwnership;
-    private final ScheduledExecutorService filePoller = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("services-file").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofPlatform().daemon().name("services-file"));
     private volatile boolean running;
 
     StatusKanbanLifecycle(
@@ -79,8 +77,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     @Override
     public void start() {
         servicesView.reload();
-        filePoller.scheduleWithFixedDelay(
-                servicesView::reload, pollInterval.toMillis(), pollInterval.toMillis(), TimeUnit.MILLISECONDS);
+        scheduler.repeat(pollInterval, servicesView::reload);
         logWatch.start();
         depthWatch.start();
         topics.start();
@@ -109,7 +106,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
 
         depthWatch.close();
         logWatch.close();
-        filePoller.shutdownNow();
+        scheduler.close();
     }
 
     @Override

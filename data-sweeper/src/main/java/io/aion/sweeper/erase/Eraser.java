@@ -3,6 +3,7 @@ package io.aion.sweeper.erase;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
@@ -26,8 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,8 +67,9 @@ public final class Eraser implements AutoCloseable {
     private final ErasureRequestTimes requestTimes;
 
     private Instant nextRetentionCheck = Instant.MIN;
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("eraser").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("eraser"),
+            e -> log.error("could not erase personal data; AION will retry", e));
 
     /**
      * Creates an eraser. Call {@link #start()} to schedule its work.
@@ -110,8 +110,7 @@ public final class Eraser implements AutoCloseable {
     /** Starts the periodic checks and retries. */
     public void start() {
         // Tick four times per shortest delay, so that due work starts at most a quarter of that delay late.
-        long tickMillis = minDelayMillis() / 4;
-        executor.scheduleWithFixedDelay(this::tick, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+        scheduler.repeat(Duration.ofMillis(minDelayMillis() / 4), this::tick);
     }
 
     private long minDelayMillis() {
@@ -151,12 +150,12 @@ public final class Eraser implements AutoCloseable {
 
     /** Counts the data that the request would erase, without changing anything. */
     public Future<Erasure> dryRun(Request request) {
-        return executor.submit(() -> attempt(newErasure(request), true, true));
+        return scheduler.submit(() -> attempt(newErasure(request), true, true));
     }
 
     /** Stores the request and makes the first attempt. */
     public Future<Erasure> erase(Request request) {
-        return executor.submit(() -> {
+        return scheduler.submit(() -> {
             Erasure created = newErasure(request);
             requestTimes.record(created.id());
             // Store the request first, so that the erasure resumes after a crash.
@@ -167,7 +166,7 @@ public final class Eraser implements AutoCloseable {
 
     /** Restarts all earlier erasures after a backup was restored, and returns their number. */
     public Future<Integer> restartAll() {
-        return executor.submit(this::reopenAll);
+        return scheduler.submit(this::reopenAll);
     }
 
     private int reopenAll() {
@@ -250,32 +249,25 @@ public final class Eraser implements AutoCloseable {
         return updated;
     }
 
-    /** Runs the periodic work. Catches exceptions, because they would cancel the schedule. */
-    private void tick() {
-        try {
-            servicesView.reload();
-            erasures.reload();
-            reopenIfRestored();
-            if (!steadyClock.now().isBefore(nextRetentionCheck)) {
-                nextRetentionCheck = steadyClock.now().plus(retentionInterval);
-                retention.enforce(servicesView.current());
-            }
-            for (Erasure erasure : erasures.openErasures()) {
-                // Wait if the clock was set back by an unknown amount, because an attempt would erase newer data too.
-                if (requestTimes.isReliable(erasure)
-                        && !steadyClock.now().isBefore(nextAttemptById.getOrDefault(erasure.id(), Instant.MIN))) {
-                    attempt(erasure, false, false);
-                }
-            }
-            // RabbitMQ's log stream may still hold erased data. RabbitMQ drops old messages only when a segment of the
-            // stream is full, so fill the current segment once a day.
-            padding.padIfDue(erasures, retention, clock.instant());
-            notices.listen(notice -> executor.execute(() -> onNotice(notice)));
-        } catch (IOException | RuntimeException e) {
-            log.error("could not erase personal data; AION will retry", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void tick() throws IOException, InterruptedException {
+        servicesView.reload();
+        erasures.reload();
+        reopenIfRestored();
+        if (!steadyClock.now().isBefore(nextRetentionCheck)) {
+            nextRetentionCheck = steadyClock.now().plus(retentionInterval);
+            retention.enforce(servicesView.current());
         }
+        for (Erasure erasure : erasures.openErasures()) {
+            // Wait if the clock was set back by an unknown amount, because an attempt would erase newer data too.
+            if (requestTimes.isReliable(erasure)
+                    && !steadyClock.now().isBefore(nextAttemptById.getOrDefault(erasure.id(), Instant.MIN))) {
+                attempt(erasure, false, false);
+            }
+        }
+        // RabbitMQ's log stream may still hold erased data. RabbitMQ drops old messages only when a segment of the
+        // stream is full, so fill the current segment once a day.
+        padding.padIfDue(erasures, retention, clock.instant());
+        notices.listen(notice -> scheduler.runAfter(Duration.ZERO, () -> onNotice(notice)));
     }
 
     /** Opens a local erasure for the kanban that another device's notice lists. */
@@ -302,7 +294,7 @@ public final class Eraser implements AutoCloseable {
             delivery.acknowledge();
         } catch (IOException e) {
             log.debug("could not record an erasure request from another device; AION will retry", e);
-            executor.schedule(() -> onNotice(delivery), minDelayMillis(), TimeUnit.MILLISECONDS);
+            scheduler.runAfter(Duration.ofMillis(minDelayMillis()), () -> onNotice(delivery));
         }
     }
 
@@ -310,13 +302,9 @@ public final class Eraser implements AutoCloseable {
     @Override
     public void close() {
         notices.close();
-        executor.shutdown();
-        try {
-            if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                executor.shutdownNow();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        scheduler.stopGracefully();
+        if (!scheduler.awaitStop(STOP_TIMEOUT)) {
+            scheduler.close();
         }
     }
 }

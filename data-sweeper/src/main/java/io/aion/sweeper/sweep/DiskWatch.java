@@ -1,16 +1,16 @@
 package io.aion.sweeper.sweep;
 
+import io.aion.spring.SerialScheduler;
 import io.aion.sweeper.rules.DiskTrend;
 import io.aion.sweeper.rules.DiskUsage;
 import io.aion.text.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,8 +25,7 @@ public final class DiskWatch implements AutoCloseable {
     private final SweepSettings settings;
     private final SteadyClock steadyClock;
     private final Map<List<String>, DiskTrend> trendsByFolders = new HashMap<>();
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("disk-watch").factory());
+    private final SerialScheduler scheduler;
 
     /**
      * Creates a watcher. Sampling begins with {@link #start()}.
@@ -37,6 +36,9 @@ public final class DiskWatch implements AutoCloseable {
         this.home = home;
         this.settings = settings;
         this.steadyClock = new SteadyClock(clock);
+        this.scheduler = new SerialScheduler(
+                Thread.ofPlatform().daemon().name("disk-watch"),
+                e -> log.warn("could not read the disk usage of {}: {}", home, e.toString()));
     }
 
     /**
@@ -69,7 +71,7 @@ public final class DiskWatch implements AutoCloseable {
 
     /** Starts sampling. */
     public void start() {
-        executor.scheduleWithFixedDelay(this::sample, 0, DiskTrend.SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        scheduler.repeat(Duration.ZERO, DiskTrend.SAMPLE_INTERVAL, this::sample);
     }
 
     /**
@@ -98,19 +100,14 @@ public final class DiskWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        scheduler.close();
     }
 
-    /** Takes a sample. Catches exceptions, because they would cancel the schedule. */
     private synchronized void sample() {
-        try {
-            volumes()
-                    .forEach(volume -> trendsByFolders
-                            .computeIfAbsent(volume.folders(), folders -> new DiskTrend())
-                            .add(steadyClock.now(), volume.usage()));
-        } catch (RuntimeException e) {
-            log.warn("could not read the disk usage of {}: {}", home, e.toString());
-        }
+        volumes()
+                .forEach(volume -> trendsByFolders
+                        .computeIfAbsent(volume.folders(), folders -> new DiskTrend())
+                        .add(steadyClock.now(), volume.usage()));
     }
 
     private Disk toDisk(Volume volume, List<SweepResult> sweeps) {

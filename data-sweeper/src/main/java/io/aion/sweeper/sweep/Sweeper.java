@@ -2,6 +2,7 @@ package io.aion.sweeper.sweep;
 
 import io.aion.services.Fault;
 import io.aion.spring.AtomicFile;
+import io.aion.spring.SerialScheduler;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.OpenFiles;
 import io.aion.sweeper.files.RulesSource;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -67,8 +66,9 @@ public final class Sweeper implements AutoCloseable {
     private final Clock clock;
     private final SteadyClock steadyClock;
     private final SweepClock sweepClock;
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("data-sweeper").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("data-sweeper"),
+            e -> log.error("a file cleanup failed; AION will retry", e));
     private final AtomicLong deletedFiles = new AtomicLong();
     private final AtomicLong deletedBytes = new AtomicLong();
     private volatile SweepTally lastTally = new SweepTally();
@@ -84,7 +84,6 @@ public final class Sweeper implements AutoCloseable {
     private boolean wasUnableToFreeSpace;
 
     private String lastFailure = "";
-    private volatile boolean closed;
 
     /**
      * Creates a sweeper. Scheduled sweeps begin with {@link #start()}.
@@ -115,18 +114,13 @@ public final class Sweeper implements AutoCloseable {
 
     /** Starts the periodic checks. */
     public void start() {
-        long intervalMillis = settings.checkInterval().toMillis();
-        executor.scheduleWithFixedDelay(this::check, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
-        executor.scheduleWithFixedDelay(
-                this::quickCheck,
-                intervalMillis / QUICK_CHECKS_PER_CHECK,
-                intervalMillis / QUICK_CHECKS_PER_CHECK,
-                TimeUnit.MILLISECONDS);
+        scheduler.repeat(settings.checkInterval(), this::check);
+        scheduler.repeat(settings.checkInterval().dividedBy(QUICK_CHECKS_PER_CHECK), this::quickCheck);
     }
 
     /** Runs a sweep with all rules now. */
     public Future<SweepResult> sweep() {
-        return executor.submit(() -> {
+        return scheduler.submit(() -> {
             rulesSource.reload();
             SweepResult result =
                     runSweep(SweepResult.Cause.asked, currentRuleSet(), rule -> true, scanVolumes(), sweepClock.now());
@@ -143,7 +137,7 @@ public final class Sweeper implements AutoCloseable {
      * @param excluded names of the files to keep
      */
     public Future<SweepResult> emptyFolder(String folder, boolean recursive, NamePattern excluded) {
-        return executor.submit(() -> {
+        return scheduler.submit(() -> {
             rulesSource.reload();
             RuleSet ruleSet = RuleSet.forEmptyingFolder(
                     folder, recursive, excluded, rulesSource.rules(), settings.payloadMinAge(), settings.minAge());
@@ -188,36 +182,27 @@ public final class Sweeper implements AutoCloseable {
     /** Stops the running sweep after its current file. */
     @Override
     public void close() {
-        closed = true;
-        executor.shutdownNow();
-        try {
-            if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("the running file cleanup did not stop within {} s", STOP_TIMEOUT.toSeconds());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        scheduler.close();
+        if (!scheduler.awaitStop(STOP_TIMEOUT)) {
+            log.warn("the running file cleanup did not stop within {} s", STOP_TIMEOUT.toSeconds());
         }
     }
 
-    /** Sweeps if a rule is due or a disk is full. Catches exceptions, because they would cancel the schedule. */
+    /** Sweeps if a rule is due or a disk is full. */
     private void check() {
-        try {
-            rulesSource.reload();
-            RuleSet ruleSet = currentRuleSet();
-            SweepTime now = sweepClock.now();
-            List<Volume> volumes = scanVolumes();
-            double usedPercent = Volume.maxUsedPercent(volumes);
-            if (usedPercent > settings.fullPercent() && fullDiskPause.isOver(usedPercent, steadyClock.now())) {
-                sweepFullDisk(ruleSet, volumes, now, usedPercent);
-            } else {
-                sweepDueRules(ruleSet, volumes, now);
-            }
-            rulesSource.save();
-            if (Files.isDirectory(home.resolve(RuleScope.DATA))) {
-                sweepClock.save(now);
-            }
-        } catch (RuntimeException e) {
-            log.error("a file cleanup failed; AION will retry", e);
+        rulesSource.reload();
+        RuleSet ruleSet = currentRuleSet();
+        SweepTime now = sweepClock.now();
+        List<Volume> volumes = scanVolumes();
+        double usedPercent = Volume.maxUsedPercent(volumes);
+        if (usedPercent > settings.fullPercent() && fullDiskPause.isOver(usedPercent, steadyClock.now())) {
+            sweepFullDisk(ruleSet, volumes, now, usedPercent);
+        } else {
+            sweepDueRules(ruleSet, volumes, now);
+        }
+        rulesSource.save();
+        if (Files.isDirectory(home.resolve(RuleScope.DATA))) {
+            sweepClock.save(now);
         }
     }
 
@@ -310,7 +295,7 @@ public final class Sweeper implements AutoCloseable {
                 now,
                 keptFiles,
                 new InUseChecker(filesInUse, new OpenFiles(), databasePaths),
-                () -> closed,
+                scheduler::isStopped,
                 fullSpeedPercent);
     }
 

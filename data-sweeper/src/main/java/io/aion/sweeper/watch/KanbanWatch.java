@@ -5,20 +5,19 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.Notices;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.waiting.FilesInUse;
-import io.aion.threads.Threads;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +45,9 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     private final QueuedKanbanState state;
     private final KanbanLogWatch logWatch;
     private final QueueDrainWatch drainWatch;
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("data-sweeper-queues").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("data-sweeper-queues"),
+            e -> log.error("could not check the queues; AION will retry", e));
     private long savedAt;
 
     /**
@@ -86,8 +86,7 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
         dataPaths.refresh();
         servicesView.reload();
         logWatch.startFollowing();
-        long intervalMillis = settings.pollInterval().toMillis();
-        executor.scheduleWithFixedDelay(this::poll, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        scheduler.repeat(settings.pollInterval(), this::poll);
     }
 
     @Override
@@ -151,21 +150,15 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
                 .orElse("");
     }
 
-    private void poll() {
-        try {
-            state.checkForClockJump();
-            dataPaths.refresh();
-            servicesView.reload();
-            logWatch.pollEndOffset();
-            drainWatch.poll();
-            if (QueuedKanbanState.monotonicMillis() - savedAt
-                    >= settings.checkpointInterval().toMillis()) {
-                saveCheckpoint();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            log.error("could not check the queues; AION will retry", e);
+    private void poll() throws InterruptedException {
+        state.checkForClockJump();
+        dataPaths.refresh();
+        servicesView.reload();
+        logWatch.pollEndOffset();
+        drainWatch.poll();
+        if (QueuedKanbanState.monotonicMillis() - savedAt
+                >= settings.checkpointInterval().toMillis()) {
+            saveCheckpoint();
         }
     }
 
@@ -199,9 +192,9 @@ public final class KanbanWatch implements FilesInUse, AutoCloseable {
     /** Stops tracking and writes a checkpoint. */
     @Override
     public void close() {
-        executor.shutdownNow();
+        scheduler.close();
         logWatch.close();
-        Threads.runUntilInterrupted(() -> executor.awaitTermination(1, TimeUnit.SECONDS));
+        scheduler.awaitStop(Duration.ofSeconds(1));
         saveCheckpoint();
     }
 }

@@ -3,17 +3,16 @@ package io.aion.broker.kubernetes;
 import io.aion.broker.ServiceBrokerProperties.Kubernetes;
 import io.aion.broker.kubernetes.objects.MovablePods;
 import io.aion.kubernetes.KubernetesErrors;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.leadership.ClockReading;
 import io.aion.spring.leadership.ObservedLease;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class PodMover implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PodMover.class);
-    private static final long INTERVAL_SECONDS = 2;
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
     private final ManagedCluster cluster;
@@ -36,8 +35,8 @@ final class PodMover implements AutoCloseable {
     private final BooleanSupplier isLeader;
     private final Supplier<ClockReading> clock;
     private final Map<String, ObservedLease> leasesByNode = new HashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("pod-mover").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("pod-mover"));
     private String lastError = "";
 
     PodMover(
@@ -54,7 +53,7 @@ final class PodMover implements AutoCloseable {
     }
 
     void start() {
-        timer.scheduleWithFixedDelay(this::poll, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        scheduler.repeat(INTERVAL, this::poll);
     }
 
     void poll() {
@@ -105,6 +104,6 @@ final class PodMover implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        scheduler.close();
     }
 }

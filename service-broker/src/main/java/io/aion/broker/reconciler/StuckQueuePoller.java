@@ -1,14 +1,12 @@
 package io.aion.broker.reconciler;
 
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServiceRequest;
 import io.aion.spring.ServiceResponse;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -23,13 +21,13 @@ public final class StuckQueuePoller implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StuckQueuePoller.class);
     /** The poll interval and request timeout, which matches how often RabbitMQ updates its counts. */
-    private static final int POLL_INTERVAL_MILLIS = 5_000;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final String baseUrl;
     private final UnaryOperator<String> masker;
     private final Consumer<List<StuckQueue>> listener;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("stuck-queues").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("stuck-queues"));
     private int consecutiveFailures;
 
     /**
@@ -46,17 +44,13 @@ public final class StuckQueuePoller implements AutoCloseable {
 
     /** Starts polling in the background. */
     public void start() {
-        if (baseUrl.isEmpty()) {
-            return;
+        if (!baseUrl.isEmpty()) {
+            scheduler.repeat(POLL_INTERVAL, () -> listener.accept(fetch()));
         }
-        scheduler.scheduleWithFixedDelay(
-                () -> listener.accept(fetch()), POLL_INTERVAL_MILLIS, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private List<StuckQueue> fetch() {
-        try (ServiceResponse response = new ServiceRequest(
-                        "GET", baseUrl + "/api/board/stuck", Duration.ofMillis(POLL_INTERVAL_MILLIS))
-                .send()) {
+        try (ServiceResponse response = new ServiceRequest("GET", baseUrl + "/api/board/stuck", POLL_INTERVAL).send()) {
             List<StuckQueue> reports = Stream.of(response.orThrow().readJson(StuckQueue[].class))
                     .map(queue -> queue.withOutage(masker.apply(queue.outage())))
                     .toList();
@@ -64,7 +58,7 @@ public final class StuckQueuePoller implements AutoCloseable {
             return reports;
         } catch (IOException | RuntimeException e) {
             // Warn only after a minute, because status-kanban may start later than the service broker.
-            if (++consecutiveFailures == 60_000 / POLL_INTERVAL_MILLIS) {
+            if (++consecutiveFailures == Duration.ofMinutes(1).dividedBy(POLL_INTERVAL)) {
                 LOG.warn(
                         "could not get the list of stalled instances from status-kanban ({}). Check that status-kanban is running, and"
                                 + " that aion.service-broker.kanban-url is correct",
@@ -76,6 +70,6 @@ public final class StuckQueuePoller implements AutoCloseable {
 
     @Override
     public void close() {
-        scheduler.shutdownNow();
+        scheduler.close();
     }
 }

@@ -7,6 +7,7 @@ import io.aion.broker.instances.Run;
 import io.aion.broker.runtime.RunFolder.RunRecord;
 import io.aion.spring.AionHome;
 import io.aion.spring.Notices;
+import io.aion.spring.SerialScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +51,8 @@ public final class LocalRuntime implements InstanceRuntime {
     private final SecureRandom random = new SecureRandom();
     private final Map<InstanceId, LocalRun> runsByInstance = new ConcurrentHashMap<>();
     private final LeftoverRunFolders leftoverFolders;
-    private final ScheduledExecutorService housekeeping;
+    private final SerialScheduler housekeeping =
+            new SerialScheduler(Thread.ofPlatform().daemon().name("instance-housekeeping"));
     private volatile Runnable changeListener = () -> {};
 
     private LocalRuntime(LocalRuntimeSettings settings, Clock clock, HomeLock lock, Optional<String> setsidPath)
@@ -66,13 +65,9 @@ public final class LocalRuntime implements InstanceRuntime {
         this.leftoverFolders = new LeftoverRunFolders(runsFolder);
         this.launcher = new Launcher(runsFolder, setsidPath, settings.javaHome());
         adoptRuns();
-        this.housekeeping = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("instance-housekeeping").factory());
-        long intervalMillis = settings.rotationCheckInterval().toMillis();
-        housekeeping.scheduleWithFixedDelay(this::rotateOutputs, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+        housekeeping.repeat(settings.rotationCheckInterval(), this::rotateOutputs);
         HangWatch hangWatch = new HangWatch(new Notices(new AionHome(settings.home())));
-        housekeeping.scheduleWithFixedDelay(
-                () -> hangWatch.check(observe()), 0, HangWatch.CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        housekeeping.repeat(Duration.ZERO, HangWatch.CHECK_INTERVAL, () -> hangWatch.check(observe()));
     }
 
     /**
@@ -252,7 +247,7 @@ public final class LocalRuntime implements InstanceRuntime {
 
     @Override
     public void close() {
-        housekeeping.shutdownNow();
+        housekeeping.close();
         changeListener = () -> {};
         try {
             lock.close();

@@ -1,11 +1,10 @@
 package io.aion.status.history;
 
+import io.aion.spring.SerialScheduler;
 import io.aion.status.board.BoardState;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,8 +32,10 @@ public final class BoardHistory implements AutoCloseable {
     private final String key;
     private final BestCycleStore bestCycles;
     private final Clock clock;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("board-history").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("board-history"),
+            // The health check already reports that Redis is unreachable.
+            e -> LOG.debug("could not store a sample of the traffic history: {}", e.toString()));
     private @Nullable BoardState lastSample;
     private long lastSampleNanos;
     /**
@@ -61,11 +62,7 @@ public final class BoardHistory implements AutoCloseable {
      * startup, and those kanban must not be counted twice.
      */
     public void start() {
-        timer.scheduleWithFixedDelay(
-                () -> sample(System.nanoTime()),
-                SAMPLE_INTERVAL.toMillis(),
-                SAMPLE_INTERVAL.toMillis(),
-                TimeUnit.MILLISECONDS);
+        scheduler.repeat(SAMPLE_INTERVAL, () -> sample(System.nanoTime()));
     }
 
     /**
@@ -87,20 +84,15 @@ public final class BoardHistory implements AutoCloseable {
 
     /** Adds the activity since the last sample to the current period, and updates the best cycle results. */
     void sample(long nowNanos) {
-        try {
-            BoardState previous = lastSample;
-            BoardState current = board.get();
-            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastSampleNanos);
-            lastSample = current;
-            lastSampleNanos = nowNanos;
-            if (previous != null) {
-                add(HistoryPeriod.between(previous, current, HistoryPeriod.indexOf(clock.instant()), elapsedMillis));
-            }
-            bestCycles.recordIfBetter(current.cycles());
-        } catch (RuntimeException e) {
-            // The health check already reports that Redis is unreachable.
-            LOG.debug("could not store a sample of the traffic history: {}", e.toString());
+        BoardState previous = lastSample;
+        BoardState current = board.get();
+        long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - lastSampleNanos);
+        lastSample = current;
+        lastSampleNanos = nowNanos;
+        if (previous != null) {
+            add(HistoryPeriod.between(previous, current, HistoryPeriod.indexOf(clock.instant()), elapsedMillis));
         }
+        bestCycles.recordIfBetter(current.cycles());
     }
 
     private synchronized void add(HistoryPeriod partialPeriod) {
@@ -129,7 +121,7 @@ public final class BoardHistory implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        scheduler.close();
         try {
             flush();
         } catch (DataAccessException e) {

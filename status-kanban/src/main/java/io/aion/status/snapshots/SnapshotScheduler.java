@@ -3,6 +3,7 @@ package io.aion.status.snapshots;
 import io.aion.rules.RuleState;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.ServicesView;
 import io.aion.spring.erase.ErasureCriteria;
 import io.aion.status.rules.RuleHost;
@@ -11,9 +12,6 @@ import io.aion.status.rules.group.RuleSnapshot;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -37,8 +35,12 @@ public final class SnapshotScheduler implements AutoCloseable {
     private final ServicesView services;
     private final SnapshotStore store;
     private final Clock clock;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("rule-snapshots").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofVirtual().name("rule-snapshots"),
+            // The health check already reports that Redis is unreachable.
+            e -> LOG.debug(
+                    "could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}",
+                    e.toString()));
 
     /** Creates the scheduler, which does nothing until {@link #start}. */
     public SnapshotScheduler(RuleHost ruleHost, ServicesView services, SnapshotStore store, Clock clock) {
@@ -60,9 +62,8 @@ public final class SnapshotScheduler implements AutoCloseable {
         } catch (DataAccessException e) {
             LOG.debug("could not check for earlier snapshots of the rules: {}", e.toString());
         }
-        services.onChange(_ -> timer.schedule(this::takeSnapshot, STARTUP_DELAY.toMillis(), TimeUnit.MILLISECONDS));
-        timer.scheduleWithFixedDelay(
-                this::takeSnapshot, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        services.onChange(_ -> scheduler.runAfter(STARTUP_DELAY, this::takeSnapshot));
+        scheduler.repeat(INTERVAL, this::takeSnapshot);
     }
 
     /**
@@ -70,22 +71,15 @@ public final class SnapshotScheduler implements AutoCloseable {
      * taken but not stored yet.
      */
     synchronized void takeSnapshot() {
-        try {
-            int instanceCount = services.current().microservices().values().stream()
-                    .filter(Microservice::isRule)
-                    .mapToInt(Microservice::scale)
-                    .sum();
-            long takenAt = clock.millis();
-            List<RuleSnapshot> states = ruleHost.snapshots();
-            // Skip an incomplete snapshot, because a dry run would assume that the missing rules had no state.
-            if (states.size() == instanceCount) {
-                store.write(takenAt, states);
-            }
-        } catch (RuntimeException e) {
-            // The health check already reports that Redis is unreachable.
-            LOG.debug(
-                    "could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}",
-                    e.toString());
+        int instanceCount = services.current().microservices().values().stream()
+                .filter(Microservice::isRule)
+                .mapToInt(Microservice::scale)
+                .sum();
+        long takenAt = clock.millis();
+        List<RuleSnapshot> states = ruleHost.snapshots();
+        // Skip an incomplete snapshot, because a dry run would assume that the missing rules had no state.
+        if (states.size() == instanceCount) {
+            store.write(takenAt, states);
         }
     }
 
@@ -108,7 +102,7 @@ public final class SnapshotScheduler implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        scheduler.close();
     }
 
     /**

@@ -4,17 +4,16 @@ import io.aion.messaging.message.Micros;
 import io.aion.services.Cycle;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.spring.SerialScheduler;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.DelayCause;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +44,9 @@ public final class CycleWatch implements AutoCloseable {
     private final InstanceProcesses processes;
     private final CyclePrecedence precedence;
     private final Clock clock;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("cycles").factory());
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("cycles"),
+            e -> LOG.warn("could not record one second of cycle statistics: {}", e, e));
     private Set<String> shortCycleServices = Set.of();
     private @Nullable Future<?> tickTask;
     private @Nullable ClockReading lastReading;
@@ -86,8 +86,8 @@ public final class CycleWatch implements AutoCloseable {
         }
         boolean hasCycles = file.microservices().values().stream()
                 .anyMatch(service -> service.cycle().isPresent());
-        if (hasCycles && tickTask == null && !timer.isShutdown()) {
-            tickTask = timer.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
+        if (hasCycles && tickTask == null) {
+            tickTask = scheduler.repeat(Duration.ZERO, Duration.ofSeconds(1), this::tick);
         } else if (!hasCycles && tickTask != null) {
             tickTask.cancel(false);
             tickTask = null;
@@ -96,33 +96,29 @@ public final class CycleWatch implements AutoCloseable {
     }
 
     synchronized void tick() {
-        try {
-            List<CycleState> states = board.cycles();
-            Set<Instance> instances = states.stream()
-                    .map(state -> new Instance(state.service(), state.number()))
-                    .collect(Collectors.toSet());
-            ClockReading now = readClocks();
-            ClockReading previous = lastReading == null ? now : lastReading;
-            lastReading = now;
-            long elapsedMicros = now.monotonicMicros() - previous.monotonicMicros();
-            long jumpMicros = now.wallMicros() - previous.wallMicros() - elapsedMicros;
-            if (Math.abs(jumpMicros) > MAX_DRIFT_MICROS + now.uncertaintyMicros() + previous.uncertaintyMicros()) {
-                LOG.warn(
-                        "the clock jumped by {} ms, so the last few seconds are left out of the cycle time statistics",
-                        jumpMicros / 1_000);
-                board.recordClockJump();
-            }
-            boolean shouldFindCompetitor = states.stream().anyMatch(this::isShortOfCpu);
-            board.tick(
-                    now.wallMicros(),
-                    elapsedMicros,
-                    isReadingLog.getAsBoolean(),
-                    processes.sample(instances, shouldFindCompetitor));
-            if (!shortCycleServices.isEmpty()) {
-                precedence.apply(processes.pidsOf(shortCycleServices));
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("could not record one second of cycle statistics: {}", e, e);
+        List<CycleState> states = board.cycles();
+        Set<Instance> instances = states.stream()
+                .map(state -> new Instance(state.service(), state.number()))
+                .collect(Collectors.toSet());
+        ClockReading now = readClocks();
+        ClockReading previous = lastReading == null ? now : lastReading;
+        lastReading = now;
+        long elapsedMicros = now.monotonicMicros() - previous.monotonicMicros();
+        long jumpMicros = now.wallMicros() - previous.wallMicros() - elapsedMicros;
+        if (Math.abs(jumpMicros) > MAX_DRIFT_MICROS + now.uncertaintyMicros() + previous.uncertaintyMicros()) {
+            LOG.warn(
+                    "the clock jumped by {} ms, so the last few seconds are left out of the cycle time statistics",
+                    jumpMicros / 1_000);
+            board.recordClockJump();
+        }
+        boolean shouldFindCompetitor = states.stream().anyMatch(this::isShortOfCpu);
+        board.tick(
+                now.wallMicros(),
+                elapsedMicros,
+                isReadingLog.getAsBoolean(),
+                processes.sample(instances, shouldFindCompetitor));
+        if (!shortCycleServices.isEmpty()) {
+            precedence.apply(processes.pidsOf(shortCycleServices));
         }
     }
 
@@ -142,7 +138,7 @@ public final class CycleWatch implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        timer.shutdownNow();
+        scheduler.close();
         shortCycleServices = Set.of();
         precedence.reset();
     }

@@ -9,6 +9,7 @@ import io.aion.spring.AionHome;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.ManagementQueues.QueueStats;
 import io.aion.spring.NamedQueueFile;
+import io.aion.spring.SerialScheduler;
 import io.aion.spring.SpillFile;
 import io.aion.status.board.ReportedDepths;
 import io.aion.topology.Names;
@@ -22,9 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +46,9 @@ public final class DepthWatch implements AutoCloseable {
     private final Duration tickInterval;
     private final Duration managementInterval;
     private final int maxQueuesPerTick;
-    private final ScheduledExecutorService scheduler;
+    private final SerialScheduler scheduler = new SerialScheduler(
+            Thread.ofPlatform().daemon().name("board-depths"),
+            e -> LOG.error("could not poll the queues; retrying", e));
     private final QueueDepths depthReader = new QueueDepths();
     private Map<String, QueueStats> queueStats = Map.of();
     private List<SpillFile.Spill> spills = List.of();
@@ -89,33 +89,27 @@ public final class DepthWatch implements AutoCloseable {
         this.managementInterval = managementInterval;
         this.maxQueuesPerTick = maxQueuesPerTick;
         lastPollNanos = System.nanoTime() - managementInterval.toNanos();
-        scheduler = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("board-depths").factory());
     }
 
     /** Starts polling. */
     public void start() {
-        scheduler.scheduleWithFixedDelay(this::tick, 0, tickInterval.toMillis(), TimeUnit.MILLISECONDS);
+        scheduler.repeat(Duration.ZERO, tickInterval, this::tick);
     }
 
     @Override
     public void close() {
-        scheduler.shutdownNow();
+        scheduler.close();
     }
 
     private void tick() {
-        try {
-            boolean isPollDue = System.nanoTime() - lastPollNanos >= managementInterval.toNanos();
-            if (isPollDue) {
-                pollManagementApi();
-            }
-            if (!hasStats) {
-                board.updateDepths(Optional.empty());
-            } else if (isPollDue || board.isViewed()) {
-                board.updateDepths(Optional.of(collectDepths(board.isViewed() ? queryReadyCounts() : Map.of())));
-            }
-        } catch (RuntimeException e) {
-            LOG.error("could not poll the queues; retrying", e);
+        boolean isPollDue = System.nanoTime() - lastPollNanos >= managementInterval.toNanos();
+        if (isPollDue) {
+            pollManagementApi();
+        }
+        if (!hasStats) {
+            board.updateDepths(Optional.empty());
+        } else if (isPollDue || board.isViewed()) {
+            board.updateDepths(Optional.of(collectDepths(board.isViewed() ? queryReadyCounts() : Map.of())));
         }
     }
 

@@ -3,14 +3,13 @@ package io.aion.status.watch;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.RabbitMqCluster;
+import io.aion.spring.SerialScheduler;
 import io.aion.status.cache.SentinelConnectionFactory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,14 +24,14 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 public final class FailoverRiskWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverRiskWatch.class);
-    private static final int INTERVAL_SECONDS = 10;
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final ManagementQueues rabbitMq;
     private final BrokerAddress address;
     private final StringRedisTemplate redis;
     private final Set<FailoverRisk> acceptedRisks;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("failover-risks").factory());
+    private final SerialScheduler scheduler =
+            new SerialScheduler(Thread.ofVirtual().name("failover-risks"));
     private boolean hasSeveralNodes;
     private volatile Map<FailoverRisk, String> rabbitMqRisks = Map.of();
     private volatile Map<FailoverRisk, String> redisRisks = Map.of();
@@ -51,7 +50,7 @@ public final class FailoverRiskWatch implements AutoCloseable {
 
     /** Starts the periodic checks. */
     public void start() {
-        timer.scheduleWithFixedDelay(this::check, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        scheduler.repeat(Duration.ZERO, INTERVAL, this::check);
     }
 
     /** Returns the reason and fix of each warning, by its subject. */
@@ -82,6 +81,6 @@ public final class FailoverRiskWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        scheduler.close();
     }
 }
