@@ -3,8 +3,8 @@ package io.aion.broker.dead;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
-import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.broker.rabbit.ConfirmedPublisher;
 import io.aion.broker.rabbit.KanbanMover;
 import io.aion.messaging.message.DeadHeaders;
 import java.io.IOException;
@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Republishes a parked kanban, which is a message that failed or had no route. A failed one returns to the queue that
@@ -52,16 +50,19 @@ record ParkedResender(ParkedConnections connections, Duration confirmTimeout, St
                 // Mode 2 is persistent.
                 .deliveryMode(2)
                 .build();
-        AtomicReference<@Nullable Return> returned = new AtomicReference<>();
         Channel channel = connections.openChannel(queue.virtualHost());
         try {
-            channel.confirmSelect();
-            channel.addReturnListener(returned::set);
-            // The mandatory flag (true) makes RabbitMQ return a message that it can't route.
-            channel.basicPublish(exchange, routingKey, true, newProperties, message.getBody());
-            if (!channel.waitForConfirms(confirmTimeout.toMillis())) {
-                throw new ResendException(destination + " is full; try again when it has free space");
-            }
+            ConfirmedPublisher publisher = new ConfirmedPublisher(channel);
+            publisher.publish(exchange, routingKey, newProperties, message.getBody());
+            return switch (publisher.awaitConfirms(confirmTimeout)) {
+                case CONFIRMED -> destination;
+                case NACKED -> throw new ResendException(destination + " is full; try again when it has free space");
+                case RETURNED ->
+                    throw new ResendException(destination + " no longer exists"
+                            + (queue.virtualHost().equals(ownVirtualHost)
+                                    ? ": services.yml no longer has that service, instance or device"
+                                    : ""));
+            };
         } catch (TimeoutException e) {
             throw new ResendException(destination + " did not confirm within " + confirmTimeout.toSeconds()
                     + " s; the kanban stays in the dead-letter queue, but may also have been delivered. A second"
@@ -74,12 +75,5 @@ record ParkedResender(ParkedConnections connections, Duration confirmTimeout, St
         } finally {
             channel.abort();
         }
-        if (returned.get() != null) {
-            throw new ResendException(destination + " no longer exists"
-                    + (queue.virtualHost().equals(ownVirtualHost)
-                            ? ": services.yml no longer has that service, instance or device"
-                            : ""));
-        }
-        return destination;
     }
 }

@@ -5,7 +5,6 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.QueueDepths;
@@ -25,8 +24,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 
 /**
@@ -192,9 +189,7 @@ public final class KanbanMover {
     private MoveResult move(Channel channel, String from, MoveDestination to, int initialDepth, Bypass bypass)
             throws IOException, InterruptedException {
         DeliveryBuffer buffer = new DeliveryBuffer();
-        AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
-        channel.confirmSelect();
-        channel.addReturnListener(returnedMessage::set);
+        ConfirmedPublisher publisher = new ConfirmedPublisher(channel);
         channel.basicQos(PREFETCH_COUNT);
         BufferingConsumer consumer = new BufferingConsumer(channel, from, buffer);
         String consumerTag = channel.basicConsume(from, false, consumer);
@@ -216,7 +211,7 @@ public final class KanbanMover {
                 // number of messages has arrived, or on the last poll.
                 if (isEmpty && (messageCount >= initialDepth || emptyPolls == MAX_EMPTY_POLLS)) {
                     if (isBypassOpen || !bypass.open()) {
-                        return finish(consumer, consumerTag, to, returnedMessage, kanbanCount);
+                        return finish(consumer, consumerTag, to, publisher, kanbanCount);
                     }
                     isBypassOpen = true;
                 }
@@ -231,11 +226,10 @@ public final class KanbanMover {
                 continue;
             }
             emptyPolls = 0;
-            String error = publish(channel, batch, to, returnedMessage);
+            String error = moveBatch(channel, publisher, batch, to);
             if (!error.isEmpty()) {
-                return new MoveResult(kanbanCount, from + " was not moved: " + error, returnedMessage.get() == null);
+                return new MoveResult(kanbanCount, from + " was not moved: " + error, !publisher.hasReturns());
             }
-            channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             if (messageCount < prefetchedCount) {
                 // Start the time limit only after the messages that were prefetched at the start have been moved. That
                 // leaves time for the kanban that arrive while the bypass opens.
@@ -250,7 +244,7 @@ public final class KanbanMover {
                     && buffer.isEmpty()
                     && QueueDepths.readWhileConsuming(channel, from).orElse(BATCH_SIZE) < BATCH_SIZE) {
                 if (!bypass.open()) {
-                    return finish(consumer, consumerTag, to, returnedMessage, kanbanCount);
+                    return finish(consumer, consumerTag, to, publisher, kanbanCount);
                 }
                 isBypassOpen = true;
             }
@@ -266,7 +260,7 @@ public final class KanbanMover {
             BufferingConsumer consumer,
             String consumerTag,
             MoveDestination to,
-            AtomicReference<@Nullable Return> returnedMessage,
+            ConfirmedPublisher publisher,
             int countSoFar)
             throws IOException, InterruptedException {
         Channel channel = consumer.getChannel();
@@ -275,10 +269,9 @@ public final class KanbanMover {
         int kanbanCount = countSoFar;
         while (!consumer.buffer.isEmpty()) {
             List<Delivery> batch = consumer.buffer.nextBatch(Duration.ZERO, BATCH_SIZE);
-            if (!publish(channel, batch, to, returnedMessage).isEmpty()) {
+            if (!moveBatch(channel, publisher, batch, to).isEmpty()) {
                 break;
             }
-            channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             kanbanCount += ReadingBatch.countKanban(batch);
         }
         return new MoveResult(kanbanCount, "");
@@ -327,29 +320,28 @@ public final class KanbanMover {
         }
     }
 
-    /** Publishes a batch and waits for the confirms. Returns the reason for a failure, or an empty string. */
-    String publish(
-            Channel channel,
-            List<Delivery> batch,
-            MoveDestination to,
-            AtomicReference<@Nullable Return> returnedMessage)
+    /**
+     * Publishes a batch, and acknowledges it once RabbitMQ has confirmed the copies. Returns the reason for a failure, or
+     * an empty string.
+     */
+    String moveBatch(Channel source, ConfirmedPublisher publisher, List<Delivery> batch, MoveDestination to)
             throws IOException, InterruptedException {
         for (Delivery delivery : batch) {
             if (to.target(delivery.getEnvelope()).orElse(null) instanceof PublishTarget(String exchange, String key)) {
                 for (Delivery kanban : ReadingBatch.unpack(delivery)) {
-                    // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
-                    channel.basicPublish(
-                            exchange, key, true, copyProperties(kanban.getProperties(), to), kanban.getBody());
+                    publisher.publish(exchange, key, copyProperties(kanban.getProperties(), to), kanban.getBody());
                 }
             }
         }
         String description = to.exchange().isEmpty() ? to.routingKey() : to.exchange() + " " + to.routingKey();
+        long lastTag = batch.getLast().getEnvelope().getDeliveryTag();
         while (true) {
             try {
-                if (!channel.waitForConfirms(confirmTimeout.toMillis())) {
-                    return description + " is full";
-                }
-                return returnedMessage.get() == null ? "" : description + " routes to no queue";
+                return switch (publisher.acknowledgeIfConfirmed(source, lastTag, confirmTimeout)) {
+                    case CONFIRMED -> "";
+                    case NACKED -> description + " is full";
+                    case RETURNED -> description + " routes to no queue";
+                };
             } catch (TimeoutException e) {
                 if (!to.shouldKeepWaiting()) {
                     return description + " did not confirm within " + confirmTimeout.toSeconds() + " s";

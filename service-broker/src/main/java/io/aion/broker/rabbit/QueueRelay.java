@@ -5,9 +5,9 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
-import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.named.QueueId;
+import io.aion.broker.rabbit.ConfirmedPublisher.Outcome;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.ReadingBatch;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Moves messages from a queue to any virtual host, in order. It acknowledges a message only after RabbitMQ has confirmed the copy. */
@@ -125,9 +124,7 @@ final class QueueRelay implements AutoCloseable {
             return;
         }
         DeliveryBuffer buffer = new DeliveryBuffer();
-        AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
-        to.confirmSelect();
-        to.addReturnListener(returnedMessage::set);
+        ConfirmedPublisher publisher = new ConfirmedPublisher(to);
         from.basicQos(PREFETCH_COUNT);
         // Deleting the queue cancels the consumer. The next attempt subscribes again if the queue exists.
         from.basicConsume(sourceQueue, false, (tag, delivery) -> buffer.add(delivery), tag -> from.abort());
@@ -136,13 +133,12 @@ final class QueueRelay implements AutoCloseable {
             if (!mayMove(from, 1)) {
                 return;
             }
-            long lastTag = publish(messages, from, to);
-            if (!to.waitForConfirms(timeout.toMillis()) || returnedMessage.get() != null) {
+            long lastTag = publish(messages, from, publisher);
+            if (publisher.acknowledgeIfConfirmed(from, lastTag, timeout) != Outcome.CONFIRMED) {
                 throw new IOException(
                         "the target queue in the virtual host " + route.targetHost() + " is full or missing");
             }
             if (lastTag > 0) {
-                from.basicAck(lastTag, true);
                 route.onCommit();
                 // Clear the warning, so that the next failure is logged again.
                 warnings.warn(List.of());
@@ -166,7 +162,7 @@ final class QueueRelay implements AutoCloseable {
      * Publishes the messages, and returns the delivery tag of the last published one, or 0 if there is none. One
      * delivery may be a batch of several kanban. A batch has only one tag, so it is published or rejected as a whole.
      */
-    private long publish(List<Delivery> messages, Channel from, Channel to) throws IOException {
+    private long publish(List<Delivery> messages, Channel from, ConfirmedPublisher publisher) throws IOException {
         long lastTag = 0;
         for (Delivery delivery : messages) {
             List<Delivery> kanban = ReadingBatch.unpack(delivery);
@@ -176,8 +172,7 @@ final class QueueRelay implements AutoCloseable {
                     .toList();
             if (copies.size() == kanban.size()) {
                 for (OutgoingMessage copy : copies) {
-                    // Publish as mandatory, so that RabbitMQ returns a message that reaches no queue.
-                    to.basicPublish(copy.exchange(), copy.routingKey(), true, copy.properties(), copy.body());
+                    publisher.publish(copy.exchange(), copy.routingKey(), copy.properties(), copy.body());
                 }
                 lastTag = delivery.getEnvelope().getDeliveryTag();
             } else {

@@ -3,7 +3,6 @@ package io.aion.broker.rabbit;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
-import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.rabbit.KanbanMover.MoveDestination;
 import io.aion.broker.rabbit.KanbanMover.MoveResult;
@@ -19,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the kanban from a queue that a microservice instance may be consuming. The queue has a single active
@@ -49,7 +46,7 @@ public final class QueueTakeover implements AutoCloseable {
 
     private final Channel channel;
     private final DeliveryBuffer buffer = new DeliveryBuffer();
-    private final AtomicReference<@Nullable Return> returnedMessage = new AtomicReference<>();
+    private final ConfirmedPublisher publisher;
     /** The number of messages that were waiting for delivery at the takeover. */
     private int readyAtTakeover;
 
@@ -68,8 +65,7 @@ public final class QueueTakeover implements AutoCloseable {
             Depth initialDepth = readDepth(channel, queue);
             readyAtTakeover = initialDepth.ready();
             hadConsumer = initialDepth.consumers() > 0;
-            channel.confirmSelect();
-            channel.addReturnListener(returnedMessage::set);
+            publisher = new ConfirmedPublisher(channel);
             channel.basicQos(PREFETCH_COUNT);
             channel.basicConsume(queue, false, (tag, delivery) -> buffer.add(delivery), tag -> {});
         } catch (IOException | ShutdownSignalException e) {
@@ -112,13 +108,13 @@ public final class QueueTakeover implements AutoCloseable {
     }
 
     private interface BatchAction {
-        /** Processes a batch. Returns why it must stay in the queue, or an empty string if it may be acknowledged. */
+        /** Processes and acknowledges a batch. Returns why it must stay in the queue instead, or an empty string. */
         String apply(List<Delivery> batch) throws IOException, InterruptedException;
     }
 
     /** Moves the kanban that were queued at the takeover. Each is acknowledged only after its copy is confirmed. */
     public MoveResult moveTo(MoveDestination to) throws IOException, InterruptedException {
-        return process(batch -> mover.publish(channel, batch, to, returnedMessage));
+        return process(batch -> mover.moveBatch(channel, publisher, batch, to));
     }
 
     /** Deletes the kanban that were queued at the takeover. */
@@ -129,6 +125,7 @@ public final class QueueTakeover implements AutoCloseable {
                     recorder.record(channel, kanban.getProperties());
                 }
             }
+            channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             return "";
         });
     }
@@ -144,7 +141,6 @@ public final class QueueTakeover implements AutoCloseable {
                 if (!error.isEmpty()) {
                     return new MoveResult(kanbanCount, error + ", so the remaining kanban stay in " + queue);
                 }
-                channel.basicAck(oldMessages.getLast().getEnvelope().getDeliveryTag(), true);
                 messageCount += oldMessages.size();
                 kanbanCount += ReadingBatch.countKanban(oldMessages);
             }

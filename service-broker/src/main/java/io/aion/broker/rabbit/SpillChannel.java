@@ -6,6 +6,7 @@ import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.GetResponse;
+import io.aion.broker.rabbit.ConfirmedPublisher.Outcome;
 import io.aion.broker.topology.SpillPlan.Spill;
 import io.aion.messaging.connection.QueueDepths;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class SpillChannel {
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     private final Channel channel;
+    private final ConfirmedPublisher publisher;
     private final Spill spill;
     private final long packBytes;
     private final Duration confirmTimeout;
@@ -43,13 +45,11 @@ final class SpillChannel {
     private final List<Delivery> unacknowledged = new ArrayList<>();
 
     private String consumerTag = "";
-    /** Whether RabbitMQ has returned a message as unroutable, which means that its queue does not exist. */
-    private volatile boolean wasReturned;
-
     private volatile boolean isCancelled;
 
-    SpillChannel(Channel channel, Spill spill, long packBytes, Duration confirmTimeout) {
+    SpillChannel(Channel channel, Spill spill, long packBytes, Duration confirmTimeout) throws IOException {
         this.channel = channel;
+        this.publisher = new ConfirmedPublisher(channel);
         this.spill = spill;
         this.packBytes = packBytes;
         this.confirmTimeout = confirmTimeout;
@@ -57,8 +57,6 @@ final class SpillChannel {
 
     /** Subscribes to the intake queue, and fails unless this channel is its only consumer. */
     void subscribe() throws IOException, InterruptedException {
-        channel.confirmSelect();
-        channel.addReturnListener(_ -> wasReturned = true);
         // Prefetch enough kanban for two packs.
         channel.basicQos(2 * MAX_KANBAN_PER_PACK);
         if (channel.consumerCount(spill.intakeQueue()) == 0) {
@@ -136,7 +134,7 @@ final class SpillChannel {
 
     /** Stores a pack and waits for the confirm. */
     void store(byte[] pack) throws IOException, InterruptedException {
-        channel.basicPublish("", spill.packQueue(), true, KanbanPack.PROPERTIES, pack);
+        publisher.publish("", spill.packQueue(), KanbanPack.PROPERTIES, pack);
         if (!awaitConfirms(spill.packQueue())) {
             throw new IOException(spill.packQueue()
                     + " refuses kanban; check whether one of your RabbitMQ policies limits that queue");
@@ -195,19 +193,18 @@ final class SpillChannel {
     private boolean publish(List<Delivery> kanban, String queue) throws IOException, InterruptedException {
         KanbanMover.MoveDestination to = new KanbanMover.QueueDestination(queue);
         for (Delivery delivery : kanban) {
-            channel.basicPublish(
-                    "", queue, true, KanbanMover.copyProperties(delivery.getProperties(), to), delivery.getBody());
+            publisher.publish("", queue, KanbanMover.copyProperties(delivery.getProperties(), to), delivery.getBody());
         }
         return awaitConfirms(queue);
     }
 
     private boolean awaitConfirms(String queue) throws IOException, InterruptedException {
         try {
-            boolean allAccepted = channel.waitForConfirms(confirmTimeout.toMillis());
-            if (wasReturned) {
+            Outcome outcome = publisher.awaitConfirms(confirmTimeout);
+            if (publisher.hasReturns()) {
                 throw new IOException(queue + " does not exist");
             }
-            return allAccepted;
+            return outcome == Outcome.CONFIRMED;
         } catch (TimeoutException e) {
             throw new IOException(queue + " did not confirm within " + confirmTimeout.toSeconds() + " s", e);
         }

@@ -6,6 +6,8 @@ import com.rabbitmq.client.Delivery;
 import io.aion.broker.instances.Action;
 import io.aion.broker.instances.HeadInspection;
 import io.aion.broker.instances.HeadInspection.Head;
+import io.aion.broker.rabbit.ConfirmedPublisher;
+import io.aion.broker.rabbit.ConfirmedPublisher.Outcome;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.DeadHeaders.FailureInfo;
@@ -15,6 +17,7 @@ import io.aion.programs.ContentHash;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -22,7 +25,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +60,7 @@ final class QueueHeadInspector {
     /** Enough fetches to cover the maximum prefetch of a quorum queue, 2,000. */
     private static final int MAX_FETCHES = 38;
 
-    private static final int CONFIRM_TIMEOUT_MILLIS = 5_000;
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
     private static final String DELIVERY_COUNT_HEADER = "x-delivery-count";
 
     private final Channel channel;
@@ -146,17 +148,18 @@ final class QueueHeadInspector {
                         request.instance().service(),
                         request.instance().number(),
                         clock.instant()));
-        AtomicBoolean wasReturned = new AtomicBoolean();
-        channel.addReturnListener(message -> wasReturned.set(true));
-        channel.confirmSelect();
-        // The message is mandatory, so RabbitMQ returns it if no queue is bound.
-        channel.basicPublish(Names.DEAD, request.queue(), true, properties, delivery.getBody());
-        channel.waitForConfirmsOrDie(CONFIRM_TIMEOUT_MILLIS);
-        if (wasReturned.get()) {
-            throw new IOException("no queue is bound to the dead-letter exchange '" + Names.DEAD
-                    + "', so the kanban stays in its current queue");
+        ConfirmedPublisher publisher = new ConfirmedPublisher(channel);
+        publisher.publish(Names.DEAD, request.queue(), properties, delivery.getBody());
+        // This is the channel's first delivery, so no other kanban is acknowledged with it.
+        Outcome outcome =
+                publisher.acknowledgeIfConfirmed(channel, delivery.getEnvelope().getDeliveryTag(), CONFIRM_TIMEOUT);
+        if (outcome != Outcome.CONFIRMED) {
+            throw new IOException(
+                    outcome == Outcome.NACKED
+                            ? "nacks received"
+                            : "no queue is bound to the dead-letter exchange '" + Names.DEAD
+                                    + "', so the kanban stays in its current queue");
         }
-        channel.basicAck(delivery.getEnvelope().getDeliveryTag(), false);
         KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "moved kanban {} of flow {} from {} to the dead-letter queue: {}",
