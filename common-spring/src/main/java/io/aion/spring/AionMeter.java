@@ -307,41 +307,44 @@ public enum AionMeter {
 
     /** The tags of metrics. Each has low cardinality: its values are fixed or come from services.yml. */
     public enum Tag {
-        SERVICE("service", "the microservice"),
-        NUMBER("number", "the instance number, starting at 1"),
-        QUANTILE("quantile", "0.5 or 0.99"),
-        CAUSE(
-                "cause",
-                "why the processing cycle was late: `queue`, `handler`, `program` (late sender), `standstill` (no activity), `core` (CPU wait) or `collector` (garbage collection)"),
-        STATE("state", "the instance's state, as in `GET /api/services`"),
-        HOST("virtual_host", "the RabbitMQ virtual host"),
-        QUEUE("queue", "the queue's name"),
-        CODE("code", "the kind of health alert"),
-        SEVERITY("severity", "`bad`, `warn` or `note`"),
-        SUBJECT("subject", "the microservice, web page or server that the alert is about; empty for the whole device"),
-        WORKER("worker", "the worker device that has the alert; empty for this device"),
-        PART("part", "the component of the AION service"),
-        DEVICE("device", "the other device"),
-        REASON(
-                "reason",
-                "why the file was not deleted: `used` by a kanban, a process or a database, or `kept` by a user");
+        /** The microservice. */
+        SERVICE("service"),
+        /** The instance number, starting at 1. */
+        NUMBER("number"),
+        /** 0.5 or 0.99. */
+        QUANTILE("quantile"),
+        /** Why the processing cycle was late: {@code queue}, {@code handler}, {@code program} (late sender), {@code standstill} (no activity), {@code core} (CPU wait) or {@code collector} (garbage collection). */
+        CAUSE("cause"),
+        /** The instance's state, as in {@code GET /api/services}. */
+        STATE("state"),
+        /** The RabbitMQ virtual host. */
+        HOST("virtual_host"),
+        /** The queue's name. */
+        QUEUE("queue"),
+        /** The kind of health alert. */
+        CODE("code"),
+        /** {@code bad}, {@code warn} or {@code note}. */
+        SEVERITY("severity"),
+        /** The microservice, web page or server that the alert is about; empty for the whole device. */
+        SUBJECT("subject"),
+        /** The worker device that has the alert; empty for this device. */
+        WORKER("worker"),
+        /** The component of the AION service. */
+        PART("part"),
+        /** The other device. */
+        DEVICE("device"),
+        /** Why the file was not deleted: {@code used} by a kanban, a process or a database, or {@code kept} by a user. */
+        REASON("reason");
 
         private final String key;
-        private final String description;
 
-        Tag(String key, String description) {
+        Tag(String key) {
             this.key = key;
-            this.description = description;
         }
 
         /** Returns the tag's key in the registry. */
         public String key() {
             return key;
-        }
-
-        /** Returns the description for the manual. */
-        public String description() {
-            return description;
         }
     }
 
