@@ -12,7 +12,6 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
-import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
@@ -117,22 +116,7 @@ public final class KanbanReceiver implements AutoCloseable {
      * @param connection the connection for receiving
      * @param sender sends the outputs on another connection; it should wait for missing exchanges
      * @param payloads this instance's payloads, which the caller closes after this receiver
-     */
-    public static KanbanReceiver open(
-            BrokerConnection connection,
-            KanbanSender sender,
-            String queue,
-            ReceiverSettings settings,
-            Handler handler,
-            Payloads payloads,
-            Clock clock) {
-        return open(
-                connection, OutputSender.persistent(sender), queue, settings, handler, payloads, clock, Duration.ZERO);
-    }
-
-    /**
-     * Starts a receiver that batches its receipts. Each receipt waits up to {@code receiptDelay}, so that it can cover
-     * several kanban. The other parameters are the same as for the other {@code open}.
+     * @param receiptDelay how long a receipt may wait, so that it can cover several kanban
      */
     public static KanbanReceiver open(
             BrokerConnection connection,

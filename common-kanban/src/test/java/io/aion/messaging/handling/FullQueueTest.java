@@ -18,6 +18,7 @@ import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -81,7 +82,7 @@ class FullQueueTest {
                 KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, CLOCK);
                 KanbanReceiver receiver = KanbanReceiver.open(
                         receiving,
-                        sender,
+                        OutputSender.persistent(sender),
                         queue,
                         ReceiverSettings.of("b", 1),
                         work -> {
@@ -91,7 +92,8 @@ class FullQueueTest {
                             work.finish(work.kanban());
                         },
                         ServiceScene.NO_PAYLOADS,
-                        CLOCK)) {
+                        CLOCK,
+                        Duration.ZERO)) {
             soon().until(() -> receiver.stats().handled() == 98);
             // On a new connection it comes again, alone at first.
             scene.host.closeConnections();

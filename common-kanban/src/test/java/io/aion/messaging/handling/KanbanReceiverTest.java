@@ -24,6 +24,7 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -372,7 +373,15 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     private KanbanReceiver receiver(ReceiverSettings settings, Handler handler) {
-        return KanbanReceiver.open(receiving, sender, queue, settings, handler, ServiceScene.NO_PAYLOADS, CLOCK);
+        return KanbanReceiver.open(
+                receiving,
+                OutputSender.persistent(sender),
+                queue,
+                settings,
+                handler,
+                ServiceScene.NO_PAYLOADS,
+                CLOCK,
+                Duration.ZERO);
     }
 
     private static List<Long> keyed(List<GetResponse> all, String key) {

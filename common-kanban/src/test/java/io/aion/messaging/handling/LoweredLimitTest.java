@@ -14,11 +14,13 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.topology.Names;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -92,7 +94,7 @@ class LoweredLimitTest {
         ReceiverSettings settings = ReceiverSettings.of("b", 1);
         return KanbanReceiver.open(
                 receiving,
-                sender,
+                OutputSender.persistent(sender),
                 queue,
                 settings.withReader(settings.reader().withFolder(folder)),
                 work -> {
@@ -103,7 +105,8 @@ class LoweredLimitTest {
                     work.finish(i == 20 ? LARGE : work.kanban());
                 },
                 ServiceScene.NO_PAYLOADS,
-                CLOCK);
+                CLOCK,
+                Duration.ZERO);
     }
 
     private static GetResponse one(Map<String, GetResponse> dead, String id) {

@@ -12,8 +12,10 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import java.time.Clock;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -94,7 +96,14 @@ class ReceiptSenderTest extends ServiceScene {
             throws InterruptedException {
         scene.fill(queue, 0, ALL);
         return KanbanReceiver.open(
-                receiving, sender, queue, ReceiverSettings.of("b", 1), handler, ServiceScene.NO_PAYLOADS, CLOCK);
+                receiving,
+                OutputSender.persistent(sender),
+                queue,
+                ReceiverSettings.of("b", 1),
+                handler,
+                ServiceScene.NO_PAYLOADS,
+                CLOCK,
+                Duration.ZERO);
     }
 
     /** The kanban that the receipts tell of. */

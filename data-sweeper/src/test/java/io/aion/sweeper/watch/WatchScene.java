@@ -22,6 +22,7 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.sweeper.waiting.SafetyMargins;
 import io.aion.testing.OnRabbitMq;
@@ -165,7 +166,7 @@ abstract class WatchScene {
                 service + "_1", Path.of("/nowhere"), Cache.at(CacheSettings.NONE), CacheSettings.NONE, CLOCK);
         return KanbanReceiver.open(
                 receiving,
-                sender,
+                OutputSender.persistent(sender),
                 Names.beforeQueue(service, 1),
                 ReceiverSettings.of(service, 1),
                 work -> {
@@ -174,7 +175,8 @@ abstract class WatchScene {
                     }
                 },
                 none,
-                CLOCK);
+                CLOCK,
+                Duration.ZERO);
     }
 
     /** As the gateway for gRPC does: nothing in the log says that a kanban was handled. */
