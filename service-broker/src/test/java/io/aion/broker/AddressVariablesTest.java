@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** What the design promises each microservice, variable by variable. */
+/** Checks each environment variable that AION passes to a microservice. */
 class AddressVariablesTest {
 
     private static final String FILE = """
@@ -92,38 +92,38 @@ class AddressVariablesTest {
             OTEL_EXPORTER_OTLP_ENDPOINT | http://collector:4318
             OTEL_TRACES_SAMPLER         | always_on
             """)
-    void everyVariableIsGiven(String name, String value) {
+    void everyVariableIsSet(String name, String value) {
         assertThat(environment("camera", 2, "http://collector:4318"))
                 .containsEntry(name, value.replace("HOME", home.toString()));
     }
 
     @Test
-    void nothingIsGivenThatThereIsNot() {
+    void variablesThatDoNotApplyAreOmitted() {
         assertThat(environment("bare", 1, ""))
                 .doesNotContainKeys("AION_QUEUE", "QUEUE_ORIGIN", "QUEUE_TO", "OTEL_EXPORTER_OTLP_ENDPOINT", "MINE");
     }
 
     @Test
-    void payloadsWaitForAnotherDeviceAsLongAsTheyCan() {
+    void payloadsForAnotherDeviceAreKeptForAWeekByDefault() {
         assertThat(environment("outbox", 1, "")).containsEntry("AION_PAYLOAD_KEEP", "604800");
         assertThat(environment("short", 1, "")).containsEntry("AION_PAYLOAD_KEEP", "60");
         assertThat(environment("camera", 1, "")).doesNotContainKey("AION_PAYLOAD_KEEP");
     }
 
     @Test
-    void anOpcUaServerLearnsWhichFieldTellsAlarmsApart() {
+    void opcUaServerIsToldTheFieldThatDistinguishesAlarms() {
         assertThat(environment("scada", 1, "")).containsEntry("AION_ALARMS_BY", "{\"warm\":\"fridge\"}");
     }
 
     @Test
-    void aModelLearnsThatNobodyTakesItsPayloads() {
+    void modelIsToldWhenItHasNoReceiver() {
         assertThat(environment("last", 1, "")).containsEntry("AION_LAST_SERVICE", "true");
         assertThat(environment("first", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
         assertThat(environment("camera", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
     }
 
     @Test
-    void aModelLearnsItsReadersAndWhetherAnAlarmWantsItsPicture() {
+    void modelIsToldItsReaderCountAndWhetherAnAlarmNeedsASnapshot() {
         assertThat(environment("eyes", 1, ""))
                 .containsEntry("AION_READERS", "{\"default\":4}")
                 .containsEntry("AION_SEND_SNAPSHOT", "true");
@@ -139,7 +139,7 @@ class AddressVariablesTest {
     }
 
     @Test
-    void aDeadbandHidesNoChangeFromAnAlarm() {
+    void connectorWithADeadbandStillSendsMinorChangesToAnAlarm() {
         assertThat(environment("watched", 1, "")).containsEntry("AION_SEND_MINOR", "true");
     }
 

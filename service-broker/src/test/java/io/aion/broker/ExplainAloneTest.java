@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** On a device whose RabbitMQ is away, and that knows no Kubernetes, the cause is named by the same command. */
+/** Tests the explain endpoint on a device without Kubernetes whose RabbitMQ is unreachable. */
 class ExplainAloneTest {
 
     private static final String FILE = """
@@ -30,18 +30,18 @@ class ExplainAloneTest {
         """;
 
     @Test
-    void rabbitIsAway(@TempDir Path home) throws Exception {
+    void explainsThatRabbitMqIsUnreachable(@TempDir Path home) throws Exception {
         Files.createDirectories(home.resolve("config"));
         Files.writeString(home.resolve("config/services.yml"), FILE);
-        int nobody = closedPort();
+        int unusedPort = closedPort();
         try (ConfigurableApplicationContext broker = ServiceBroker.application()
                         .run(
                                 "--server.port=0",
                                 "--aion.service-broker.kanban-url=",
                                 "--management.server.port=0",
                                 "--aion.home=" + home,
-                                "--aion.rabbitmq.url=amqp://guest:guest@127.0.0.1:" + nobody + "/away",
-                                "--aion.rabbitmq.management-url=http://guest:guest@127.0.0.1:" + nobody,
+                                "--aion.rabbitmq.url=amqp://guest:guest@127.0.0.1:" + unusedPort + "/away",
+                                "--aion.rabbitmq.management-url=http://guest:guest@127.0.0.1:" + unusedPort,
                                 "--aion.service-broker.resync=500ms",
                                 "--aion.service-broker.stop-instances=true");
                 HttpClient http = HttpClient.newHttpClient()) {
@@ -49,14 +49,14 @@ class ExplainAloneTest {
                     "http://127.0.0.1:" + broker.getEnvironment().getProperty("local.server.port") + "/api/services/");
             Function<String, String> explained = service -> ask(http, services.resolve(service + "/explain"));
             await().untilAsserted(() -> assertThat(explained.apply("clock"))
-                    .contains("broker-unreachable", "starts no microservice until it responds", "127.0.0.1:" + nobody));
+                    .contains("broker-unreachable", "starts no microservice until it responds", "127.0.0.1:" + unusedPort));
             await().untilAsserted(() -> assertThat(explained.apply("report")).contains("broker-unreachable"));
             await().untilAsserted(() -> assertThat(explained.apply("elsewhere")).contains("other-node", "edge-9"));
         }
     }
 
     @Test
-    void askedForPodsItSaysWhichProgramsCanStartThem(@TempDir Path home) {
+    void kubernetesRuntimeFailsTheStartAndNamesTheProgramsThatSupportIt(@TempDir Path home) {
         assertThatThrownBy(() -> ServiceBroker.application()
                         .run(
                                 "--server.port=0",

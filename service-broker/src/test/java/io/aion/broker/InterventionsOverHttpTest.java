@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Restart and drain on a real RabbitMQ, with real processes. */
+/** Tests restart and drain over HTTP, with a real RabbitMQ and real processes. */
 @OnRabbitMq
 @Tag("more")
 class InterventionsOverHttpTest {
@@ -62,7 +62,7 @@ class InterventionsOverHttpTest {
     }
 
     @Test
-    void thePortForTheOriginalsToolsIsClosedByDefault() {
+    void portForTheOriginalAionToolsIsClosedByDefault() {
         assertThat(broker.getBeansOfType(OriginalServer.class)).isEmpty();
     }
 
@@ -102,7 +102,7 @@ class InterventionsOverHttpTest {
     }
 
     @Test
-    void kanbanOfARemovedMicroserviceShowUntilTheyAreDrained() throws Exception {
+    void removedMicroserviceStaysListedUntilItsKanbanAreDrained() throws Exception {
         apply("microservices: {keeper: {}, hangs: {command: [sleep, '300']}}");
         try (Connection connection = host.connect()) {
             Channel channel = connection.createChannel();
@@ -112,7 +112,7 @@ class InterventionsOverHttpTest {
             apply("microservices: {keeper: {}}");
             await().until(() -> instance("hangs").path("state").asString().equals("draining"));
 
-            // In place of its handler, which holds the kanban for ever.
+            // Simulates a handler that never acknowledges the kanban.
             channel.basicConsume("before.hangs.001", false, (tag, delivery) -> {}, tag -> {});
             await().until(() -> call("POST", "/api/services/hangs/drain?to=keeper", "")
                     .body()
@@ -132,7 +132,7 @@ class InterventionsOverHttpTest {
     }
 
     @Test
-    void settingAsideEndsTheInstanceThatHoldsTheKanban() throws Exception {
+    void settingAsideStopsTheInstanceThatHoldsTheKanban() throws Exception {
         apply("microservices: {holds: {command: [sleep, '300'], always: yes}}");
         try (Connection connection = host.connect()) {
             Channel channel = connection.createChannel();
@@ -140,7 +140,7 @@ class InterventionsOverHttpTest {
             channel.basicPublish("", "before.holds.001", null, new byte[] {'1'});
             await().until(() -> pids("holds").size() == 1);
             ProcessHandle process = ProcessHandle.of(pids("holds").getFirst()).orElseThrow();
-            // In place of its handler: a consumer that holds the kanban until the process ends.
+            // Simulates the handler with a consumer that holds the kanban until the process exits.
             channel.basicConsume("before.holds.001", false, (tag, delivery) -> {}, tag -> {});
             await().until(() ->
                     call("POST", "/api/services/holds/waiting/set-aside", "").statusCode() == 202);

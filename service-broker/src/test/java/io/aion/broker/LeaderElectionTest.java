@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LeaderElectionTest {
 
     @Test
-    void timesThatCanNotBeSafeAreRefused() {
+    void unsafeTimingsAreRejected() {
         assertThatThrownBy(() -> settings(15, 15, 2)).hasMessageContaining("lease-duration (15000 ms) must be longer");
         assertThatThrownBy(() -> settings(15, 5, 3)).hasMessageContaining("renew-deadline (5000 ms)");
         assertThatThrownBy(() -> settings(15, 10, 0)).hasMessageContaining("renew-every");

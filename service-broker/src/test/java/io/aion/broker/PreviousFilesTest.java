@@ -20,9 +20,9 @@ class PreviousFilesTest {
 
     @Test
     void findsTheNewestRevisionWithTheRoutesThatRabbitMqHas() throws IOException {
-        keep("first", "mes");
-        ServicesFile second = keep("second", "mes");
-        keep("third", "erp");
+        storeRevision("first", "mes");
+        ServicesFile second = storeRevision("second", "mes");
+        storeRevision("third", "erp");
         String routes = InstanceRoutes.of(second)
                 .fingerprint(second.microservice("scanner").orElseThrow());
         PreviousFiles files = new PreviousFiles(revisions);
@@ -32,7 +32,7 @@ class PreviousFilesTest {
         assertThat(files.withRoutes("camera", routes)).isEmpty();
     }
 
-    private ServicesFile keep(String command, String receiver) throws IOException {
+    private ServicesFile storeRevision(String command, String receiver) throws IOException {
         Path file = Files.writeString(
                 revisions.resolve("20250302T%09dZ-000000000000.yml".formatted(++count)),
                 """

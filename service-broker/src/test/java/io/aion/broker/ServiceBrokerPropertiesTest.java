@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class ServiceBrokerPropertiesTest {
 
     @Test
-    void aRefusalNamesTheRealLimit() {
+    void validationErrorStatesTheActualLimit() {
         assertRefused("kubernetes.ready-within", "5s", "must be 6s or more");
         assertRefused("kubernetes.longest-pause", "100ms", "must be at least first-pause");
         assertRefused("kubernetes.stop-limit", "500ms", "must be 1s or more");

@@ -37,7 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The whole service over HTTP, on a real RabbitMQ and with real processes. */
+/** Tests the whole service over HTTP, with a real RabbitMQ and real processes. */
 @OnRabbitMq
 @TestMethodOrder(MethodOrderer.MethodName.class) // The first test needs a service broker without a file.
 class ServiceBrokerTest {
@@ -109,7 +109,7 @@ class ServiceBrokerTest {
         host.close();
     }
 
-    /** Without the token: this call reads only. */
+    /** Sends no token, because this POST only reads. */
     private static String firstOutput() throws Exception {
         HttpRequest all = HttpRequest.newBuilder(URI.create(base + "/api/output/lines"))
                 .header("Content-Type", "application/json")
@@ -122,7 +122,7 @@ class ServiceBrokerTest {
     }
 
     @Test
-    void appliesAFileRunsItAndSaysHowItStands() throws Exception {
+    void appliesAFileRunsItAndReportsItsStatus() throws Exception {
         assertThat(call("PUT", "/api/file?dryRun=true", FILE).statusCode()).isEqualTo(200);
         assertThat(json(call("GET", "/api/services", ""))).isEmpty();
 
@@ -157,7 +157,7 @@ class ServiceBrokerTest {
         assertThat(json(call("GET", "/api/topology", "")).path("settingsNotSeen"))
                 .hasSize(2);
         assertThat(call("GET", "/api/services/nobody", "").body()).contains("services.yml has no microservice nobody");
-        // It also lists what an AION has made in other virtual hosts, as the tests beside this one do.
+        // The list also has AION's queues in other virtual hosts, which concurrent tests create.
         assertThat(json(call("GET", "/api/queues", "")).findValuesAsString("virtualHost"))
                 .doesNotContain(host.name());
         assertThat(call("GET", "/api/devices", "").body()).contains("10.1.1.1").doesNotContain("hunter");
@@ -174,7 +174,7 @@ class ServiceBrokerTest {
         HttpResponse<String> read = get("/api/file?written=true", true);
         assertThat(read.body()).isEqualTo(FILE);
         String version = read.headers().firstValue("ETag").orElseThrow();
-        // A text without its secrets has none: it must not come back.
+        // A masked text has no ETag, because it must not be written back.
         HttpResponse<String> masked = get("/api/file?written=true", false);
         assertThat(masked.body()).doesNotContain("hunter");
         assertThat(masked.headers().firstValue("ETag")).isEmpty();
@@ -225,22 +225,22 @@ class ServiceBrokerTest {
     }
 
     @Test
-    void explainsWhatDoesNotRun() throws Exception {
+    void explainsWhyAMicroserviceIsNotRunning() throws Exception {
         assertThat(call("PUT", "/api/file", FILE).statusCode()).isEqualTo(200);
-        await().until(() -> code("clock").isEmpty());
-        await().until(() -> code("report").equals("waiting-for-kanban"));
-        await().until(() -> code("lost").equals("command-not-found"));
-        await().until(() -> code("empty").equals("no-command"));
-        await().until(() -> code("later").equals("interval-not-due"));
-        // It is tried again and again: for a moment each time there is a process.
+        await().until(() -> causeCode("clock").isEmpty());
+        await().until(() -> causeCode("report").equals("waiting-for-kanban"));
+        await().until(() -> causeCode("lost").equals("command-not-found"));
+        await().until(() -> causeCode("empty").equals("no-command"));
+        await().until(() -> causeCode("later").equals("interval-not-due"));
+        // AION keeps retrying, so a process exists briefly during each attempt.
         await().untilAsserted(() -> assertThat(
                         call("GET", "/api/services/lost/explain", "").body())
                 .contains("lost-001: exited 127", "/nowhere/program", "aionctl logs lost -n 1"));
         assertThat(call("GET", "/api/services/nobody/explain", "").statusCode()).isEqualTo(404);
     }
 
-    /** Of the first cause; empty where it runs, {@code -} where nothing is known yet. */
-    private static String code(String service) throws Exception {
+    /** Returns the code of the first cause: empty if the service runs, or {@code -} if nothing is known yet. */
+    private static String causeCode(String service) throws Exception {
         JsonNode instances =
                 json(call("GET", "/api/services/" + service + "/explain", "")).path("instances");
         return instances.isEmpty()
@@ -254,7 +254,7 @@ class ServiceBrokerTest {
                 "report:\n    command: [\"true\"]", "report:\n    command: [printf, \"a kanban has come\"]");
         assertThat(file).isNotEqualTo(FILE);
         assertThat(call("PUT", "/api/file", file).statusCode()).isEqualTo(200);
-        await().until(() -> code("report").equals("waiting-for-kanban"));
+        await().until(() -> causeCode("report").equals("waiting-for-kanban"));
         assertThat(call("GET", "/api/services/report/1/log", "").body()).contains("it has not run yet");
         assertThat(call("GET", "/api/services/report/0/log", "").body()).contains("start at 1");
         assertThat(call("GET", "/api/services/report/9/log?follow=true", "").statusCode())
@@ -279,7 +279,7 @@ class ServiceBrokerTest {
     }
 
     @Test
-    void parkedKanbanAreShownSentAgainAndDropped() throws Exception {
+    void showsResendsAndDropsDeadLetters() throws Exception {
         await().until(() -> call("GET", "/api/dead", "").statusCode() == 200);
         try (Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
@@ -312,7 +312,7 @@ class ServiceBrokerTest {
     }
 
     @Test
-    void onlyWhoShowsTheTokenMayChangeSomething() throws Exception {
+    void onlyRequestsWithTheTokenMayMakeChanges() throws Exception {
         HttpRequest put = HttpRequest.newBuilder(URI.create(base + "/api/file"))
                 .PUT(BodyPublishers.ofString(FILE))
                 .build();

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The clock of this machine, until a test sets it. */
+/** The system clock, with an offset that a test can change. */
 public final class SetClock extends Clock {
 
     private volatile Duration shift = Duration.ZERO;
 
-    /** Sets it forward by that, or back. */
+    /** Moves the clock forward by the given duration, or back if it is negative. */
     public void set(Duration by) {
         shift = shift.plus(by);
     }

@@ -9,16 +9,16 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 
-/** Test classes of one JVM start their services at the same moment, which Surefire's settings in the root pom allow. */
+/** Checks that services can start concurrently in one JVM, because Surefire runs test classes in parallel. */
 class SideBySideTest {
 
-    /** Where each start sets Logback up anew, about one in 25 fails. */
+    /** If each start reinitializes Logback, about one start in 25 fails. */
     private static final int STARTS = 200;
 
     static class Empty {}
 
     @Test
-    void servicesThatStartAtOnceAllStart() throws Exception {
+    void concurrentStartsAllSucceed() throws Exception {
         Callable<Void> start = () -> {
             ServiceProgram.of(Empty.class, "service-broker")
                     .web(WebApplicationType.NONE)

@@ -36,7 +36,7 @@ class InstanceConditionsTest {
             Clock.systemUTC()));
 
     @Test
-    void aPodThatCanNotStartIsObstructedUntilItRuns() {
+    void podThatCannotStartIsObstructedUntilItRuns() {
         assertThat(at(0, StartMode.ALWAYS, STARTING).condition()).isEqualTo(Condition.STARTING);
         await().untilAsserted(() -> assertThat(at(30_000, StartMode.ALWAYS, STARTING))
                 .isEqualTo(new HealthFacts.Instance(
@@ -55,7 +55,7 @@ class InstanceConditionsTest {
     }
 
     @Test
-    void theNextRunOfAJobIsNoRetry() {
+    void scheduledStartOfAJobIsNotARetry() {
         assertThat(at(0, StartMode.INTERVAL, STARTING).condition()).isEqualTo(Condition.RESTING);
     }
 

@@ -10,9 +10,9 @@ class LogFollowersTest {
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 2); // it may overflow
     private final LogFollowers followers = new LogFollowers(2, now::get);
 
-    /** Sixteen callers that had gone kept all others out for half an hour. */
+    /** Prevents disconnected clients from occupying all 16 slots for half an hour. */
     @Test
-    void theMostSilentOneMakesRoomForTheNext() {
+    void longestIdleFollowerIsEvictedForANewOne() {
         LogFollowers.Follower first = followers.register();
         now.incrementAndGet();
         LogFollowers.Follower second = followers.register();
@@ -27,7 +27,7 @@ class LogFollowersTest {
     }
 
     @Test
-    void whoeverLeavesMakesRoom() {
+    void closedFollowerFreesItsSlot() {
         LogFollowers.Follower first = followers.register();
         followers.register().close();
         followers.register();

@@ -44,7 +44,7 @@ class ParkedErasureTest {
     }
 
     @Test
-    void parkedKanbanGoAlsoThoseBehindWhatIsShown() throws Exception {
+    void erasureAlsoRemovesDeadLettersBeyondTheListLimit() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel();

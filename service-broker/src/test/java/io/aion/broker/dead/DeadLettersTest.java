@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** On a real RabbitMQ. */
+/** Tests listing, resending and dropping dead letters on a real RabbitMQ. */
 @OnRabbitMq
 class DeadLettersTest {
 
@@ -42,7 +42,7 @@ class DeadLettersTest {
     private static final String WORK = "before.watch.001";
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
-    private final AtomicReference<Set<String>> others = new AtomicReference<>(Set.of());
+    private final AtomicReference<Set<String>> otherVirtualHosts = new AtomicReference<>(Set.of());
     private ServicesFile services = ServicesFile.empty();
     private final DeadLetters letters = letters(100);
     private Connection connection;
@@ -56,7 +56,7 @@ class DeadLettersTest {
         return new DeadLetters(
                 new BrokerAddress(host.amqp()),
                 new DeadLetterSettings(held, bytes, Duration.ofSeconds(20)),
-                others::get,
+                otherVirtualHosts::get,
                 reason -> reason,
                 () -> services,
                 Clock.systemUTC());
@@ -83,25 +83,25 @@ class DeadLettersTest {
     }
 
     @Test
-    void lookingRaisesNoDeliveryCount() throws Exception {
+    void listingDoesNotIncreaseTheDeliveryCount() throws Exception {
         park("one", WORK);
         park("two", WORK);
         for (int i = 0; i < 20; i++) {
             assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "two");
             assertThat(letters.get("two")).isPresent();
         }
-        assertThat(host.countMessages("dead")).isZero(); // held, not gone:
+        assertThat(host.countMessages("dead")).isZero(); // The messages are held unacknowledged, not deleted.
         letters.close();
         await().until(() -> host.countMessages("dead") == 2);
         GetResponse first = Objects.requireNonNull(channel.basicGet("dead", true));
         assertThat(first.getProps().getMessageId()).isEqualTo("one");
         Object count = first.getProps().getHeaders().getOrDefault("x-delivery-count", 0L);
-        // Giving all back at the end counts once before 4.3, whatever is done; twenty looks count as none.
+        // Before RabbitMQ 4.3, the requeue on close always counts as one delivery. The 20 listings add none.
         assertThat(((Number) count).longValue()).isEqualTo(host.broker().atLeast(4, 3) ? 0 : 1);
     }
 
     @Test
-    void showsWhatAndWhy() throws Exception {
+    void listShowsTheKanbanAndTheReason() throws Exception {
         park("one", WORK);
         ParkedKanban parked = letters.list("dead").getFirst();
         assertThat(parked.reason()).isEqualTo("handler failed 5 times");
@@ -116,7 +116,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void oneWithoutAnIdNeverGetsThatOfOneThatIsGone() throws Exception {
+    void generatedIdIsNotReusedAfterADrop() throws Exception {
         for (int i = 0; i < 3; i++) {
             channel.basicPublish("", "dead", null, KanbanCodec.toJson(Kanban.empty()));
         }
@@ -128,9 +128,9 @@ class DeadLettersTest {
         assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("unnamed~3", "unnamed~4");
     }
 
-    /** Which of the two was meant was a matter of chance. */
+    /** With a shared id, an action would hit either of the two at random. */
     @Test
-    void theSameKanbanInBothQueuesHasTwoIdsHere() throws Exception {
+    void sameKanbanInBothQueuesGetsTwoIds() throws Exception {
         for (String id : List.of("x", "y")) {
             park(id, WORK);
             channel.basicPublish(
@@ -150,7 +150,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void saysThatAQueueIsNotThereYet() throws Exception {
+    void reportsAMissingQueue() throws Exception {
         channel.queueDelete("dead");
         assertThatThrownBy(() -> letters.list("dead"))
                 .isInstanceOf(IOException.class)
@@ -175,7 +175,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void theLogIsToldWhatAPersonDidButNotOfAnErasure() throws Exception {
+    void resendAndDropAreLoggedButErasureIsNot() throws Exception {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, QUORUM);
         for (String id : new String[] {"erased", "again", "gone"}) {
             park(id, WORK);
@@ -196,7 +196,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void whatNamedADeviceThatIsNowhereSaysSoAndGoesThereWhenItIs() throws Exception {
+    void kanbanForAnUnknownDeviceShowsTheReasonAndCanBeResentLater() throws Exception {
         String key = Names.afterKey("alert", 1, "edge.2");
         channel.basicPublish("after.watch", key, properties("far", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());
@@ -225,7 +225,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void anEmptyKeySaysWhatAKeyLooksLike() throws Exception {
+    void reasonForAnEmptyRoutingKeyShowsTheExpectedFormat() throws Exception {
         channel.basicPublish("after.watch", "", properties("plain", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().reason())
@@ -233,7 +233,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void whatFoundNoWayGoesItsWayAgain() throws Exception {
+    void unroutedKanbanIsResentThroughItsExchange() throws Exception {
         channel.basicPublish("after.watch", "alert.1", properties("lost", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().from()).isEqualTo("after.watch alert.1");
@@ -246,9 +246,9 @@ class DeadLettersTest {
         assertThat(letters.list("unrouted")).isEmpty();
     }
 
-    /** What a client of RabbitMQ's own refused in a virtual host of the user's. */
+    /** Covers messages that a plain RabbitMQ client rejected in one of the user's virtual hosts. */
     @Test
-    void thoseOfAnotherVirtualHostAreShownSentAgainThereAndDropped() throws Exception {
+    void deadLettersOfAnotherVirtualHostCanBeListedResentAndDropped() throws Exception {
         park("same", WORK);
         try (TestVirtualHost other = TestBroker.get().newVirtualHost();
                 Connection there = other.connect()) {
@@ -273,7 +273,7 @@ class DeadLettersTest {
                             "x-message-ttl", 0,
                             "x-dead-letter-exchange", "",
                             "x-dead-letter-routing-key", "work"));
-            others.set(Set.of(other.name(), "not-there"));
+            otherVirtualHosts.set(Set.of(other.name(), "not-there"));
             for (int i = 0; i < 2; i++) {
                 channel.basicPublish("", "bridge", properties("same", Map.of("mine", 7)), body());
                 GetResponse given = await().until(() -> channel.basicGet("work", false), Objects::nonNull);
@@ -292,13 +292,13 @@ class DeadLettersTest {
             assertThat(again.getProps().getHeaders()).containsEntry("mine", 7).doesNotContainKey("x-death");
             assertThat(letters.drop("same~3")).isTrue();
             assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("same");
-            others.set(Set.of());
+            otherVirtualHosts.set(Set.of());
             assertThat(letters.list("dead")).hasSize(1);
         }
     }
 
     @Test
-    void whatCantBeSentStaysParked() throws Exception {
+    void kanbanThatCannotBeResentStaysInTheDeadLetterQueue() throws Exception {
         park("gone", "before.gone.001");
         park("nowhere", "");
         host.policy("full", "^before", Map.of("max-length", 1, "overflow", "reject-publish"));
@@ -319,67 +319,67 @@ class DeadLettersTest {
     }
 
     @Test
-    void holdsNoMoreThanItMayAndGoesOnAfterALostConnection() throws Exception {
-        DeadLetters few = letters(2);
+    void respectsTheCountLimitAndRecoversFromALostConnection() throws Exception {
+        DeadLetters limited = letters(2);
         try {
             for (int i = 0; i < 4; i++) {
                 park("k" + i, WORK);
             }
-            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1");
-            few.drop("k0");
-            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k1", "k2");
+            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1");
+            limited.drop("k0");
+            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k1", "k2");
             host.closeConnections();
             connection = host.connect();
             channel = connection.createChannel();
             await().ignoreExceptions()
-                    .untilAsserted(() -> assertThat(few.list("dead"))
+                    .untilAsserted(() -> assertThat(limited.list("dead"))
                             .extracting(ParkedKanban::id)
                             .containsExactly("k1", "k2"));
         } finally {
-            few.close();
+            limited.close();
         }
     }
 
     @Test
-    void theLimitOfBytesIsForAllQueuesTogetherAndEachShowsItsFirst() throws Exception {
-        try (DeadLetters few = letters(100, 2L * body().length)) {
+    void byteLimitIsSharedByAllQueuesButEachShowsItsFirstKanban() throws Exception {
+        try (DeadLetters limited = letters(100, 2L * body().length)) {
             for (String id : List.of("a", "b", "c")) {
                 park(id, WORK);
                 channel.basicPublish("unrouted", "", properties("un" + id, Map.of()), body());
                 channel.waitForConfirmsOrDie(20_000);
             }
-            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("a", "b");
-            assertThat(few.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una");
-            assertThat(few.hasMore()).isTrue();
-            few.drop("a");
-            few.drop("b");
-            assertThat(few.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una", "unb");
-            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("c");
+            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("a", "b");
+            assertThat(limited.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una");
+            assertThat(limited.hasMore()).isTrue();
+            limited.drop("a");
+            limited.drop("b");
+            assertThat(limited.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una", "unb");
+            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("c");
         }
     }
 
     @Test
     void aFullQueueDoesNotHideWhatIsInTheOthers() throws Exception {
-        try (DeadLetters few = letters(100, 8L * body().length)) {
+        try (DeadLetters limited = letters(100, 8L * body().length)) {
             for (int i = 0; i < 9; i++) {
                 channel.basicPublish("unrouted", "", properties("un" + i, Map.of()), body());
                 park("k" + i, WORK);
             }
-            await().until(() -> few.list("unrouted").size() == 8);
-            assertThat(few.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
+            await().until(() -> limited.list("unrouted").size() == 8);
+            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
         }
     }
 
     @Test
-    void dropsAllAlsoThoseThatItHasNoRoomToShow() throws Exception {
-        try (DeadLetters few = letters(2)) {
+    void dropAllIncludesKanbanBeyondTheListLimit() throws Exception {
+        try (DeadLetters limited = letters(2)) {
             for (String id : List.of("a", "b", "c", "d", "e")) {
                 park(id, WORK);
             }
-            assertThat(few.list("dead")).hasSize(2);
-            assertThat(few.dropAll("unrouted")).isZero();
-            assertThat(few.dropAll("dead")).isEqualTo(5);
-            assertThat(few.list("dead")).isEmpty();
+            assertThat(limited.list("dead")).hasSize(2);
+            assertThat(limited.dropAll("unrouted")).isZero();
+            assertThat(limited.dropAll("dead")).isEqualTo(5);
+            assertThat(limited.list("dead")).isEmpty();
         }
         assertThat(letters.list("dead")).as("none comes back with the channel").isEmpty();
     }

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a real RabbitMQ. */
+/**
+ * Tests draining the queues of a removed microservice "gone" on a real RabbitMQ. Three kanban wait in its two queues.
+ */
 @OnRabbitMq
 class DrainTest {
 
@@ -38,7 +40,7 @@ class DrainTest {
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final UnhurriedMover mover = new UnhurriedMover(host);
-    private TopologyReconciler owner;
+    private TopologyReconciler reconciler;
     private Drain drain;
     private Connection connection;
     private Channel channel;
@@ -48,8 +50,8 @@ class DrainTest {
 
     @BeforeEach
     void open() throws Exception {
-        owner = Owners.open(host, home);
-        drain = new Drain(owner, mover.get(), Clock.systemUTC());
+        reconciler = Owners.open(host, home);
+        drain = new Drain(reconciler, mover.get(), Clock.systemUTC());
         connection = host.connect();
         channel = connection.createChannel();
         channel.confirmSelect();
@@ -59,7 +61,7 @@ class DrainTest {
         publish("2", "three");
         assertThat(drain.hasLeftovers("gone")).as("it is in the file").isFalse();
         apply(Files.file(OTHER));
-        soon(() -> owner.queues().stream()
+        awaitTrue(() -> reconciler.queues().stream()
                         .filter(queue -> queue.draining() && queue.name().startsWith("before.gone."))
                         .count()
                 == 2);
@@ -68,18 +70,18 @@ class DrainTest {
     @AfterEach
     void close() {
         mover.close();
-        owner.close();
+        reconciler.close();
         connection.abort();
         host.close();
     }
 
     @Test
-    void toDeadWithReasonAndPlace() throws Exception {
+    void drainsToTheDeadLetterQueueWithReasonAndOrigin() throws Exception {
         assertThat(drain.drainToDeadLetters("gone"))
                 .containsExactly(
                         new Drain.QueueResult("before.gone.001", "dead", 2, ""),
                         new Drain.QueueResult("before.gone.002", "dead", 1, ""));
-        List<GetResponse> dead = taken("dead", 3);
+        List<GetResponse> dead = takeMessages("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
         DeadHeaders.FailureInfo why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
         assertThat(why.reason()).isEqualTo("drained: gone is no longer in services.yml");
@@ -88,20 +90,20 @@ class DrainTest {
         assertThat(why.number()).isEqualTo(2);
         assertThat(dead.get(2).getProps().getMessageId()).isEqualTo("three");
         assertThat(dead.get(2).getProps().getExpiration()).isNull();
-        soon(() -> !drain.hasLeftovers("gone")); // emptied, they go by themselves
+        awaitTrue(() -> !drain.hasLeftovers("gone")); // AION deletes the empty queues.
     }
 
     @Test
-    void toAnotherServiceByNumber() throws Exception {
+    void drainsToAnotherServiceByInstanceNumber() throws Exception {
         assertThat(drain.drainToService("gone", OTHER))
                 .containsExactly(
                         new Drain.QueueResult("before.gone.001", "before.other 1", 2, ""),
                         new Drain.QueueResult("before.gone.002", "before.other 1", 1, ""));
-        assertThat(taken("before.other.001", 3)).extracting(DrainTest::text).containsExactly("one", "two", "three");
+        assertThat(takeMessages("before.other.001", 3)).extracting(DrainTest::text).containsExactly("one", "two", "three");
     }
 
     @Test
-    void leavesAQueueToTheInstanceThatStillReadsIt() throws Exception {
+    void skipsAQueueThatStillHasAConsumer() throws Exception {
         Channel instance = connection.createChannel();
         instance.basicConsume("before.gone.001", false, (tag, delivery) -> {}, tag -> {});
         List<Drain.QueueResult> drained = drain.drainToDeadLetters("gone");
@@ -111,11 +113,11 @@ class DrainTest {
     }
 
     private void apply(ServicesFile file) {
-        owner.setDesired(file);
-        soon(() -> owner.status().inPlace());
+        reconciler.setDesired(file);
+        awaitTrue(() -> reconciler.status().inPlace());
     }
 
-    private static void soon(Callable<Boolean> condition) {
+    private static void awaitTrue(Callable<Boolean> condition) {
         await().until(condition);
     }
 
@@ -132,9 +134,9 @@ class DrainTest {
         channel.waitForConfirmsOrDie(20_000);
     }
 
-    private List<GetResponse> taken(String queue, int count) {
+    private List<GetResponse> takeMessages(String queue, int count) {
         List<GetResponse> all = new ArrayList<>();
-        soon(() -> {
+        awaitTrue(() -> {
             GetResponse one = channel.basicGet(queue, true);
             if (one != null) {
                 all.add(one);

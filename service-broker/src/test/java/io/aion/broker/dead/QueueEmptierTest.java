@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a real RabbitMQ. 100 kanban wait for instance 1 of "slow", and one for instance 2. */
+/** Runs on a real RabbitMQ. 100 kanban wait for instance 1 of "slow", and one for instance 2. */
 @OnRabbitMq
 class QueueEmptierTest {
 
@@ -54,7 +54,7 @@ class QueueEmptierTest {
             reason -> reason,
             ServicesFile::empty,
             CLOCK);
-    private TopologyReconciler owner;
+    private TopologyReconciler reconciler;
     private Connection connection;
     private Channel channel;
 
@@ -63,13 +63,13 @@ class QueueEmptierTest {
 
     @BeforeEach
     void open() throws Exception {
-        owner = Owners.open(host, home);
+        reconciler = Owners.open(host, home);
         connection = host.connect();
         channel = connection.createChannel();
         channel.confirmSelect();
-        owner.setDesired(Files.file(Files.startup("slow", 2, Map.of())));
+        reconciler.setDesired(Files.file(Files.startup("slow", 2, Map.of())));
         await().until(() ->
-                owner.status().inPlace() && owner.queue("before.slow.002").isPresent());
+                reconciler.status().inPlace() && reconciler.queue("before.slow.002").isPresent());
         publish(1, IntStream.range(0, 100).mapToObj(i -> "k" + i).toList());
         publish(2, List.of("second"));
     }
@@ -77,13 +77,13 @@ class QueueEmptierTest {
     @AfterEach
     void close() {
         letters.close();
-        owner.close();
+        reconciler.close();
         connection.abort();
         host.close();
     }
 
     @Test
-    void setsAsideAlsoWhatARunningInstanceHadPrefetchedAndLeavesWhatCameLater() throws Exception {
+    void setAsideIncludesPrefetchedKanbanButNotLaterOnes() throws Exception {
         Channel instance = connection.createChannel();
         List<String> prefetched = read(instance);
         await().until(() -> prefetched.size() == 10);
@@ -110,7 +110,7 @@ class QueueEmptierTest {
     }
 
     @Test
-    void dropsWithoutARestartWhereNobodyReadsAndTellsTheLog() throws Exception {
+    void dropNeedsNoRestartWithoutAConsumerAndIsLogged() throws Exception {
         List<String> restarted = new CopyOnWriteArrayList<>();
         assertThat(empty(false, restarted::add)).isEqualTo(new EmptyingProgress(false, 101, ""));
         assertThat(restarted).isEmpty();
@@ -133,7 +133,7 @@ class QueueEmptierTest {
     }
 
     @Test
-    void saysSoIfTheReaderStays() throws Exception {
+    void reportsAConsumerThatStaysAfterTheRestart() throws Exception {
         List<String> prefetched = read(connection.createChannel());
         await().until(() -> prefetched.size() == 10);
         EmptyingProgress done = empty(false, service -> {});
@@ -142,12 +142,12 @@ class QueueEmptierTest {
     }
 
     private EmptyingProgress empty(boolean keep, QueueEmptier.Restarter restart) {
-        QueueEmptier emptier = new QueueEmptier(owner, owner.mover(), restart, CLOCK);
+        QueueEmptier emptier = new QueueEmptier(reconciler, reconciler.mover(), restart, CLOCK);
         assertThat(emptier.start("slow", keep)).isTrue();
         return await().until(() -> emptier.progress("slow").orElseThrow(), state -> !state.running());
     }
 
-    /** The ids of the first ten kanban of instance 1. None is acknowledged. */
+    /** Collects the ids of the first ten kanban of instance 1, without acknowledging them. */
     private static List<String> read(Channel reader) throws IOException {
         List<String> ids = new CopyOnWriteArrayList<>();
         reader.basicQos(10);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/explain.md}: its table is that of the program. */
+/** Compares the table in {@code docs/reference/explain.md} with {@link CauseCode}. */
 class CauseTableTest {
 
     @Test

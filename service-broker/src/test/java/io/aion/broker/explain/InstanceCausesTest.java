@@ -24,7 +24,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** From what the plan of instances really says of a number to its cause. */
+/** Derives causes from the statuses that the real instance planner produces. */
 class InstanceCausesTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -35,14 +35,14 @@ class InstanceCausesTest {
     private static final Backlog EMPTY = new Backlog.Known(0, 0, 0);
 
     @Test
-    void oneThatRunsHasNone() {
+    void runningInstanceHasNoCause() {
         assertThat(InstanceCauses.diagnose(
                         facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
                 .isEmpty();
     }
 
     @Test
-    void whatItWaitsFor() {
+    void explainsWhatAnIdleInstanceWaitsFor() {
         assertCause(facts(StartMode.ON_DEMAND, READY, EMPTY), CauseCode.WAITING_FOR_KANBAN, "no kanban is waiting");
         assertCause(
                 facts(StartMode.ALWAYS, READY, EMPTY),
@@ -58,7 +58,7 @@ class InstanceCausesTest {
     }
 
     @Test
-    void whatIsWrongWithItsQueueOrRabbitMq() {
+    void explainsAMissingQueueOrAnUnreachableRabbitMq() {
         InstanceFacts missing = facts(StartMode.ON_DEMAND, READY, new Backlog.Missing());
         assertCause(missing, CauseCode.QUEUE_MISSING, "its queue before.camera.001 does not exist yet");
         assertCause(missing, new RabbitFacts(true, "", true, List.of(), "", List.of()), CauseCode.QUEUE_TOO_NEW, QUEUE);
@@ -67,22 +67,22 @@ class InstanceCausesTest {
                 new RabbitFacts(true, "", false, List.of("queue before.camera.001: not of type quorum"), "", List.of()),
                 CauseCode.QUEUE_MISSING,
                 "RabbitMQ refused to create its queue before.camera.001: queue before.camera.001: not of type quorum");
-        RabbitFacts away = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
-        assertCause(missing, away, CauseCode.BROKER_UNREACHABLE, "connection refused");
+        RabbitFacts unreachable = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
+        assertCause(missing, unreachable, CauseCode.BROKER_UNREACHABLE, "connection refused");
         assertCause(
                 facts(StartMode.ON_DEMAND, READY, new Backlog.Unknown()),
-                away,
+                unreachable,
                 CauseCode.BROKER_UNREACHABLE,
                 "connection refused");
         assertCause(
                 facts(StartMode.ON_DEMAND, new Launchable.NotYet("the user is missing"), EMPTY),
-                away,
+                unreachable,
                 CauseCode.BROKER_UNREACHABLE,
                 "connection refused");
     }
 
     @Test
-    void aFullDiskIsTheCauseWhetherItRunsOrWaits() {
+    void fullDiskIsTheCauseForRunningAndWaitingInstances() {
         RabbitFacts full = new RabbitFacts(
                 true, "", false, List.of(), "RabbitMQ accepts no kanban: its disk has 1 MB free", List.of());
         assertCause(facts(StartMode.ON_DEMAND, READY, EMPTY), full, CauseCode.BROKER_FULL, "its disk has 1 MB free");
@@ -97,8 +97,8 @@ class InstanceCausesTest {
     }
 
     @Test
-    void aStoppedRabbitMqIsTheCauseAlsoWhileItRuns() {
-        RabbitFacts away = new RabbitFacts(
+    void stoppedRabbitMqIsTheCauseEvenForARunningInstance() {
+        RabbitFacts unreachable = new RabbitFacts(
                 false,
                 "connection refused",
                 false,
@@ -106,13 +106,13 @@ class InstanceCausesTest {
                 "RabbitMQ accepts no kanban: it is unreachable",
                 List.of());
         InstanceFacts runs = facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
-        assertCause(runs, away, CauseCode.BROKER_UNREACHABLE, "it is unreachable: connection refused");
+        assertCause(runs, unreachable, CauseCode.BROKER_UNREACHABLE, "it is unreachable: connection refused");
         RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertThat(InstanceCauses.diagnose(runs, onlyManagement, NOW)).isEmpty();
     }
 
     @Test
-    void howItsLastRunEnded() {
+    void explainsHowTheLastRunExited() {
         for (Object[] each : new Object[][] {
             {127, CauseCode.COMMAND_NOT_FOUND, "exited 127"},
             {126, CauseCode.COMMAND_NOT_EXECUTABLE, "exited 126"},
@@ -134,7 +134,7 @@ class InstanceCausesTest {
     }
 
     @Test
-    void whatWaitsAfterAFailureIsNotCalledRight() {
+    void instanceWaitingAfterAFailureIsNotReportedAsHealthy() {
         for (StartMode mode : List.of(StartMode.INTERVAL, StartMode.ON_DEMAND)) {
             assertThat(InstanceCauses.diagnose(facts(mode, READY, EMPTY, ended(5)), RABBIT, NOW))
                     .as("%s", mode)
@@ -146,7 +146,7 @@ class InstanceCausesTest {
     }
 
     @Test
-    void whatEndsAgainAndAgainIsACrashLoop() {
+    void repeatedExitsAreACrashLoop() {
         DesiredInstance wanted = wanted(StartMode.ALWAYS, READY, "");
         PlannerState memory = PlannerState.empty();
         List<InstanceStatus> statuses = List.of();
@@ -167,17 +167,17 @@ class InstanceCausesTest {
     }
 
     @Test
-    void whoAcknowledgedNothingIsToldSo() {
+    void reportsARunThatAcknowledgedNothing() {
         DesiredInstance wanted = wanted(StartMode.ON_DEMAND, READY, "");
         Run run = run(Optional.of(exit(OptionalInt.of(0), "")), false);
-        // As the plan says it of one on demand that exited well and left its kanban.
+        // The planner reports this for an on-demand instance that exited with 0 and left its kanban in the queue.
         InstanceFacts facts = facts(wanted, new Backlog.Known(1, 0, 0), List.of(run));
         Cause cause = ExitCauses.diagnose(facts.status(), "camera-001: exited 0", 1, false);
         assertThat(cause.code()).isEqualTo(CauseCode.NOTHING_ACKNOWLEDGED);
     }
 
     @Test
-    void whatCanNotBeStartedHere() {
+    void explainsWhyAnInstanceCannotStartOnThisDevice() {
         assertCause(
                 facts(
                         StartMode.ON_DEMAND,
@@ -196,7 +196,7 @@ class InstanceCausesTest {
     }
 
     @Test
-    void whatIsOnItsWayOut() {
+    void explainsAStoppingOrDrainingInstance() {
         assertCause(
                 facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), true)), CauseCode.ENDING, "is stopping");
         InstancePlan.PlanOutcome removed = InstancePlan.plan(
@@ -216,14 +216,14 @@ class InstanceCausesTest {
         assertCause(facts, CauseCode.DRAINING, "is no longer in services.yml; 3 kanban are still in its queue");
     }
 
-    private static void assertCause(InstanceFacts facts, CauseCode code, String what) {
-        assertCause(facts, RABBIT, code, what);
+    private static void assertCause(InstanceFacts facts, CauseCode code, String expectedText) {
+        assertCause(facts, RABBIT, code, expectedText);
     }
 
-    private static void assertCause(InstanceFacts facts, RabbitFacts rabbit, CauseCode code, String what) {
+    private static void assertCause(InstanceFacts facts, RabbitFacts rabbit, CauseCode code, String expectedText) {
         List<Cause> causes = InstanceCauses.diagnose(facts, rabbit, NOW);
         assertThat(causes).extracting(Cause::code).containsExactly(code);
-        assertThat(causes.getFirst().problem()).startsWith("camera-001: ").contains(what);
+        assertThat(causes.getFirst().problem()).startsWith("camera-001: ").contains(expectedText);
         assertThat(causes.getFirst().advice()).isNotBlank();
     }
 

@@ -1,11 +1,11 @@
 package io.aion.broker.instances;
 
-/** Queues as RabbitMQ tells of them. */
+/** Creates queue backlogs as RabbitMQ reports them. */
 final class Backlogs {
 
     private Backlogs() {}
 
-    /** One of which nothing is in anybody's hands. */
+    /** Returns a backlog without unacknowledged kanban. */
     static Backlog backlog(int ready, int consumers) {
         return new Backlog.Known(ready, consumers, 0);
     }

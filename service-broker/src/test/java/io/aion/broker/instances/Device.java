@@ -21,16 +21,19 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 
-/** A device with queues and processes, simulated: what a plan is tried on. Replays from its random source. */
+/**
+ * Simulates a device with queues and processes, on which tests execute plans. The same random seed replays the same
+ * run. A {@code Card} is a kanban, and a "killer" is a kanban that crashes its handler.
+ */
 final class Device {
 
     /** How the program of a service behaves. */
     enum Habit {
-        /** Handles what waits; ends by itself where it is on demand. */
+        /** Handles all waiting kanban, and then exits if it runs on demand. */
         GOOD,
-        /** Ends without having done anything. */
+        /** Exits without acknowledging anything. */
         BROKEN,
-        /** Handles a kanban or two and ends, whatever waits. */
+        /** Handles a kanban or two and exits, even if more are waiting. */
         SHORT
     }
 
@@ -105,7 +108,7 @@ final class Device {
         return cards;
     }
 
-    /** Of the queue in which most wait one behind the other. */
+    /** Returns the highest number of killers in any one queue. */
     long mostKillersOfAQueue() {
         return queues.values().stream()
                 .mapToLong(queue -> queue.stream().filter(card -> card.killer).count())
@@ -113,7 +116,7 @@ final class Device {
                 .orElse(0);
     }
 
-    /** Every card that is somewhere, once for each place. */
+    /** Returns every kanban, once for each place that holds it. */
     List<Card> everywhere() {
         List<Card> all = new ArrayList<>(acknowledged);
         all.addAll(parked);
@@ -180,7 +183,7 @@ final class Device {
                         Optional.empty())));
     }
 
-    /** Some of those that are kept run as they do on Kubernetes. */
+    /** Lets some always-on instances behave like pods on Kubernetes. */
     private static Run.Kind kind(Action.Start start, DesiredInstance definition) {
         boolean kept = definition.mode() == StartMode.ALWAYS && start.id().copy() == 1;
         return kept && start.id().service().hashCode() % 2 == 0 ? Run.Kind.KEPT_POD : Run.Kind.PROCESS;
@@ -237,7 +240,7 @@ final class Device {
         return new HeadInspection.Found(question.runId(), head);
     }
 
-    /** Time passes and the processes live through it. */
+    /** Advances the time, and lets each running process take one step. */
     void pass(Duration time) {
         now = now.plus(time);
         processes.values().stream().filter(process -> process.run.isAlive()).forEach(this::live);

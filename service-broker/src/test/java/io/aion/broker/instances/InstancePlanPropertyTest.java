@@ -19,30 +19,30 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random devices, files, kanban and failures. */
+/** Checks the planner's invariants on simulated devices with random definitions, kanban and failures. */
 @Tag("more")
 class InstancePlanPropertyTest {
 
     private static final int STEPS = 250;
-    /** So many turns without an action, and with none planned: a device at rest. */
-    private static final int STILL = 10;
+    /** A device has settled after this many turns without a performed or scheduled action. */
+    private static final int QUIET_TURNS = 10;
 
     private static final InstanceLimits LIMITS = InstanceLimits.DEFAULT;
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
 
     @Test
-    void holdsInRandomWorlds() {
+    void invariantsHoldInRandomSimulations() {
         AtomicLong starts = new AtomicLong();
         AtomicLong parked = new AtomicLong();
         AtomicLong acknowledged = new AtomicLong();
         int worlds = Seeds.forEach(40, random -> {
-            Device device = world(random);
+            Device device = simulate(random);
             starts.addAndGet(device.starts);
             parked.addAndGet(device.parked.size());
             acknowledged.addAndGet(device.acknowledged.size());
         });
         System.out.printf("starts %s, acknowledged %s, given up %s%n", starts, acknowledged, parked);
-        // Worlds in which nothing happens prove nothing.
+        // A simulation in which nothing happens proves nothing.
         if (worlds > 1) {
             assertThat(starts).hasValueGreaterThan(worlds);
             assertThat(parked).hasPositiveValue();
@@ -76,7 +76,7 @@ class InstancePlanPropertyTest {
         ObservedInstances observed = device.observe(Map.of());
         long limit = Duration.ofMillis(200).toNanos();
         long best = Long.MAX_VALUE;
-        // Again where it took too long: what else the machine does is not what is measured here.
+        // Retries a slow attempt, so that other load on the machine does not count.
         for (int i = 0; i < 50 && best >= limit; i++) {
             long start = System.nanoTime();
             assertThat(InstancePlan.plan(wanted, Map.of(), observed, loop.memory, LIMITS, device.now)
@@ -88,7 +88,7 @@ class InstancePlanPropertyTest {
         assertThat(best).isLessThan(limit);
     }
 
-    private static Device world(Random random) {
+    private static Device simulate(Random random) {
         Device device = new Device(random, LIMITS);
         Loop loop = new Loop(device);
         try {
@@ -97,10 +97,10 @@ class InstancePlanPropertyTest {
                 disturb(device, random);
                 loop.turn(Duration.ofMillis(100 + random.nextInt(2_000)));
                 if (random.nextInt(60) == 0) {
-                    loop.forget();
+                    loop.restartBroker();
                 }
             }
-            comesToRest(device, loop);
+            assertSettles(device, loop);
         } catch (AssertionError | RuntimeException e) {
             int size = device.history.size();
             throw new AssertionError(
@@ -129,7 +129,7 @@ class InstancePlanPropertyTest {
         }
     }
 
-    /** Another definition of a service, or none. */
+    /** Redefines or removes a service at random. */
     private static void change(Device device, Random random, String name) {
         device.wanted.keySet().removeIf(key -> key.service().equals(name));
         if (random.nextInt(5) == 0) {
@@ -163,21 +163,22 @@ class InstancePlanPropertyTest {
                 device.now + " " + name + " is now " + device.wanted.get(new InstanceNumber(name, 1)) + " x " + scale);
     }
 
-    private static void comesToRest(Device device, Loop loop) {
+    private static void assertSettles(Device device, Loop loop) {
         device.rabbit = true;
         NAMES.forEach(name -> device.habits.put(name, Habit.GOOD));
-        // Each killer that waits is given up after so many runs with the longest pause before each; a run may hold one.
+        // Each waiting killer is dead-lettered after the maximum number of attempts, each after the longest backoff. A
+        // running process may hold one more.
         long killers = 1 + device.mostKillersOfAQueue();
         Duration rest = LIMITS.maxBackoff().plusSeconds(30).multipliedBy(LIMITS.maxAttempts() * (killers + 1));
         Instant end = device.now.plus(rest);
-        boolean neverStill = device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
-        for (int still = 0; still < STILL && device.now.isBefore(end); ) {
+        boolean hasScheduledStarts = device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
+        for (int quietTurns = 0; quietTurns < QUIET_TURNS && device.now.isBefore(end); ) {
             int actions = device.history.size();
             loop.turn(Duration.ofSeconds(10));
-            boolean calm = neverStill
-                    ? asWanted(device)
+            boolean calm = hasScheduledStarts
+                    ? isInDesiredState(device)
                     : device.history.size() == actions && loop.last.wakeUpAt().isEmpty();
-            still = calm ? still + 1 : 0;
+            quietTurns = calm ? quietTurns + 1 : 0;
         }
         for (DesiredInstance wanted : device.wanted.values()) {
             boolean runs = device.live(wanted.key()) > 0;
@@ -203,8 +204,8 @@ class InstancePlanPropertyTest {
         }
     }
 
-    /** What {@link #comesToRest} asks for at its end, also where something starts again and again by the clock. */
-    private static boolean asWanted(Device device) {
+    /** Tests the final conditions of {@link #assertSettles}, for devices whose scheduled starts never end. */
+    private static boolean isInDesiredState(Device device) {
         return device.wanted.values().stream()
                         .filter(wanted -> wanted.launch() instanceof Launchable.Ready)
                         .allMatch(wanted -> wanted.mode() == StartMode.INTERVAL
@@ -220,7 +221,7 @@ class InstancePlanPropertyTest {
                         .allMatch(run -> device.wanted.containsKey(run.id().withoutCopy()));
     }
 
-    /** See, plan, carry out, and hold each plan against what must never happen. */
+    /** Observes, plans and executes, and checks each plan against the invariants. */
     private static final class Loop {
         private final Device device;
         private PlannerState memory = PlannerState.empty();
@@ -231,8 +232,8 @@ class InstancePlanPropertyTest {
             this.device = device;
         }
 
-        /** The broker was killed and is there again. */
-        void forget() {
+        /** Simulates a kill and restart of the broker, which loses the planner's state. */
+        void restartBroker() {
             device.history.add(device.now + " the broker starts anew");
             memory = PlannerState.empty();
         }
@@ -242,11 +243,11 @@ class InstancePlanPropertyTest {
             do {
                 Instant next = last.wakeUpAt().filter(at -> at.isBefore(until)).orElse(until);
                 device.pass(Duration.between(device.now, next.isAfter(device.now) ? next : device.now));
-                follow();
+                reconcile();
             } while (device.now.isBefore(until));
         }
 
-        private void follow() {
+        private void reconcile() {
             Map<InstanceNumber, HeadInspection> examined = Map.of();
             for (int round = 0; round < 20; round++) {
                 ObservedInstances observed = device.observe(examined);
@@ -258,7 +259,7 @@ class InstancePlanPropertyTest {
                 memory = last.plannerState();
                 check(observed, last);
                 examined = device.carryOut(last.actions());
-                limits();
+                assertLimits();
                 if (last.actions().isEmpty()) {
                     return;
                 }
@@ -269,24 +270,24 @@ class InstancePlanPropertyTest {
         private void check(ObservedInstances observed, InstancePlan.PlanOutcome outcome) {
             for (Action action : outcome.actions()) {
                 if (action instanceof Action.Stop stop) {
-                    stoppedForAReason(observed, stop);
+                    assertStopIsJustified(observed, stop);
                 }
             }
-            Set<InstanceNumber> told = new HashSet<>();
+            Set<InstanceNumber> reported = new HashSet<>();
             for (InstanceStatus status : outcome.statuses()) {
-                told.add(status.id().withoutCopy());
+                reported.add(status.id().withoutCopy());
                 if (!status.state().apiName().equals("running")) {
                     assertThat(status.state().reason(device.now))
                             .as("reason of %s", status)
                             .isNotBlank();
                 }
             }
-            assertThat(told).containsAll(device.wanted.keySet());
+            assertThat(reported).containsAll(device.wanted.keySet());
             outcome.wakeUpAt().ifPresent(at -> assertThat(at).isAfter(device.now));
         }
 
-        /** Nothing is stopped that the change did not touch. */
-        private void stoppedForAReason(ObservedInstances observed, Action.Stop stop) {
+        /** Checks that only instances affected by a change are stopped. */
+        private void assertStopIsJustified(ObservedInstances observed, Action.Stop stop) {
             DesiredInstance wanted = device.wanted.get(stop.id().withoutCopy());
             Run run = observed.runs().stream()
                     .filter(seen -> seen.id().equals(stop.id()))
@@ -308,7 +309,7 @@ class InstancePlanPropertyTest {
                     .isTrue();
         }
 
-        private void limits() {
+        private void assertLimits() {
             for (DesiredInstance wanted : device.wanted.values()) {
                 long running = device.runs().stream()
                         .filter(run -> run.isAlive() && run.id().withoutCopy().equals(wanted.key()))

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Each other rule of the life of an instance, one at a time; those of one on demand are in {@link OnDemandPlanTest}. */
+/** Tests the lifecycle rules of an instance one at a time. {@link OnDemandPlanTest} covers on-demand instances. */
 class InstancePlanTest extends PlannedInstance {
 
     @Test
-    void alwaysIsStartedByTheFirstKanbanAndThenKept() {
+    void alwaysOnInstanceStartsWithTheFirstKanbanAndIsThenRestarted() {
         wanted = wanted(StartMode.ALWAYS, false, 1);
         assertThat(plan().actions()).isEmpty();
         assertThat(reason()).contains("the first one starts the instance, which then keeps running");
@@ -30,7 +30,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void alwaysSaysHowOftenItFailedAndForgetsItWhenItIsStable() {
+    void alwaysOnInstanceCountsFailuresAndResetsThemOnceStable() {
         wanted = new DesiredInstance(
                 KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
         for (int pause : new int[] {1, 2, 4}) {
@@ -57,7 +57,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aCrashLoopWithAnEmptyQueuePausesLongerEachTimeAndAKanbanEndsThePause() {
+    void crashLoopBackoffGrowsWhileTheQueueIsEmptyAndAKanbanShortensIt() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int pause : new int[] {1, 2, 4, 8, 16}) {
             assertThat(plan().actions()).hasSize(1);
@@ -79,7 +79,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aKanbanThatIsNotAcknowledgedWaitsForTheWholePause() {
+    void unacknowledgedKanbanDoesNotShortenTheBackoff() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int failure = 1; failure <= 4; failure++) {
             plan();
@@ -97,13 +97,13 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void alwaysBlamesAKanbanOnlyIfItWasGivenIt() {
+    void alwaysOnInstanceSuspectsAKanbanOnlyIfItWasDelivered() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int failure = 1; failure <= 8; failure++) {
             backlog = backlog(2, 0);
             Action.InspectHead question = (Action.InspectHead) runOnce(1);
             assertThat(question.suspectId()).isEmpty();
-            // Each look is one more delivery; nobody else was given it.
+            // Each inspection counts as a delivery. No program received the kanban.
             ask(new Head("k1", failure - 1));
             now = now.plus(Duration.ofMinutes(5));
         }
@@ -120,7 +120,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void whereDeliveriesAreNotCountedOnlyRunsThatReadTheQueueBlameAKanban() {
+    void withoutDeliveryCountsOnlyRunsThatConsumedMakeAKanbanSuspect() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         backlog = backlog(2, 0);
         for (int failure = 1; failure <= 8; failure++) {
@@ -142,7 +142,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aKeptPodGoesOverToAChangedDefinition() {
+    void alwaysOnPodIsUpdatedInPlaceWhenItsDefinitionChanges() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
@@ -169,7 +169,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aChangedDefinitionIsStartedAnewAndNothingElse() {
+    void changedDefinitionRestartsTheInstanceWithoutCountingAFailure() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
@@ -214,7 +214,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aScheduledStartFollowsWhenTheRoutesAreThere() {
+    void scheduledStartHappensOnceTheRoutesExist() {
         Optional<Duration> hourly = Optional.of(Duration.ofHours(1));
         wanted = new DesiredInstance(
                 KEY, StartMode.INTERVAL, true, 1, 1, hourly, "", Launchable.NotYet.NO_ROUTES, false);
@@ -226,7 +226,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void intervalSkipsAndCountsWhileItRuns() {
+    void intervalSkipsAndCountsStartsWhileTheInstanceRuns() {
         wanted = new DesiredInstance(
                 KEY,
                 StartMode.INTERVAL,
@@ -255,7 +255,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aRemovedOneStaysUntilItsQueueHasBeenEmptyForAWhile() {
+    void removedInstanceRunsUntilItsQueueHasBeenEmptyForAWhile() {
         backlog = backlog(3, 0);
         plan();
         live(ID, 3);
@@ -285,7 +285,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aRemovedOneIsNotEndedWithAKanbanInHand() {
+    void removedInstanceIsNotStoppedWhileHandlingAKanban() {
         backlog = backlog(1, 0);
         plan();
         live(ID, 1);
@@ -305,7 +305,7 @@ class InstancePlanTest extends PlannedInstance {
 
     /** RabbitMQ answers "no kanban, no consumer" also for a queue that does not respond. */
     @Test
-    void aRemovedOneIsNotEndedOnOneSignOfAnEmptyQueue() {
+    void removedInstanceIsNotStoppedWhileItsUnacknowledgedCountIsUnknown() {
         backlog = backlog(1, 0);
         plan();
         live(ID, 1);
@@ -323,7 +323,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void oneWithoutCommandDoesNotHoldUpTheOthers() {
+    void instanceWithoutACommandDoesNotBlockOthers() {
         DesiredInstance other = new DesiredInstance(
                 new InstanceNumber("other", 1),
                 StartMode.ALWAYS,
@@ -374,13 +374,13 @@ class InstancePlanTest extends PlannedInstance {
         backlog = new Backlog.Missing();
         assertThat(plan().actions()).isEmpty();
         assertThat(reason()).isEqualTo("its queue before.alert.001 does not exist yet");
-        // A broker that can't be asked is no reason not to start: clients wait for it themselves.
+        // An unreachable RabbitMQ does not prevent the start, because clients wait for it themselves.
         backlog = new Backlog.Unknown();
         assertThat(plan().actions()).hasSize(1);
     }
 
     @Test
-    void aReadyMadeStartsAgainWithoutALookAtItsQueue() {
+    void connectorRestartsWithoutAnInspectionOfItsQueue() {
         wanted = new DesiredInstance(
                 KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), wanted.launch(), true);
         failFirst(500, 600, 137);

@@ -12,18 +12,18 @@ class KeptCopiesTest extends PlannedInstance {
 
     private static final InstanceId SECOND = new InstanceId("alert", 1, 2);
     private static final InstanceId THIRD = new InstanceId("alert", 1, 3);
-    private static final OptionalInt NONE_WAIT = OptionalInt.of(0);
+    private static final OptionalInt EMPTY_QUEUE = OptionalInt.of(0);
 
-    private void keep(boolean atStart, int least, int most) {
+    private void keep(boolean atStart, int minInstances, int maxInstances) {
         wanted = new DesiredInstance(
-                KEY, StartMode.ALWAYS, atStart, least, most, Optional.empty(), wanted.queue(), wanted.launch(), false);
+                KEY, StartMode.ALWAYS, atStart, minInstances, maxInstances, Optional.empty(), wanted.queue(), wanted.launch(), false);
     }
 
     @Test
-    void allStartWithoutAKanbanAndNoMoreWhenKanbanWait() {
+    void allCopiesStartWithoutAKanbanAndABacklogAddsNone() {
         keep(true, 3, 3);
         assertThat(plan().actions())
-                .containsExactly(start(ID, NONE_WAIT), start(SECOND, NONE_WAIT), start(THIRD, NONE_WAIT));
+                .containsExactly(start(ID, EMPTY_QUEUE), start(SECOND, EMPTY_QUEUE), start(THIRD, EMPTY_QUEUE));
         live(ID, 0);
         live(SECOND, 0);
         live(THIRD, 0);
@@ -39,17 +39,17 @@ class KeptCopiesTest extends PlannedInstance {
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(1)));
         live(ID, 1);
         backlog = backlog(0, 1);
-        assertThat(plan().actions()).containsExactly(start(SECOND, NONE_WAIT));
+        assertThat(plan().actions()).containsExactly(start(SECOND, EMPTY_QUEUE));
     }
 
     @Test
-    void aCopyThatKeepsFailingPausesLongerEachTimeWhileTheOtherRunsWell() {
+    void failingCopyBacksOffLongerEachTimeWhileTheOtherKeepsRunning() {
         keep(true, 2, 2);
         live(ID, 0);
         backlog = backlog(0, 1);
         now = now.plusSeconds(600);
         for (int pause : new int[] {1, 2, 4}) {
-            assertThat(plan().actions()).containsExactly(start(SECOND, NONE_WAIT));
+            assertThat(plan().actions()).containsExactly(start(SECOND, EMPTY_QUEUE));
             live(SECOND, 0);
             plan();
             runs.set(1, ended(runs.get(1), 1));

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Each rule of an instance on demand, one at a time. */
+/** Tests the rules for on-demand instances one at a time. */
 class OnDemandPlanTest extends PlannedInstance {
 
     @Test
@@ -24,7 +24,7 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void onDemandIsNotStartedWhileNobodyKnowsWhetherAKanbanWaits() {
+    void onDemandIsNotStartedWhileTheBacklogIsUnknown() {
         backlog = new Backlog.Unknown();
         assertThat(plan().actions()).isEmpty();
         assertThat(reason()).contains("could not read the length of its queue");
@@ -51,20 +51,20 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aKanbanThatNoProgramSawIsNotGivenUp() {
+    void kanbanThatNoProgramReceivedIsNotDeadLettered() {
         backlog = backlog(1, 0);
         for (int failure = 1; failure <= 12; failure++) {
-            Action.InspectHead question = (Action.InspectHead) runOnce(126 + failure % 3);
-            assertThat(question.suspectId()).isEmpty();
-            ask(new Head("k1", failure - 1)); // each look is one more delivery
+            Action.InspectHead inspection = (Action.InspectHead) runOnce(126 + failure % 3);
+            assertThat(inspection.suspectId()).isEmpty();
+            ask(new Head("k1", failure - 1)); // Each inspection counts as a delivery.
             now = now.plus(Duration.ofMinutes(5));
         }
-        // Nor is it for the fifth failure of a program that is gone by then.
+        // The kanban also stays if the fifth failure is a missing program.
         long deliveries = 12;
         for (int failure = 1; failure <= 5; failure++) {
-            Action.InspectHead question = (Action.InspectHead) runOnce(failure == 5 ? 127 : 1);
+            Action.InspectHead inspection = (Action.InspectHead) runOnce(failure == 5 ? 127 : 1);
             deliveries += failure == 5 ? 0 : 1;
-            assertThat(question.suspectId().isPresent() && question.deliveryThreshold() < deliveries)
+            assertThat(inspection.suspectId().isPresent() && inspection.deliveryThreshold() < deliveries)
                     .isFalse();
             ask(new Head("k1", deliveries++));
             now = now.plus(Duration.ofMinutes(5));
@@ -72,7 +72,7 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void anotherFirstKanbanThanAfterTheRunBeforeIsNoFailure() {
+    void runIsNotAFailureIfTheHeadOfTheQueueChanged() {
         failFirst(1, 1, 0);
         ask(new Head("k1", 0));
         now = now.plusSeconds(1);
@@ -82,7 +82,7 @@ class OnDemandPlanTest extends PlannedInstance {
         end(1, 1, 0);
         ask(new Head("k2", 0));
         assertThat(outcome.actions()).containsExactly(start(ID, OptionalInt.of(1)));
-        // What is known of the first kanban stays known: the next run of this kind is judged right as well.
+        // The planner remembers the new head, so it detects that the next run made no progress.
         live(ID, 1);
         plan();
         end(1, 1, 0);
@@ -91,7 +91,7 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aRunThatReadTheQueueAndLeftANeverDeliveredKanbanHasWorked() {
+    void runThatConsumedAndLeftAnUndeliveredKanbanCountsAsSuccessful() {
         backlog = backlog(1, 0);
         plan();
         live(ID, 1);
@@ -103,35 +103,35 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void nothingIsJudgedBeforeTheConnectionIsGone() {
+    void runIsNotEvaluatedUntilItsConsumerHasDisconnected() {
         backlog = backlog(2, 0);
         plan();
         live(ID, 2);
         plan();
         runs.set(0, ended(runs.getFirst(), 1));
-        // What the run held is not back yet: the queue looks shorter than it is.
+        // The run's unacknowledged kanban is not requeued yet, so the queue looks shorter than it is.
         backlog = backlog(1, 1);
         assertThat(plan().actions()).isEmpty();
         assertThat(outcome.evaluating()).containsExactly(KEY);
         backlog = backlog(2, 0);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.InspectHead.class);
-        // A consumer that stays is somebody else's: it is not waited for longer than the limit.
+        // A consumer that remains belongs to another program. The planner waits only until the timeout.
         backlog = backlog(1, 1);
         now = now.plus(InstanceLimits.DEFAULT.disconnectTimeout());
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(1)));
     }
 
     @Test
-    void afterFiveRunsTheFirstKanbanIsGivenUpAndThePauseStays() {
+    void afterFiveFailedRunsTheHeadIsDeadLetteredAndTheBackoffContinues() {
         for (int failure = 1; failure <= 5; failure++) {
             backlog = backlog(2, 0);
-            Action.InspectHead question = (Action.InspectHead) runOnce(failure);
-            assertThat(question.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
+            Action.InspectHead inspection = (Action.InspectHead) runOnce(failure);
+            assertThat(inspection.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
             if (failure < 5) {
                 ask(new Head("k1", failure));
                 now = now.plus(Duration.ofSeconds(1L << (failure - 1)));
             } else {
-                assertThat(question.reason())
+                assertThat(inspection.reason())
                         .isEqualTo("5 runs of alert-001 ended without acknowledging this kanban; the last run exited 5;"
                                 + " last lines: cannot open /dev/x");
             }
@@ -141,12 +141,12 @@ class OnDemandPlanTest extends PlannedInstance {
         plan();
         assertThat(reason()).contains("5 times in 15 s, next try in 16 s");
         now = now.plusSeconds(16);
-        Action.InspectHead question = (Action.InspectHead) runOnce(7);
-        assertThat(question.suspectId()).as("the next one has all its attempts").isEmpty();
+        Action.InspectHead inspection = (Action.InspectHead) runOnce(7);
+        assertThat(inspection.suspectId()).as("the next one has all its attempts").isEmpty();
     }
 
     @Test
-    void anAnswerAboutAnotherRunIsIgnored() {
+    void inspectionResultForAnotherRunIsIgnored() {
         failFirst(1, 1, 1);
         examined.put(KEY, new HeadInspection.Found("another", new Head("k1", 0)));
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.InspectHead.class);
@@ -167,7 +167,7 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aCopyThatFailsIsNotStartedAgainAtOnceThoughTheOthersWork() {
+    void failedCopyBacksOffEvenIfTheOtherCopiesWork() {
         wanted = wanted(StartMode.ON_DEMAND, false, 2);
         backlog = backlog(9, 0);
         plan();

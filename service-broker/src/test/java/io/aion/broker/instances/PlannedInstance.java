@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** One instance under {@link InstancePlan}, step by step: what runs, what waits, what time it is, and what the plan says then. */
+/**
+ * Base class for tests that drive one instance through {@link InstancePlan} step by step. A test sets the runs, the
+ * backlog and the time, calls {@code plan()}, and checks the outcome.
+ */
 abstract class PlannedInstance {
 
     static final InstanceNumber KEY = new InstanceNumber("alert", 1);
@@ -36,7 +39,7 @@ abstract class PlannedInstance {
                 KEY, mode, atStart, 1, copies, Optional.empty(), "before.alert.001", new Launchable.Ready("v1"), false);
     }
 
-    /** A first run with that many waiting before and after it, and its exit code. */
+    /** Simulates a first run, with the given backlog before and after it and the given exit code. */
     void failFirst(int before, int after, int code) {
         backlog = backlog(before, 0);
         plan();
@@ -45,7 +48,7 @@ abstract class PlannedInstance {
         end(before, after, code);
     }
 
-    /** Starts, ends at once with nothing done; the question that follows. */
+    /** Simulates a run that exits at once without handling a kanban, and returns the planner's next action. */
     Action runOnce(int code) {
         assertThat(plan().actions()).hasSize(1);
         live(ID, backlog.readyCount());
@@ -108,7 +111,7 @@ abstract class PlannedInstance {
                 Optional.of(new Exit(OptionalInt.of(code), now, false, "cannot open /dev/x")));
     }
 
-    static Run keptPod(Run run, Optional<String> coming) {
+    static Run keptPod(Run run, Optional<String> startingReason) {
         return new Run(
                 run.id(),
                 run.runId(),
@@ -118,7 +121,7 @@ abstract class PlannedInstance {
                 run.startedAt(),
                 Run.Kind.KEPT_POD,
                 OptionalLong.empty(),
-                coming,
+                startingReason,
                 "",
                 false,
                 Optional.empty());

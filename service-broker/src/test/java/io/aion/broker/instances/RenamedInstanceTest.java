@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** The instance of a microservice that has another name now. */
+/** Tests the old instance of a renamed microservice. */
 class RenamedInstanceTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -40,7 +40,7 @@ class RenamedInstanceTest {
             false);
 
     @Test
-    void endsAtOnceSoThatItsKanbanCanGoOn() {
+    void stopsAtOnceSoThatItsKanbanCanBeMoved() {
         InstancePlan.PlanOutcome outcome = plan(Map.of("old", "new"), backlog(0, 0));
         assertThat(outcome.actions()).containsExactly(new Action.Stop(RUN.id(), RUN.runId(), "its name is now new"));
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** One that runs once when AION starts. */
+/** Tests instances that run once when AION starts. */
 class StartupPlanTest extends PlannedInstance {
 
     @Test
@@ -39,7 +39,7 @@ class StartupPlanTest extends PlannedInstance {
     }
 
     @Test
-    void startupRunsAgainWhenItsChangeIsTakenBackBeforeItHasEnded() {
+    void startupRunsAgainIfAChangeIsRevertedWhileItIsStopping() {
         wanted = startup("v1");
         plan();
         live(ID, 0);
@@ -54,7 +54,7 @@ class StartupPlanTest extends PlannedInstance {
     }
 
     @Test
-    void startupRunsAgainWhenItsRemovalIsTakenBackBeforeItHasEnded() {
+    void startupRunsAgainIfItsRemovalIsRevertedWhileItIsStopping() {
         wanted = startup("v1");
         plan();
         live(ID, 0);
@@ -71,7 +71,7 @@ class StartupPlanTest extends PlannedInstance {
                 KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready(fingerprint), false);
     }
 
-    /** It has ended because AION asked it to. */
+    /** Marks the run as exited at AION's request. */
     private void stopped() {
         Exit exit = new Exit(OptionalInt.of(143), now, true, "");
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.of(exit)));

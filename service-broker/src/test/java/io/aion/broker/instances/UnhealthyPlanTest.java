@@ -18,12 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Instances that run and are not well, and what ends a pause. */
+/** Tests instances that crash repeatedly or are stuck, and the events that end a backoff. */
 class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 90, 600})
-    void aCrashLoopShowsWhileItRunsHoweverLongEachRunTakes(int seconds) {
+    void crashLoopIsReportedWhileRunningHoweverLongEachRunTakes(int seconds) {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(4, seconds);
         runAgain();
@@ -39,7 +39,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void itIsACrashLoopAlsoIfEachRunHandlesKanban() {
+    void crashLoopIsDetectedEvenIfEachRunHandlesKanban() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int run = 0; run < 3; run++) {
             backlog = backlog(9, 0);
@@ -54,7 +54,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void oneFailureAndFailuresHoursApartAreNoLoop() {
+    void failuresHoursApartAreNotACrashLoop() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(3, 7_200);
         runAgain();
@@ -74,7 +74,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aChangedDefinitionEndsThePause() {
+    void changedDefinitionEndsTheBackoff() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(8, 1);
         assertThat(plan().actions()).isEmpty();
@@ -89,7 +89,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
-    void thePauseEndsAndBeginsAgainWithTheShortest(Intervention what) {
+    void interventionEndsTheBackoffAndResetsItsLength(Intervention what) {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(8, 1);
 
@@ -102,7 +102,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
-    void oneThatFailedAtStartupIsTriedAgainOnce(Intervention what) {
+    void interventionRetriesAFailedStartupInstanceOnce(Intervention what) {
         wanted = new DesiredInstance(
                 KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
         crash(1, 1);
@@ -116,7 +116,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aRestartEndsAJobAndRunsItBeforeItIsDue() {
+    void restartStopsAJobAndRunsItBeforeItIsDue() {
         wanted = job();
         plan();
         runAgain();
@@ -138,7 +138,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void oneThatIsStuckSaysWhatItHoldsOnceItHasHadItsTime() {
+    void stuckInstanceReportsItsKanbanAfterTheTimeout() {
         hang();
         pass(59);
         assertThat(reason()).as("they waited before it ran").isEmpty();
@@ -155,7 +155,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void oneWhoseCounterpartIsAwaySaysWhyAndMayStillDrain() {
+    void instanceWithAnUnreachableRemoteSystemReportsItAndKeepsDraining() {
         hang();
         stuck.put(KEY, new InstanceStall(now, Duration.ofSeconds(10), 2, 1, "k1", "f1", "the PLC can't be reached"));
         pass(180);
@@ -166,7 +166,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void removingOneThatIsStuckEndsIt() {
+    void removingAStuckInstanceStopsIt() {
         hang();
         assertThat(plan(List.of()).actions()).isEmpty();
 
@@ -175,7 +175,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void drainEndsOnlyWhatTheFileNoLongerHas() {
+    void drainStopsOnlyInstancesThatWereRemovedFromTheFile() {
         hang();
         interventions.put(KEY, Intervention.DRAIN);
         assertThat(plan().actions()).isEmpty();

@@ -39,7 +39,7 @@ class BridgesTest {
     }
 
     @Test
-    void whatATracedInstanceWritesIsGivenTheNameOfABridgeInTheSameVirtualHost() {
+    void outputQueuesOfATracedInstanceAreReplacedByBridgesInTheSameVirtualHost() {
         assertThat(bridges("a", 2).envOverrides())
                 .isEqualTo(Map.of("QUEUE_TO", "to.a.002.my%2Equeue", "QUEUE_TO_LOG", "to.a.002.log-2"));
         assertThat(bridges("a", 2).routes())
@@ -53,7 +53,7 @@ class BridgesTest {
     }
 
     @Test
-    void aNameThatHasNoRoomInABridgesNameIsWrittenAsItIsAndNamed() {
+    void queueNameTooLongForABridgeIsUsedDirectlyAndReported() {
         String target = "q".repeat(246);
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
@@ -64,12 +64,12 @@ class BridgesTest {
         assertThat(topology.bridges()).isEmpty();
         assertThat(topology.skippedQueues())
                 .singleElement()
-                .satisfies(unmade -> assertThat(unmade.reason()).contains("exceed 255 bytes"));
+                .satisfies(skipped -> assertThat(skipped.reason()).contains("exceed 255 bytes"));
         assertThat(topology.queues()).containsKey(new QueueId("v", target));
     }
 
     @Test
-    void somebodysExchangeQueueOrPolicyIsLeftAloneAndNamed() {
+    void foreignExchangeQueueOrPolicyIsLeftUnchangedAndReported() {
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
                   a:
@@ -77,22 +77,22 @@ class BridgesTest {
                     env: {RABBITMQ_URL: 'amqp://u:p@rabbitmq/v', QUEUE_TO: q}
                 """);
         QueueId bridge = new QueueId("v", "to.a.001.q");
-        for (String is : new String[] {"exchange", "policy", "type", "read", "copies"}) {
+        for (String conflict : new String[] {"exchange", "policy", "type", "read", "copies"}) {
             ObservedNamedTopology.QueueInfo seen = new ObservedNamedTopology.QueueInfo(
-                    !is.equals("type"),
-                    is.equals("policy") ? "all" : "",
+                    !conflict.equals("type"),
+                    conflict.equals("policy") ? "all" : "",
                     Optional.of(0L),
-                    is.equals("read") ? 1 : 0,
+                    conflict.equals("read") ? 1 : 0,
                     Optional.empty(),
                     Optional.empty());
             ObservedNamedTopology.ObservedHost host = new ObservedNamedTopology.ObservedHost(
                     Optional.empty(),
                     false,
-                    is.equals("exchange") ? Optional.of("direct") : Optional.empty(),
+                    conflict.equals("exchange") ? Optional.of("direct") : Optional.empty(),
                     Set.of(),
-                    is.equals("exchange")
+                    conflict.equals("exchange")
                             ? Map.of()
-                            : is.equals("copies")
+                            : conflict.equals("copies")
                                     ? Map.of(
                                             "traced.aion",
                                             new ObservedNamedTopology.QueueInfo(
@@ -104,32 +104,32 @@ class BridgesTest {
                     new ObservedNamedTopology("admin", "admin", Set.of("v"), Map.of(), Map.of(), Map.of("v", host)),
                     Files.LIMITS,
                     Optional.empty());
-            assertThat(plan.conflicts()).as(is).containsKey(bridge);
-            assertThat(plan.readyBridges()).as(is).isEmpty();
+            assertThat(plan.conflicts()).as(conflict).containsKey(bridge);
+            assertThat(plan.readyBridges()).as(conflict).isEmpty();
             assertThat(plan.actions())
-                    .as(is)
+                    .as(conflict)
                     .noneMatch(action -> action instanceof NamedQueueAction.MakeQueue(QueueId id) && id.equals(bridge));
         }
     }
 
     @Test
-    void equalCopiesHaveNumbersOfTheirOwnAndTheSameWhenTheyComeAgain() {
-        DuplicateCounter equal = new DuplicateCounter(2);
-        assertThat(equal.nextOrdinal("x")).isZero();
-        equal.commit();
-        assertThat(equal.nextOrdinal("x")).isEqualTo(1);
-        assertThat(equal.nextOrdinal("x")).isEqualTo(2);
-        assertThat(equal.nextOrdinal("y")).isZero();
-        equal.rollback();
-        assertThat(equal.nextOrdinal("x")).isEqualTo(1);
-        assertThat(equal.nextOrdinal("x")).isEqualTo(2);
-        equal.commit();
-        assertThat(equal.nextOrdinal("x")).isEqualTo(3);
-        equal.commit();
-        equal.nextOrdinal("y");
-        equal.nextOrdinal("z");
-        equal.commit();
-        assertThat(equal.nextOrdinal("x"))
+    void duplicatesGetDistinctOrdinalsThatRepeatAfterARollback() {
+        DuplicateCounter counter = new DuplicateCounter(2);
+        assertThat(counter.nextOrdinal("x")).isZero();
+        counter.commit();
+        assertThat(counter.nextOrdinal("x")).isEqualTo(1);
+        assertThat(counter.nextOrdinal("x")).isEqualTo(2);
+        assertThat(counter.nextOrdinal("y")).isZero();
+        counter.rollback();
+        assertThat(counter.nextOrdinal("x")).isEqualTo(1);
+        assertThat(counter.nextOrdinal("x")).isEqualTo(2);
+        counter.commit();
+        assertThat(counter.nextOrdinal("x")).isEqualTo(3);
+        counter.commit();
+        counter.nextOrdinal("y");
+        counter.nextOrdinal("z");
+        counter.commit();
+        assertThat(counter.nextOrdinal("x"))
                 .as("remembers no more than it is told")
                 .isZero();
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Files that name queues, written out or random. */
+/** Creates services.yml files that name their own queues, from text or at random. */
 final class NamedFiles {
 
     static final OwnRabbit OWN = new OwnRabbit("localhost", "aion", "aion-aion");

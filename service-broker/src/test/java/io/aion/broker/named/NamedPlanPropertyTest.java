@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Safety first, then convergence, from random starts. */
+/** Checks from random initial states that plans destroy nothing and converge. */
 @Tag("more")
 class NamedPlanPropertyTest {
 
@@ -25,26 +25,26 @@ class NamedPlanPropertyTest {
     private static final int ROUNDS = 4;
 
     @Test
-    void fromAnyStartItChangesNothingThatIsThereAndEndsAtWhatTheFileNames() {
+    void planKeepsExistingObjectsAndConvergesFromAnyState() {
         Seeds.forEach(RUNS, random -> {
             NamedWorld world = NamedWorld.random(random);
             NamedTopology desired = NamedFiles.random(random);
             Set<String> before = world.everything();
-            Set<QueueId> somebodys = governed(world);
+            Set<QueueId> foreign = foreignQueues(world);
             NamedQueuePlan last = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
-            assertThere(world, desired, last);
-            assertPolicy(world, somebodys);
-            assertStanding(world, desired, last);
+            assertDesiredObjectsExist(world, desired, last);
+            assertPolicy(world, foreign);
+            assertBridgesAreReady(world, desired, last);
         });
     }
 
     @Test
-    void anInterruptedPlanGoesOnWhereItStoppedEvenForAnotherFile() {
+    void interruptedPlansStillConvergeEvenForAnotherFile() {
         Seeds.forEach(RUNS, random -> {
             NamedWorld world = NamedWorld.random(random);
             Set<String> before = world.everything();
-            Set<QueueId> somebodys = governed(world);
+            Set<QueueId> foreign = foreignQueues(world);
             for (int i = 0; i < 4; i++) {
                 NamedTopology between = NamedFiles.random(random);
                 List<NamedQueueAction> actions = plan(world, between).actions();
@@ -53,14 +53,14 @@ class NamedPlanPropertyTest {
             NamedTopology desired = NamedFiles.random(random);
             NamedQueuePlan last = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
-            assertThere(world, desired, last);
-            assertPolicy(world, somebodys);
+            assertDesiredObjectsExist(world, desired, last);
+            assertPolicy(world, foreign);
         });
     }
 
-    /** Which is a file without anything: what was made stays, with its limits, and is shown. */
+    /** Applies an empty file. The queues that AION created must remain and be listed. */
     @Test
-    void whatNobodyNamesAnyMoreStaysAndIsUnused() {
+    void queuesThatAreNoLongerNamedRemainAndAreListedAsUnused() {
         Seeds.forEach(RUNS, random -> {
             NamedWorld world = NamedWorld.random(random);
             converge(world, NamedFiles.random(random));
@@ -86,33 +86,33 @@ class NamedPlanPropertyTest {
 
     private static NamedQueuePlan converge(NamedWorld world, NamedTopology desired) {
         NamedQueuePlan plan = plan(world, desired);
-        assertPassesOn(world, plan);
+        assertReadyBridgesForward(world, plan);
         for (int round = 0; !plan.actions().isEmpty(); round++) {
             assertThat(round).as("still to do: %s", plan.actions()).isLessThan(ROUNDS);
             plan.actions().forEach(world::carryOut);
             plan = plan(world, desired);
-            assertPassesOn(world, plan);
+            assertReadyBridgesForward(world, plan);
         }
         return plan;
     }
 
-    /** Queues that have somebody's policy, or arguments of their own. */
-    private static Set<QueueId> governed(NamedWorld world) {
-        Set<QueueId> governed = new HashSet<>();
+    /** Returns the queues that have a foreign policy or their own arguments. */
+    private static Set<QueueId> foreignQueues(NamedWorld world) {
+        Set<QueueId> foreignQueues = new HashSet<>();
         world.hosts.forEach((name, host) -> host.queues.forEach((queue, plain) -> {
             if (!plain || !host.inForce(queue).isEmpty()) {
-                governed.add(new QueueId(name, queue));
+                foreignQueues.add(new QueueId(name, queue));
             }
         }));
-        return governed;
+        return foreignQueues;
     }
 
-    private static void assertThere(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
+    private static void assertDesiredObjectsExist(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
         for (QueueId id : desired.queues().keySet()) {
-            boolean there = world.hosts.containsKey(id.virtualHost());
-            boolean aions = id.virtualHost().equals("aion") && (!there || Ownership.isReserved(id.name()));
-            if (!aions) {
-                assertThat(there).as("%s", id).isTrue();
+            boolean hostExists = world.hosts.containsKey(id.virtualHost());
+            boolean reserved = id.virtualHost().equals("aion") && (!hostExists || Ownership.isReserved(id.name()));
+            if (!reserved) {
+                assertThat(hostExists).as("%s", id).isTrue();
                 assertThat(world.host(id.virtualHost()).queues)
                         .as("%s; %s", id, last.conflicts())
                         .containsKey(id.name());
@@ -132,8 +132,8 @@ class NamedPlanPropertyTest {
         }
     }
 
-    /** Whoever is given a bridge because it stands loses nothing. */
-    private static void assertPassesOn(NamedWorld world, NamedQueuePlan plan) {
+    /** Checks that each bridge reported as ready is fully connected, so that its sender loses nothing. */
+    private static void assertReadyBridgesForward(NamedWorld world, NamedQueuePlan plan) {
         for (QueueId id : plan.readyBridges()) {
             TracedRoute traced = TracedRoute.parse(id.name()).orElseThrow();
             NamedWorld.Vhost host = world.host(id.virtualHost());
@@ -143,7 +143,7 @@ class NamedPlanPropertyTest {
             assertThat(host.traced)
                     .contains(new QueueBinding(traced.target(), TracedRoute.bindingKeyFor(traced.target())));
             String log = id.virtualHost().equals("aion") ? Names.LOG_STREAM : NamedWorld.COPIES;
-            assertThat(host.traced).anyMatch(tie -> tie.queue().equals(log));
+            assertThat(host.traced).anyMatch(binding -> binding.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
                 assertThat(host.inForce(log))
                         .as("never holds up a bridge")
@@ -152,8 +152,8 @@ class NamedPlanPropertyTest {
         }
     }
 
-    /** Every bridge stands in the end, but those that are refused, or wait for the log. */
-    private static void assertStanding(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
+    /** Checks that every bridge is ready, unless it has a conflict or waits for the log. */
+    private static void assertBridgesAreReady(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
         boolean log =
                 world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG_STREAM);
         for (QueueId id : desired.bridges().keySet()) {
@@ -166,8 +166,8 @@ class NamedPlanPropertyTest {
         }
     }
 
-    /** Exactly the queues that AION made, or that nobody has set a policy for. */
-    private static void assertPolicy(NamedWorld world, Set<QueueId> somebodys) {
+    /** Checks that the policy covers the queues that AION created, and no queue with foreign settings. */
+    private static void assertPolicy(NamedWorld world, Set<QueueId> foreign) {
         world.hosts.forEach((name, host) -> {
             NamedWorld.Ranked policy = host.policies.get(Policy.NAMED);
             Set<String> covered = policy == null
@@ -180,7 +180,7 @@ class NamedPlanPropertyTest {
                             && !id.name().equals(NamedWorld.COPIES)
                             && TracedRoute.parse(id.name()).isEmpty())
                     .forEach(id -> assertThat(covered).contains(id.name()));
-            assertThat(covered).noneMatch(queue -> somebodys.contains(new QueueId(name, queue)));
+            assertThat(covered).noneMatch(queue -> foreign.contains(new QueueId(name, queue)));
         });
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class NamedTopologyTest {
 
     @Test
-    void readsEdgesUsersAndVirtualHostsOutOfNames() {
+    void derivesQueuesUsersAndVirtualHostsFromTheEnvironment() {
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
                   a:
@@ -47,7 +47,7 @@ class NamedTopologyTest {
     }
 
     @Test
-    void whatIsElsewhereOrCantBeReadIsNamedAndNotMade() {
+    void remoteOrUnresolvableQueuesAreReportedAndNotCreated() {
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
                   far:
@@ -60,22 +60,22 @@ class NamedTopologyTest {
                     env: {RABBITMQ_URL: 'amqp://anna@rabbitmq/v', QUEUE_ORIGIN: q}
                 """);
         assertThat(topology.skippedQueues())
-                .extracting(unmade -> unmade.id().name())
+                .extracting(skipped -> skipped.id().name())
                 .containsExactly("there", "secret-queue", "broken-queue");
         assertThat(topology.skippedQueues()).extracting(SkippedQueue::elsewhere).containsExactly(true, false, false);
         assertThat(topology.skippedQueues().getFirst().reason()).contains("my_cloud");
         assertThat(topology.skippedQueues().get(1).reason()).isEqualTo("the secret x is not there");
         assertThat(topology.userErrors()).containsOnlyKeys("anna");
-        assertThat(NamedQueuePlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty())
+        assertThat(NamedQueuePlan.plan(topology, EMPTY_RABBIT, Files.LIMITS, Optional.empty())
                         .conflicts())
                 .containsEntry(new QueueId("v", "q"), "the RABBITMQ_URL of silent has no password for 'anna'");
     }
 
-    private static final ObservedNamedTopology NOTHING =
+    private static final ObservedNamedTopology EMPTY_RABBIT =
             new ObservedNamedTopology("admin", "admin", Set.of(), Map.of(), Map.of(), Map.of());
 
     @Test
-    void aHostIsThisRabbitByAnyOfItsNames() {
+    void localRabbitMqIsRecognisedByAnyOfItsHostNames() {
         OwnRabbit local = new OwnRabbit("localhost", "aion", "u");
         assertThat(List.of("rabbitmq", "RabbitMQ", "localhost", "127.0.0.1", "127.3.2.1", "[::1]"))
                 .allMatch(local::matchesHost);
@@ -86,7 +86,7 @@ class NamedTopologyTest {
     }
 
     @Test
-    void twoPasswordsForOneUserMakeNone() {
+    void userWithConflictingPasswordsIsNotCreated() {
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
                   a:
@@ -94,7 +94,7 @@ class NamedTopologyTest {
                   b:
                     env: {RABBITMQ_URL: 'amqp://anna:two@rabbitmq/v', QUEUE_TO: q}
                 """);
-        NamedQueuePlan plan = NamedQueuePlan.plan(topology, NOTHING, Files.LIMITS, Optional.empty());
+        NamedQueuePlan plan = NamedQueuePlan.plan(topology, EMPTY_RABBIT, Files.LIMITS, Optional.empty());
         assertThat(plan.actions()).noneMatch(action -> action instanceof NamedQueueAction.MakeUser);
         assertThat(plan.conflicts().get(new QueueId("v", "q")))
                 .contains("different passwords")
@@ -102,7 +102,7 @@ class NamedTopologyTest {
     }
 
     @Test
-    void aUserWithAnotherPasswordOrTooFewRightsIsNamedAndLeftAlone() throws Exception {
+    void userWithAnotherPasswordOrMissingPermissionsIsReportedAndLeftUnchanged() throws Exception {
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
                   a:
@@ -118,13 +118,13 @@ class NamedTopologyTest {
             StoredPassword account =
                     new StoredPassword(Base64.getEncoder().encodeToString(hash), "rabbit_password_hashing_sha256");
             NamedQueuePlan plan = NamedQueuePlan.plan(
-                    topology, there(account, UserPermissions.PROGRAM_USER), Files.LIMITS, Optional.empty());
+                    topology, observedWithUser(account, UserPermissions.PROGRAM_USER), Files.LIMITS, Optional.empty());
             assertThat(plan.conflicts().containsKey(new QueueId("v", "q"))).isEqualTo(password.equals("other"));
             assertThat(plan.actions()).noneMatch(action -> action instanceof NamedQueueAction.MakeUser);
         }
         NamedQueuePlan plan = NamedQueuePlan.plan(
                 topology,
-                there(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")),
+                observedWithUser(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")),
                 Files.LIMITS,
                 Optional.empty());
         assertThat(plan.conflicts().get(new QueueId("v", "q")))
@@ -134,7 +134,7 @@ class NamedTopologyTest {
                         && permit.access().user().equals("anna"));
     }
 
-    private static ObservedNamedTopology there(StoredPassword account, UserPermissions rights) {
+    private static ObservedNamedTopology observedWithUser(StoredPassword account, UserPermissions rights) {
         return new ObservedNamedTopology(
                 "admin",
                 "admin",
@@ -149,7 +149,7 @@ class NamedTopologyTest {
     }
 
     @Test
-    void namesBecomeAnExpressionAndComeBack() {
+    void queueNamesRoundTripThroughAPattern() {
         Set<String> names = new TreeSet<>(Set.of("a.b", "a|b", "a\\", "(x)", "ä", "plain", "^$", "%2E"));
         assertThat(QueueNamePattern.parse(QueueNamePattern.of(names))).isEqualTo(names);
         assertThat(names).allMatch(name -> name.matches(QueueNamePattern.of(names)));
@@ -172,7 +172,7 @@ class NamedTopologyTest {
                     .append('\n');
         }
         NamedQueuePlan plan =
-                NamedQueuePlan.plan(NamedFiles.topology(yaml.toString()), NOTHING, Files.LIMITS, Optional.empty());
+                NamedQueuePlan.plan(NamedFiles.topology(yaml.toString()), EMPTY_RABBIT, Files.LIMITS, Optional.empty());
         assertThat(plan.conflicts()).isNotEmpty();
         assertThat(plan.conflicts().size()
                         + plan.actions().stream()

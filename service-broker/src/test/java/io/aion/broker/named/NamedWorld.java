@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** A model of RabbitMQ, as far as named queues go. It refuses what RabbitMQ refuses, and whatever would change what is there. */
+/**
+ * Models RabbitMQ for named queues. An assertion fails on any action that RabbitMQ would reject, or that would change
+ * an existing object.
+ */
 final class NamedWorld {
 
     static final String SELF = "admin";
@@ -30,18 +33,16 @@ final class NamedWorld {
 
     static final String COPIES = TracedRoute.logCopyQueue("aion");
 
-    private static final Set<String> AIONS = Set.of(
+    private static final Set<String> AION_POLICIES = Set.of(
             Policy.NAMED,
             NamedPolicies.DEAD_LETTER_POLICY,
             NamedPolicies.BRIDGE_POLICY,
             NamedPolicies.logCopiesPolicyName(COPIES));
 
-    /** A policy with its priority. */
     record Ranked(Policy policy, int priority) {}
 
-    /** A virtual host. */
     static final class Vhost {
-        /** Name, and whether it is plain. */
+        /** Maps each queue's name to true if the queue has no arguments of its own. */
         final Map<String, Boolean> queues = new TreeMap<>();
 
         final Map<String, Ranked> policies = new TreeMap<>();
@@ -50,7 +51,7 @@ final class NamedWorld {
         String tracedExchange = "";
         final Set<QueueBinding> traced = new HashSet<>();
 
-        /** Name of the policy in force. */
+        /** Returns the name of the policy that applies to the queue. */
         String inForce(String queue) {
             return policies.values().stream()
                     .filter(ranked -> Pattern.compile(ranked.policy().pattern())
@@ -65,10 +66,10 @@ final class NamedWorld {
     final Map<String, Vhost> hosts = new TreeMap<>();
     final Map<String, String> users = new TreeMap<>();
     final Map<UserAccess, UserPermissions> rights = new TreeMap<>();
-    /** What AION has made. */
+    /** The queues that AION has created. */
     final Set<QueueId> made = new TreeSet<>();
 
-    /** Somebody's, with AION's own virtual host in it or not yet. */
+    /** Returns a random RabbitMQ with foreign objects. AION's own virtual host may not exist yet. */
     static NamedWorld random(Random random) {
         NamedWorld world = new NamedWorld();
         world.users.put(SELF, "x");
@@ -144,15 +145,15 @@ final class NamedWorld {
     ObservedNamedTopology observe(NamedTopology desired) {
         Map<String, StoredPassword> accounts = new HashMap<>();
         users.keySet().forEach(user -> accounts.put(user, new StoredPassword("", "unknown")));
-        Map<String, ObservedHost> concerned = new HashMap<>();
+        Map<String, ObservedHost> relevantHosts = new HashMap<>();
         hosts.forEach((name, host) -> {
             if (desired.virtualHosts().contains(name)
                     || host.policies.containsKey(Policy.NAMED)
                     || host.policies.containsKey(NamedPolicies.BRIDGE_POLICY)) {
-                concerned.put(name, observe(host));
+                relevantHosts.put(name, observe(host));
             }
         });
-        return new ObservedNamedTopology(SELF, WORKER, hosts.keySet(), accounts, rights, concerned);
+        return new ObservedNamedTopology(SELF, WORKER, hosts.keySet(), accounts, rights, relevantHosts);
     }
 
     private static ObservedHost observe(Vhost host) {
@@ -194,34 +195,34 @@ final class NamedWorld {
                 rights.put(access, more);
             }
             case NamedQueueAction.PutPolicy(String name, Policy policy) -> {
-                assertThat(policy.name()).isIn(AIONS);
-                changes(name).policies.put(policy.name(), new Ranked(policy, Policy.PRIORITY));
+                assertThat(policy.name()).isIn(AION_POLICIES);
+                writableHost(name).policies.put(policy.name(), new Ranked(policy, Policy.PRIORITY));
             }
             case NamedQueueAction.MakeExchange(String name, String exchange, String type)
             when exchange.equals(Names.DEAD) -> {
                 assertThat(type).isEqualTo("fanout");
-                assertThat(changes(name).deadExchange).isEmpty();
-                changes(name).deadExchange = "fanout";
+                assertThat(writableHost(name).deadExchange).isEmpty();
+                writableHost(name).deadExchange = "fanout";
             }
             case NamedQueueAction.MakeQueue(QueueId id) -> {
-                Vhost host = changes(id.virtualHost());
+                Vhost host = writableHost(id.virtualHost());
                 assertThat(host.queues).doesNotContainKey(id.name());
                 assertThat(host.inForce(id.name()))
                         .as("%s is never without its limits", id)
                         .isIn(policyOf(id.name()), "mine");
                 host.queues.put(id.name(), true);
                 made.add(id);
-                assertPassesOn(id);
+                assertBridgeForwards(id);
             }
             case NamedQueueAction.MakeExchange(String name, String exchange, String type) -> {
                 assertThat(exchange).isEqualTo("traced");
                 assertThat(type).isEqualTo("topic");
-                assertThat(changes(name).tracedExchange).isEmpty();
-                changes(name).tracedExchange = "topic";
+                assertThat(writableHost(name).tracedExchange).isEmpty();
+                writableHost(name).tracedExchange = "topic";
             }
             case NamedQueueAction.Bind(String exchange, QueueId id, String key)
             when exchange.equals("traced") -> {
-                Vhost host = changes(id.virtualHost());
+                Vhost host = writableHost(id.virtualHost());
                 assertThat(host.tracedExchange).isEqualTo("topic");
                 assertThat(host.queues).containsKey(id.name());
                 assertThat(host.traced.add(new QueueBinding(id.name(), key))).isTrue();
@@ -229,7 +230,7 @@ final class NamedWorld {
             case NamedQueueAction.Bind(String exchange, QueueId id, String _) -> {
                 assertThat(exchange).isEqualTo(Names.DEAD);
                 assertThat(id.name()).isEqualTo(Names.DEAD);
-                Vhost host = changes(id.virtualHost());
+                Vhost host = writableHost(id.virtualHost());
                 assertThat(host.deadExchange).isEqualTo("fanout");
                 assertThat(host.queues).containsKey(Names.DEAD);
                 assertThat(host.deadBound).isFalse();
@@ -248,8 +249,8 @@ final class NamedWorld {
         return TracedRoute.parse(queue).isPresent() ? NamedPolicies.BRIDGE_POLICY : Policy.NAMED;
     }
 
-    /** A bridge comes last: what is sent to it has a way at once. */
-    private void assertPassesOn(QueueId id) {
+    /** Checks that a bridge is created last, so that its messages have a route from the start. */
+    private void assertBridgeForwards(QueueId id) {
         TracedRoute.parse(id.name()).ifPresent(traced -> {
             Vhost host = host(id.virtualHost());
             assertThat(host.tracedExchange).isEqualTo("topic");
@@ -260,7 +261,7 @@ final class NamedWorld {
         });
     }
 
-    private Vhost changes(String name) {
+    private Vhost writableHost(String name) {
         assertThat(rights).as("AION may make things in %s", name).containsKey(new UserAccess(SELF, name));
         return host(name);
     }
@@ -269,14 +270,14 @@ final class NamedWorld {
         return Objects.requireNonNull(hosts.get(name), name);
     }
 
-    /** Everything that is not AION's to change, as it is now. */
+    /** Returns a snapshot of everything that AION must not change. */
     Set<String> everything() {
         Set<String> all = new HashSet<>();
         users.forEach((user, password) -> all.add("user " + user + " " + password));
-        rights.forEach((access, may) -> {
+        rights.forEach((access, permissions) -> {
             if (!access.user().equals("aion-aion")) {
                 all.add("rights " + access
-                        + (may.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : may));
+                        + (permissions.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : permissions));
             }
         });
         hosts.forEach((name, host) -> {
@@ -288,9 +289,9 @@ final class NamedWorld {
             if (!host.tracedExchange.isEmpty()) {
                 all.add("traced " + name + " " + host.tracedExchange);
             }
-            host.traced.forEach(tie -> all.add("tie " + name + tie));
+            host.traced.forEach(binding -> all.add("tie " + name + binding));
             host.policies.forEach((policy, ranked) -> {
-                if (!AIONS.contains(policy)) {
+                if (!AION_POLICIES.contains(policy)) {
                     all.add("policy " + name + ranked);
                 }
             });

@@ -72,7 +72,7 @@ microservices:
     }
 
     @Test
-    void aUsersBindingNeverGetsABatchAndEndsThem() throws Exception {
+    void usersBindingNeverGetsABatchAndDisablesBatching() throws Exception {
         store.queueDeclare("mine", true, false, false, Map.of());
         for (Map<String, Object> arguments : Set.<Map<String, Object>>of(Map.of(), Map.of("owner", "me"))) {
             store.queueBind("mine", "after.sensor", "#", arguments);
@@ -140,7 +140,7 @@ microservices:
 
     @Test
     void aProgramThatTakesOverTheQueueGetsSingleKanbanInOrder() throws Exception {
-        // Unpacked, these are more than the queue takes.
+        // Once unpacked, these batches exceed the queue's limit.
         leaveBacklog(8);
         scene.sendAll(600);
         scene.apply(services("{name: store}", PROGRAM));
@@ -149,7 +149,7 @@ microservices:
     }
 
     @Test
-    void itAlsoDoesIfTheRestOfTheBacklogIsInASpill() throws Exception {
+    void programAlsoGetsSingleKanbanInOrderIfPartOfTheBacklogIsSpilled() throws Exception {
         leaveBacklog(2);
         scene.sendAll(280);
         soon("a spill takes new kanban", scene::isDiverted);
@@ -177,7 +177,7 @@ microservices:
     }
 
     @Test
-    void aStalledReceiverEndsTheBatches() throws Exception {
+    void stalledReceiverDisablesBatchingUntilItAcknowledges() throws Exception {
         assertThat(send(0)).isTrue();
         soon("the route is gone", () -> !isOpen());
         store.basicAck(1, false);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The classic queue of a microservice with {@code fast: yes} keeps the promises of a quorum queue. */
+/** Checks that the classic queue of a microservice with {@code fast: yes} behaves like a quorum queue. */
 class FastQueueTest extends OwnedTopology {
 
     private static final String QUEUE = "before.b.001";
@@ -22,7 +22,7 @@ class FastQueueTest extends OwnedTopology {
     private static final ServicesFile FAST = Files.file(A, Files.fast(B));
 
     @Test
-    void itRefusesKanbanAtItsLimitAndOtherQueuesKeepTheirPolicy() throws Exception {
+    void fastQueueRejectsKanbanAtItsLimitAndOtherQueuesKeepTheirPolicy() throws Exception {
         apply(FAST);
         await().until(() -> queue(QUEUE).path("policy").asString("").equals("aion.fast"));
         await().until(() -> queue("before.a.001").path("policy").asString("").equals("aion.before"));
@@ -38,7 +38,7 @@ class FastQueueTest extends OwnedTopology {
     }
 
     @Test
-    void whatAReaderRejectsGoesToDead() throws Exception {
+    void rejectedKanbanMovesToTheDeadLetterQueue() throws Exception {
         apply(FAST);
         publish("after.a", "default.1", "bad");
         channel.basicConsume(
@@ -51,18 +51,18 @@ class FastQueueTest extends OwnedTopology {
 
     @Test
     @Tag("more")
-    void waitingKanbanKeepTheirOrderWhenTheKeyIsSetAndRemoved() throws Exception {
+    void waitingKanbanKeepTheirOrderWhenFastIsSetAndRemoved() throws Exception {
         apply(Files.file(A, B));
         publish("after.a", "default.1", "1");
-        becomes(FAST, "classic");
+        applyAndAssertType(FAST, "classic");
         publish("after.a", "default.1", "2");
-        becomes(Files.file(A, B), "quorum");
+        applyAndAssertType(Files.file(A, B), "quorum");
         publish("after.a", "default.1", "3");
         assertThat(List.of(take(QUEUE), take(QUEUE), take(QUEUE))).containsExactly("1", "2", "3");
     }
 
     @Test
-    void aClassicQueueOfSomebodyElseIsNotTakenForOne() throws Exception {
+    void foreignClassicQueueIsNotMistakenForAFastQueue() throws Exception {
         channel.queueDeclare(
                 QUEUE, true, false, false, Map.of("x-queue-type", "classic", "x-single-active-consumer", true));
         owner.setDesired(FAST);
@@ -70,7 +70,7 @@ class FastQueueTest extends OwnedTopology {
                 .anyMatch(reason -> reason.contains(QUEUE + " exists, but was not created by AION")));
     }
 
-    private void becomes(ServicesFile file, String type) {
+    private void applyAndAssertType(ServicesFile file, String type) {
         apply(file);
         await().until(() -> !names("queues").contains(QUEUE + ".next"));
         assertThat(queue(QUEUE).path("type").asString()).isEqualTo(type);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New queues, renamed services and changed types, on a real RabbitMQ. */
+/** Tests new queues, renamed services and changed queue types on a real RabbitMQ. */
 @OnRabbitMq
 @Tag("more")
 class HandOverOnRabbitTest {
@@ -69,26 +69,26 @@ class HandOverOnRabbitTest {
     }
 
     @Test
-    void aNewQueueIsBoundOnlyWhenItsPauseHasPassedAlsoIfTheClockIsSet() {
+    void newQueueIsBoundOnlyAfterItsDelayEvenIfTheClockJumps() {
         SetClock clock = new SetClock();
         Duration pause = Duration.ofSeconds(3);
-        try (TopologyReconciler owner = Owners.open(host, home, pause, clock)) {
+        try (TopologyReconciler reconciler = Owners.open(host, home, pause, clock)) {
             long begin = System.nanoTime();
-            owner.setDesired(OLD);
-            soon(() -> owner.isNew("before.old.001")
-                    && owner.queue("before.old.001").isPresent());
+            reconciler.setDesired(OLD);
+            awaitTrue(() -> reconciler.isNew("before.old.001")
+                    && reconciler.queue("before.old.001").isPresent());
             clock.set(Duration.ofHours(1));
-            soon(() -> owner.status().inPlace());
+            awaitTrue(() -> reconciler.status().inPlace());
             assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(pause);
-            assertThat(owner.isNew("before.old.001")).isFalse();
+            assertThat(reconciler.isNew("before.old.001")).isFalse();
             assertThat(bindings("before.old.001")).isEqualTo(2);
         }
     }
 
     @Test
-    void whatWaitsForARenamedServiceComesAlongInOrderWhileMoreComes() throws Exception {
-        try (TopologyReconciler owner = Owners.open(host, home)) {
-            apply(owner, OLD);
+    void backlogOfARenamedServiceMovesInOrderWhileMoreKanbanArrive() throws Exception {
+        try (TopologyReconciler reconciler = Owners.open(host, home)) {
+            apply(reconciler, OLD);
             for (int i = 0; i < 300; i++) {
                 publish(channel, i);
             }
@@ -104,14 +104,14 @@ class HandOverOnRabbitTest {
                     throw new AssertionError(e);
                 }
             });
-            apply(owner, RENAMED);
+            apply(reconciler, RENAMED);
             stop.set(true);
             sender.join();
-            soon(() -> owner.queue("before.old.001").isEmpty());
-            List<Integer> got = drain("before.new.001", sent.get());
-            assertThat(got.subList(0, 300))
+            awaitTrue(() -> reconciler.queue("before.old.001").isEmpty());
+            List<Integer> receivedNumbers = drain("before.new.001", sent.get());
+            assertThat(receivedNumbers.subList(0, 300))
                     .isEqualTo(IntStream.range(0, 300).boxed().toList());
-            assertThat(got.stream().distinct().sorted().toList())
+            assertThat(receivedNumbers.stream().distinct().sorted().toList())
                     .isEqualTo(IntStream.range(0, sent.get()).boxed().toList());
         }
     }
@@ -122,8 +122,8 @@ class HandOverOnRabbitTest {
         ServicesFile edited = Files.file(
                 sender, Files.renamed(Files.startup("new", 1, Map.of()), "old"), Files.startup("history", 1, Map.of()));
         String limit = "/policies/" + host.name() + "/limit";
-        try (TopologyReconciler owner = Owners.open(host, home)) {
-            apply(owner, OLD);
+        try (TopologyReconciler reconciler = Owners.open(host, home)) {
+            apply(reconciler, OLD);
             for (int i = 0; i < 300; i++) {
                 publish(channel, i);
             }
@@ -138,39 +138,39 @@ class HandOverOnRabbitTest {
                                     "definition",
                                     Map.of("max-length", 10, "overflow", "reject-publish")));
 
-            owner.setDesired(edited);
-            soon(() -> owner.routes().has(edited, sender));
+            reconciler.setDesired(edited);
+            awaitTrue(() -> reconciler.routes().has(edited, sender));
             publish(channel, 300);
             assertThat(drain("before.history.001", 1)).containsExactly(300);
-            assertThat(owner.status().pending()).anyMatch(reason -> reason.contains("before.new.001 is full"));
+            assertThat(reconciler.status().pending()).anyMatch(reason -> reason.contains("before.new.001 is full"));
 
             host.api().delete(limit);
-            soon(() -> owner.status().inPlace());
+            awaitTrue(() -> reconciler.status().inPlace());
             assertThat(drain("before.new.001", 301).stream().distinct())
                     .containsExactlyElementsOf(IntStream.range(0, 301).boxed().toList());
         }
     }
 
     @Test
-    void aReaderOfTheOldNameIsWaitedFor() throws Exception {
-        try (TopologyReconciler owner = Owners.open(host, home)) {
-            apply(owner, OLD);
+    void renameWaitsForTheConsumerOfTheOldQueue() throws Exception {
+        try (TopologyReconciler reconciler = Owners.open(host, home)) {
+            apply(reconciler, OLD);
             publish(channel, 1);
             publish(channel, 2);
             Channel reader = connection.createChannel();
             reader.basicQos(1);
-            AtomicInteger handed = new AtomicInteger();
-            reader.basicConsume("before.old.001", false, (tag, delivery) -> handed.incrementAndGet(), tag -> {});
-            soon(() -> handed.get() == 1);
-            owner.setDesired(RENAMED);
-            soon(() -> owner.status().pending().stream().anyMatch(reason -> reason.contains("still has a consumer")));
+            AtomicInteger deliveries = new AtomicInteger();
+            reader.basicConsume("before.old.001", false, (tag, delivery) -> deliveries.incrementAndGet(), tag -> {});
+            awaitTrue(() -> deliveries.get() == 1);
+            reconciler.setDesired(RENAMED);
+            awaitTrue(() -> reconciler.status().pending().stream().anyMatch(reason -> reason.contains("still has a consumer")));
             publish(channel, 3);
             assertThat(host.countMessages("before.new.001")).isZero();
-            reader.abort(); // gives back what it held
-            soon(() -> owner.status().inPlace());
+            reader.abort(); // Requeues the unacknowledged kanban.
+            awaitTrue(() -> reconciler.status().inPlace());
             List<Delivery> moved = new CopyOnWriteArrayList<>();
             channel.basicConsume("before.new.001", true, (tag, delivery) -> moved.add(delivery), tag -> {});
-            soon(() -> moved.size() >= 3);
+            awaitTrue(() -> moved.size() >= 3);
             assertThat(moved).map(Delivery::getBody).containsExactly(body(1), body(2), body(3));
             assertThat(moved.getFirst().getProperties().getHeaders().get(KanbanMover.DELIVERED_IN_HEADER))
                     .hasToString("before.old.001");
@@ -178,28 +178,28 @@ class HandOverOnRabbitTest {
     }
 
     @Test
-    void aQueueChangesItsTypeAndKeepsWhatWaits() throws Exception {
-        try (TopologyReconciler owner = Owners.open(host, home)) {
-            apply(owner, OLD);
+    void queueKeepsItsBacklogWhenItsTypeChanges() throws Exception {
+        try (TopologyReconciler reconciler = Owners.open(host, home)) {
+            apply(reconciler, OLD);
             for (int i = 0; i < 5; i++) {
                 publish(channel, i);
             }
-            owner.setDesired(MULTIPLE);
-            soon(() -> owner.queue("before.old.001.next").isPresent());
+            reconciler.setDesired(MULTIPLE);
+            awaitTrue(() -> reconciler.queue("before.old.001.next").isPresent());
             publish(channel, 5);
-            soon(() -> owner.status().inPlace());
+            awaitTrue(() -> reconciler.status().inPlace());
             assertThat(drain("before.old.001", 6)).containsExactly(0, 1, 2, 3, 4, 5);
             assertThat(host.api()
                             .get("/queues/" + host.name() + "/before.old.001")
                             .path("arguments")
                             .has("x-single-active-consumer"))
                     .isFalse();
-            soon(() -> owner.queue("before.old.001.next").isEmpty());
+            awaitTrue(() -> reconciler.queue("before.old.001.next").isEmpty());
         }
     }
 
     @Test
-    void whatATargetDoesNotTakeStaysWhereItIs() throws Exception {
+    void kanbanStayInTheSourceQueueIfAMoveFails() throws Exception {
         channel.queueDeclare("from", true, false, false, Map.of("x-queue-type", "quorum"));
         channel.queueDeclare("to", true, false, false, Map.of("x-queue-type", "quorum"));
         for (int i = 0; i < 3; i++) {
@@ -212,7 +212,7 @@ class HandOverOnRabbitTest {
                     .isEqualTo(new KanbanMover.MoveResult(0, "from was not moved: nowhere routes to no queue"));
             assertThat(mover.move("gone", new KanbanMover.QueueDestination("to"), false))
                     .isEqualTo(new KanbanMover.MoveResult(0, "gone no longer exists"));
-            soon(() -> host.countMessages("from") == 3);
+            awaitTrue(() -> host.countMessages("from") == 3);
             KanbanMover.MoveResult moved = mover.move("from", new KanbanMover.QueueDestination("to"), false);
             assertThat(moved).isEqualTo(new KanbanMover.MoveResult(3, ""));
         }
@@ -221,7 +221,7 @@ class HandOverOnRabbitTest {
     }
 
     @Test
-    void whatAReaderHasGivenBackKeepsItsOrderOverAMoveThatFails() throws Exception {
+    void requeuedKanbanKeepTheirOrderAfterAFailedMove() throws Exception {
         int held = 512;
         channel.queueDeclare("from", true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 99));
         channel.queueDeclare("to", true, false, false, Map.of("x-queue-type", "quorum"));
@@ -232,11 +232,11 @@ class HandOverOnRabbitTest {
         try (Channel reader = connection.createChannel()) {
             AtomicInteger received = new AtomicInteger();
             reader.basicConsume("from", false, (_, _) -> received.incrementAndGet(), _ -> {});
-            soon(() -> received.get() == held);
+            awaitTrue(() -> received.get() == held);
         }
         try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
             for (String target : List.of("nowhere", "to")) {
-                soon(() -> channel.messageCount("from") == held);
+                awaitTrue(() -> channel.messageCount("from") == held);
                 KanbanMover.MoveResult moved =
                         unhurried.get().move("from", new KanbanMover.QueueDestination(target), false);
                 assertThat(moved.count()).isEqualTo(target.equals("to") ? held : 0);
@@ -245,13 +245,13 @@ class HandOverOnRabbitTest {
         assertThat(drain("to", held)).hasSize(held).isSorted();
     }
 
-    private void apply(TopologyReconciler owner, ServicesFile file) {
-        owner.setDesired(file);
-        soon(() -> owner.status().inPlace());
-        assertThat(owner.status().refused()).isEmpty();
+    private void apply(TopologyReconciler reconciler, ServicesFile file) {
+        reconciler.setDesired(file);
+        awaitTrue(() -> reconciler.status().inPlace());
+        assertThat(reconciler.status().refused()).isEmpty();
     }
 
-    private static void soon(Callable<Boolean> condition) {
+    private static void awaitTrue(Callable<Boolean> condition) {
         await().until(condition);
     }
 
@@ -259,7 +259,7 @@ class HandOverOnRabbitTest {
         return host.api().get("/bindings/" + host.name()).findValuesAsString("destination").stream()
                         .filter(queue::equals)
                         .count()
-                - 1; // the default exchange's own
+                - 1; // Excludes the default exchange's binding.
     }
 
     private static void publish(Channel channel, int i) throws Exception {
@@ -268,7 +268,7 @@ class HandOverOnRabbitTest {
     }
 
     private static AMQP.BasicProperties properties(int i) {
-        // RabbitMQ would act on these two again when it is published anew.
+        // RabbitMQ would act on these two headers again if a move republished them.
         Map<String, Object> headers = new HashMap<>(Map.of("CC", List.of("nowhere"), "x-delivery-count", 3));
         return new AMQP.BasicProperties.Builder()
                 .messageId("k" + i)
@@ -282,17 +282,17 @@ class HandOverOnRabbitTest {
     }
 
     private List<Integer> drain(String queue, int atLeast) throws Exception {
-        List<Integer> got = Collections.synchronizedList(new ArrayList<>());
+        List<Integer> receivedNumbers = Collections.synchronizedList(new ArrayList<>());
         try (Channel own = connection.createChannel()) {
             own.basicConsume(
                     queue,
                     true,
                     (tag, delivery) ->
-                            got.add(Integer.parseInt(new String(delivery.getBody(), StandardCharsets.UTF_8))),
+                            receivedNumbers.add(Integer.parseInt(new String(delivery.getBody(), StandardCharsets.UTF_8))),
                     tag -> {});
-            await().until(() -> new HashSet<>(copy(got)).size() >= atLeast);
+            await().until(() -> new HashSet<>(copy(receivedNumbers)).size() >= atLeast);
         }
-        return copy(got);
+        return copy(receivedNumbers);
     }
 
     private static List<Integer> copy(List<Integer> shared) {

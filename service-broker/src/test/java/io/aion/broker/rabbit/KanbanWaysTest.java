@@ -30,11 +30,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What a kanban does on the topology that the owner has made. On a real RabbitMQ. */
+/** Tests how kanban are routed through the topology that the reconciler creates, on a real RabbitMQ. */
 class KanbanWaysTest extends OwnedTopology {
 
     @Test
-    void kanbanTakeTheWaysOfTheFile() throws Exception {
+    void kanbanFollowTheRoutesOfTheFile() throws Exception {
         apply(WATCH);
         publish("after.sensor", "default.1", "a");
         assertThat(take("before.watch.001")).isEqualTo("a");
@@ -53,11 +53,11 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("unrouted")).isEqualTo("g");
         publish("", "to.watch.002", "h");
         assertThat(take("before.recorder.001")).isEqualTo("h");
-        await().until(() -> logged() == 6); // a to e and h; f and g were not finished by anyone
+        await().until(() -> logged() == 6); // a to e, and h. f and g bypassed the "after" exchanges.
     }
 
     @Test
-    void whileAnEdgeChangesEachKanbanTakesOneWay() throws Exception {
+    void eachKanbanTakesExactlyOneRouteWhileAnEdgeChanges() throws Exception {
         apply(sendingTo("a"));
         CompletableFuture<Void> changes = CompletableFuture.runAsync(
                 () -> List.of("b", "a", "b").forEach(next -> apply(sendingTo(next))), Thread::startVirtualThread);
@@ -97,9 +97,9 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(host.countMessages("unrouted")).isZero();
     }
 
-    /** Rules and routes don't take a change at the same moment. */
+    /** Rules and routes do not pick up a change at the same moment. */
     @Test
-    void whatARuleSendsOnlyOnRequestNeverTakesTheDefault() throws Exception {
+    void optInOutputsOfARuleNeverTakeTheDefaultRoute() throws Exception {
         String file = """
                 microservices:
                   sum: {readyMade: {window: {every: 1m, fields: {n: [sum]}}}, nextService: {default: [{name: rows}]}}
@@ -117,7 +117,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     @Test
-    void kanbanThatNameADeviceLeaveForItOrAreParked() throws Exception {
+    void kanbanThatNameADeviceGoToItsQueueOrToUnrouted() throws Exception {
         apply(Files.withDevices(WATCH, "me", "ot.her"));
         publish("after.watch", Names.afterKey("alert", 2, "ot.her"), "a");
         publish("after.watch", Names.afterKey("nonsense", 1, "ot.her"), "b");
@@ -125,7 +125,7 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("device.ot%2Eher")).isEqualTo("b");
         publish("after.watch", Names.afterKey("alert", 1, "nobody"), "c");
         assertThat(take("unrouted")).isEqualTo("c");
-        publish("after.recorder", Names.afterKey("default", 1, "nobody"), "d"); // passes nothing on: done
+        publish("after.recorder", Names.afterKey("default", 1, "nobody"), "d"); // Only logged: no nextService.
         publish("after.watch", Names.afterKey("alert", 1), "e");
         assertThat(take("before.report.001")).isEqualTo("e");
         await().until(() -> logged() == 5);
@@ -135,7 +135,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     @Test
-    void whatStillWaitsForARemovedDeviceStays() throws Exception {
+    void backlogForARemovedDeviceStaysUntilItIsDrained() throws Exception {
         apply(Files.withDevices(WATCH, "me", "ot.her"));
         publish("after.watch", Names.afterKey("alert", 1, "ot.her"), "a");
         owner.setDesired(Files.withDevices(WATCH));
@@ -157,7 +157,7 @@ class KanbanWaysTest extends OwnedTopology {
         await().until(() -> observe().queues().get("device.ot%2Eher") == null);
     }
 
-    /** How many kanban the log holds. */
+    /** Returns the number of kanban in the log. */
     private long logged() throws IOException, TimeoutException {
         try (Channel reader = connection.createChannel()) {
             AMQP.Queue.DeclareOk state = reader.queueDeclarePassive("kanban.log");
@@ -166,7 +166,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     @Test
-    void hintsNeverFillUpAndAFullQueueRefuses() throws Exception {
+    void hintQueueKeepsOneHintAndAFullInputQueueRejectsKanban() throws Exception {
         apply(WATCH);
         for (int i = 0; i < 5; i++) {
             publish("after.watch", "alert.1", "kanban " + i);
@@ -184,7 +184,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     @Test
-    void whatRunsGetsItsKanbanWithoutAHintAndIsLookedAtWhenItEnds() throws Exception {
+    void runningInstanceGetsNoHintsUntilItStops() throws Exception {
         apply(WATCH);
         owner.setRunning(Set.of(new Instance("report", 1)));
         await().until(() -> hints().isEmpty());
@@ -197,14 +197,14 @@ class KanbanWaysTest extends OwnedTopology {
         Semaphore changes = new Semaphore(0);
         owner.setChangeListener(changes::release);
         owner.setRunning(Set.of());
-        // Told after the bindings are there: what came before them has to be looked for. Earlier ones may be told
-        // first.
+        // The listener is called after the bindings exist, so that the caller can check for kanban that arrived before
+        // them. Calls for earlier changes may come first.
         do {
             assertThat(changes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         } while (hints().size() < 3);
         assertThat(hints()).containsExactlyInAnyOrder("alert.1", "alert.2", "1");
         publish("after.watch", "alert.1", "c");
-        // The only hint there has been: none was made of a and b.
+        // This is the first hint, because a and b produced none.
         assertThat(take("activate.report")).isEqualTo("c");
     }
 

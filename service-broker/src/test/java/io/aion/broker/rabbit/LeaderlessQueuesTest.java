@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 class LeaderlessQueuesTest {
 
     @Test
-    void onlyWhatAnInternalErrorHasLeftUnboundAndUncountedIsDeleted() {
+    void onlyUnboundUncountedQueuesAfterAnInternalErrorCountAsBroken() {
         LeaderlessQueues queues = new LeaderlessQueues();
         List.of("half", "counted", "bound", "missing")
                 .forEach(name -> queues.recordFailure(name, closed(AMQP.INTERNAL_ERROR)));
         queues.recordFailure("restarting", closed(AMQP.CONNECTION_FORCED));
-        Map<String, ObservedQueue> there = new HashMap<>();
+        Map<String, ObservedQueue> existing = new HashMap<>();
         for (String name : List.of("half", "counted", "bound", "restarting", "new")) {
-            there.put(
+            existing.put(
                     name,
                     new ObservedQueue(
                             new Queue(name, QueueKind.ORDERED),
@@ -39,7 +39,7 @@ class LeaderlessQueuesTest {
                             Instant.EPOCH));
         }
         ObservedTopology observed =
-                new ObservedTopology(Map.of(), there, Set.of(new Binding("route.a", "bound", true, "#")), Map.of());
+                new ObservedTopology(Map.of(), existing, Set.of(new Binding("route.a", "bound", true, "#")), Map.of());
 
         assertThat(queues.findBroken(observed)).containsExactly("half");
         assertThat(queues.findBroken(new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of())))

@@ -15,29 +15,29 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** What is in the log of a virtual host, from its first entry. */
+/** Reads the kanban log of a virtual host from its first entry. */
 final class LogEntries implements AutoCloseable {
 
     private final Connection connection;
-    private final BlockingQueue<Delivery> came = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
 
     private LogEntries(Connection connection) throws Exception {
         this.connection = connection;
         Channel channel = Objects.requireNonNull(connection.createChannel());
         channel.basicQos(1_000);
         channel.basicConsume(
-                Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, each) -> came.add(each), tag -> {});
+                Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, each) -> received.add(each), tag -> {});
     }
 
     static LogEntries of(TestVirtualHost host) throws Exception {
         return new LogEntries(host.connect());
     }
 
-    /** The next ones, as many as that. */
+    /** Waits for the next {@code count} entries and returns them. */
     List<Delivery> take(int count) throws InterruptedException {
         List<Delivery> entries = new ArrayList<>();
         while (entries.size() < count) {
-            Delivery next = came.poll(60, TimeUnit.SECONDS);
+            Delivery next = received.poll(60, TimeUnit.SECONDS);
             assertThat(next).as("entry %s of %s", entries.size() + 1, count).isNotNull();
             entries.add(next);
         }

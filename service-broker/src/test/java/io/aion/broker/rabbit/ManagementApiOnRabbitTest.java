@@ -18,7 +18,7 @@ class ManagementApiOnRabbitTest {
 
     /** RabbitMQ 3.10 can't list a stream that has no process yet, and answers 500. */
     @Test
-    void queuesAreListedWhileStreamsAreBeingMade() throws Exception {
+    void queuesCanBeListedWhileStreamsAreBeingCreated() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(60))) {
             String queues = "/queues/" + host.name();

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class ManagementApiTest {
 
-    /** As when its machine loses power. */
+    /** Simulates a server that loses power in the middle of a response. */
     @Test
-    void anAnswerThatNeverEndsIsGivenUp() throws Exception {
+    void unfinishedResponseTimesOut() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ManagementApi api = new ManagementApi(
                         URI.create("http://guest:guest@127.0.0.1:" + server.getLocalPort()), Duration.ofMillis(500))) {
@@ -25,10 +25,10 @@ class ManagementApiTest {
                     caller.getOutputStream()
                             .write("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n["
                                     .getBytes(StandardCharsets.US_ASCII));
-                    // Until the caller has given up.
+                    // Blocks until the client closes the connection.
                     caller.getInputStream().transferTo(java.io.OutputStream.nullOutputStream());
                 } catch (IOException e) {
-                    // It has.
+                    // The client has closed the connection.
                 }
             });
             assertTimeoutPreemptively(
@@ -36,7 +36,7 @@ class ManagementApiTest {
                     () -> assertThatThrownBy(() -> api.get("/vhosts"))
                             .isInstanceOf(IOException.class)
                             .hasMessageContaining("did not respond"));
-            // On a busy machine the caller may have given up before it had connected.
+            // On a busy machine, the client may time out before it connects.
             server.close();
             answer.join();
         }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a real RabbitMQ. */
+/** Tests the RabbitMQ user of the microservices on a real RabbitMQ. */
 @OnRabbitMq
 class MicroserviceUserTest {
 
@@ -25,16 +25,16 @@ class MicroserviceUserTest {
     Path home;
 
     @Test
-    void aPasswordThatWasNeverWrittenIsMadeAnewAndThenKept() throws Exception {
+    void emptyOrCorruptPasswordFileIsRegeneratedAndThenKept() throws Exception {
         Path file = home.resolve("rabbitmq-password");
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(20))) {
             MicroserviceUser user =
                     new MicroserviceUser(api, VirtualHostAddress.of(new BrokerAddress(host.amqp())), file, "");
             try {
-                // What a full disk and a power cut leave.
-                for (String left : List.of("", "\0\0\0\0")) {
-                    Files.writeString(file, left);
+                // A full disk and a power cut leave these contents.
+                for (String content : List.of("", "\0\0\0\0")) {
+                    Files.writeString(file, content);
                     String url = user.createOrUpdate();
                     ConnectionFactory factory = new ConnectionFactory();
                     factory.setUri(url);

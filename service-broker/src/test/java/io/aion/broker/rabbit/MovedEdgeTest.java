@@ -31,7 +31,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A source never pauses while an edge is moved along a chain. */
+/**
+ * Tests a change of services.yml that replaces the chain a, b, c with a direct edge from a to c, while a keeps sending.
+ */
 @Tag("more")
 class MovedEdgeTest extends OwnedTopology {
 
@@ -48,13 +50,13 @@ class MovedEdgeTest extends OwnedTopology {
     private static final byte[] DIRECT = bytes(FILE.formatted("{name: b}, {name: c}", ""));
 
     private final Queue<Integer> arrived = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger asked = new AtomicInteger();
-    private volatile boolean adopted;
+    private final AtomicInteger ruleChecks = new AtomicInteger();
+    private volatile boolean rulesAdopted;
     private int sent;
 
     @Test
     void eachKanbanArrivesOnceDespiteABacklogARestartAndARollback() throws Exception {
-        try (DesiredFile file = follow()) {
+        try (DesiredFile file = openDesiredFile()) {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
@@ -63,20 +65,20 @@ class MovedEdgeTest extends OwnedTopology {
             owner.close();
         }
         owner = Owners.open(host, home);
-        try (DesiredFile file = follow()) {
-            ServicesView others = new ServicesView(home.resolve("services.yml"));
+        try (DesiredFile file = openDesiredFile()) {
+            ServicesView view = new ServicesView(home.resolve("services.yml"));
             assertThat(file.pendingEdges()).isPresent();
-            assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
+            assertThat(view.current(Duration.ZERO)).isEqualTo(file.current());
             startReceivers();
-            sendUntil(() -> asked.get() >= 2);
+            sendUntil(() -> ruleChecks.get() >= 2);
             assertThat(new HoldPlan(observe()).isHoldingAll(Set.of("a"))).isTrue();
-            // The release can be refused too.
+            // Releasing the held kanban can be refused too.
             byte[] longer = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
             assertThat(file.preview(longer).faults().toString()).contains("that receives from a");
-            adopted = true;
+            rulesAdopted = true;
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
-            assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
+            assertThat(view.current(Duration.ZERO)).isEqualTo(file.current());
 
             file.apply(CHAIN);
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
@@ -90,25 +92,25 @@ class MovedEdgeTest extends OwnedTopology {
     }
 
     @Test
-    void heldKanbanAreSentOnceIfRabbitMqStopsTakingThemForAWhile() throws Exception {
+    void heldKanbanAreSentOnceEvenIfRabbitMqBlocksPublishersForAWhile() throws Exception {
         try (TestBroker own = TestBroker.own();
-                TestVirtualHost its = own.newVirtualHost();
-                TopologyReconciler blocked = Owners.open(its, home)) {
+                TestVirtualHost ownHost = own.newVirtualHost();
+                TopologyReconciler blocked = Owners.open(ownHost, home)) {
             owner.close();
             connection.close();
             owner = blocked;
-            connection = its.connect();
+            connection = ownHost.connect();
             channel = connection.createChannel();
             channel.confirmSelect();
-            try (DesiredFile file = follow()) {
+            try (DesiredFile file = openDesiredFile()) {
                 file.apply(CHAIN);
                 await().atMost(SOON).until(() -> owner.status().inPlace());
                 startReceivers();
                 file.apply(DIRECT);
-                sendUntil(() -> asked.get() > 0);
+                sendUntil(() -> ruleChecks.get() > 0);
 
                 CompletableFuture<TestBroker.Changed> alarm = new CompletableFuture<>();
-                // It asks right before it sends them, when it has looked for an alarm already.
+                // The reconciler calls this just before it sends the held kanban, after its check for an alarm.
                 owner.watchPendingFile(
                         file,
                         () -> alarm.isDone()
@@ -116,7 +118,7 @@ class MovedEdgeTest extends OwnedTopology {
                                         MEMORY.formatted("0.000001"), MEMORY.formatted("{absolute, \"400MB\"}"))));
                 try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
                     await().atMost(SOON).until(() -> owner.status().alarm().contains("low on memory"));
-                    // It asks for these figures when the confirms are overdue.
+                    // The reconciler fetches these figures when the confirms are overdue.
                     await().atMost(SOON).until(() -> owner.status().alarm().contains("its limit"));
                 }
                 sendUntil(() -> owner.status().inPlace());
@@ -130,7 +132,7 @@ class MovedEdgeTest extends OwnedTopology {
     void noRouteOfASenderChangesWhileItMayRepeatARefusedKanban() throws Exception {
         byte[] longer = bytes(FILE.formatted("{name: step}", "{name: c}")
                 + "  step: {startup: yes, nextService: {default: [{name: b}]}}\n");
-        try (DesiredFile file = follow()) {
+        try (DesiredFile file = openDesiredFile()) {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             assertThat(file.preview(longer).faults().toString()).doesNotContain("waits");
@@ -149,22 +151,22 @@ class MovedEdgeTest extends OwnedTopology {
             file.apply(longer);
             assertThat(file.current().microservices()).doesNotContainKey("step");
         }
-        try (DesiredFile restarted = follow()) {
+        try (DesiredFile restarted = openDesiredFile()) {
             assertThat(restarted.current().microservices()).doesNotContainKey("step");
 
             channel.queuePurge(Names.beforeQueue("b", 1));
-            ServicesView others = new ServicesView(home.resolve("services.yml"));
+            ServicesView view = new ServicesView(home.resolve("services.yml"));
             await().atMost(SOON)
-                    .until(() -> others.current(Duration.ZERO).microservices().containsKey("step"));
+                    .until(() -> view.current(Duration.ZERO).microservices().containsKey("step"));
         }
     }
 
     @Test
-    void anOutageEndsTheHoldAndEachKanbanArrivesOrIsDead() throws Exception {
-        adopted = true;
+    void outageEndsTheHoldAndEachKanbanArrivesOrIsDeadLettered() throws Exception {
+        rulesAdopted = true;
         QueueEmptier emptier = new QueueEmptier(owner, owner.mover(), _ -> {}, Clock.systemUTC());
         owner.bypassedBacklogs().setBacklogMover(emptier::bypass);
-        try (DesiredFile file = follow()) {
+        try (DesiredFile file = openDesiredFile()) {
             file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
@@ -174,7 +176,7 @@ class MovedEdgeTest extends OwnedTopology {
             owner.bypassedBacklogs()
                     .setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 
-            sendUntil(() -> emptier.progress("b").filter(its -> !its.running()).isPresent());
+            sendUntil(() -> emptier.progress("b").filter(state -> !state.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             assertThat(file.preview(CHAIN).faults().toString())
                     .contains("around b", "moves them to the dead-letter queue");
@@ -185,7 +187,7 @@ class MovedEdgeTest extends OwnedTopology {
         await().atMost(SOON).untilAsserted(() -> assertThat(Set.copyOf(arrived)).hasSize(sent));
     }
 
-    private DesiredFile follow() throws IOException {
+    private DesiredFile openDesiredFile() throws IOException {
         DesiredSettings settings = new DesiredSettings(home, 10_000, 20, Duration.ofSeconds(1));
         DesiredFile file = DesiredFile.open(
                 settings.createFolderSource(),
@@ -201,8 +203,8 @@ class MovedEdgeTest extends OwnedTopology {
     }
 
     private boolean rulesFollow() {
-        asked.incrementAndGet();
-        return adopted;
+        ruleChecks.incrementAndGet();
+        return rulesAdopted;
     }
 
     private void startReceivers() throws IOException {

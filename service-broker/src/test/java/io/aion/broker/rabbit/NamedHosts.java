@@ -32,7 +32,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.springframework.util.FileSystemUtils;
 
-/** Virtual hosts and users of random names on a real RabbitMQ, which go with the test, and microservices of the original in them. */
+/**
+ * Provides unique virtual hosts and users on a real RabbitMQ, and deletes them after the test. It also creates clients
+ * that behave like microservices of the original AION.
+ */
 final class NamedHosts implements AutoCloseable {
 
     private final TestVirtualHost own;
@@ -44,13 +47,13 @@ final class NamedHosts implements AutoCloseable {
         this.own = own;
     }
 
-    /** A name for a virtual host, which is deleted in the end. */
+    /** Returns a unique name for a virtual host, which {@link #close} deletes. */
     String host(String name) {
         hosts.add(own.name() + "-" + name);
         return own.name() + "-" + name;
     }
 
-    /** A name for a user, who is deleted in the end. */
+    /** Returns a unique name for a user, which {@link #close} deletes. */
     String user(String name) {
         users.add(own.name() + "-" + name);
         return own.name() + "-" + name;
@@ -75,7 +78,7 @@ final class NamedHosts implements AutoCloseable {
                 leading);
     }
 
-    /** As written, for what has nothing to be filled in. */
+    /** Returns the environment as written, except that {@code $(AMQ)} becomes the reserved prefix {@code amq.}. */
     private static InstanceEnv environment(Microservice service, int number) {
         Map<String, String> all = new LinkedHashMap<>(service.env());
         all.replaceAll((name, value) -> value.replace("$(AMQ)", "amq."));
@@ -95,7 +98,7 @@ final class NamedHosts implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no " + queue + " in " + host));
     }
 
-    /** A microservice on the original's client: a connection as the user of its URL. */
+    /** Connects as the given user, like a microservice with the original AION's client. */
     Client client(String user, String password, String host) throws Exception {
         URI amqp = URI.create(own.amqp());
         ConnectionFactory factory = new ConnectionFactory();
@@ -108,7 +111,7 @@ final class NamedHosts implements AutoCloseable {
         return new Client(factory.newConnection("microservice"));
     }
 
-    /** Consumes with prefetch 1, publishes to the default exchange, acknowledges or refuses. */
+    /** Consumes with prefetch 1, publishes to the default exchange, and acknowledges or rejects messages. */
     static final class Client implements AutoCloseable {
 
         private final Connection connection;
@@ -135,7 +138,7 @@ final class NamedHosts implements AutoCloseable {
             channel.waitForConfirmsOrDie(30_000);
         }
 
-        /** The next one, acknowledged, or refused for good. */
+        /** Returns the next message, after acknowledging it or rejecting it without requeue. */
         String take(boolean success) throws Exception {
             com.rabbitmq.client.Delivery delivery = taken.poll(60, TimeUnit.SECONDS);
             assertThat(delivery).as("a kanban came").isNotNull();

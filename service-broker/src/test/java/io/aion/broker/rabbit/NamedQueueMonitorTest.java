@@ -52,8 +52,8 @@ class NamedQueueMonitorTest {
     private final NamedHosts hosts = new NamedHosts(own);
     private final String host = hosts.host("sap");
     private final String user = hosts.user("sap");
-    private final NamedQueuesReconciler owner = hosts.owner(() -> 1);
-    private NamedQueueMonitor watch;
+    private final NamedQueuesReconciler reconciler = hosts.owner(() -> 1);
+    private NamedQueueMonitor monitor;
     private NamedHosts.Client program;
     private Channel aion;
 
@@ -62,32 +62,32 @@ class NamedQueueMonitorTest {
         aion = address.connections().newConnection().createChannel();
         aion.queueDeclare(
                 KANBAN, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
-        owner.setDesired(NamedHosts.file("""
+        reconciler.setDesired(NamedHosts.file("""
                 microservices:
                   reader:
                     env: {RMQ_USER: %s, RMQ_PASS: p, RMQ_ADDRESS: rabbitmq, RMQ_VHOST: %s, RMQ_QUEUE_FROM: in, RMQ_QUEUE_TO: out}
                 """.formatted(user, host)));
-        startWatch();
+        startMonitor();
         SOON.until(() -> limit() > Files.LIMITS.queueBytes());
         program = hosts.client(user, "p", host);
     }
 
     @AfterEach
     void close() {
-        watch.close();
-        owner.close();
+        monitor.close();
+        reconciler.close();
         aion.getConnection().abort();
         hosts.close();
         own.close();
     }
 
     @Test
-    void warnsBeforeTheBudgetEndsAndRemembersTheOverflowOverARestart() throws Exception {
+    void warnsBeforeTheBudgetIsUsedUpAndRemembersTheOverflowAcrossARestart() throws Exception {
         publish(20);
-        SOON.untilAsserted(() -> assertThat(watch.usage().backlogs())
+        SOON.untilAsserted(() -> assertThat(monitor.usage().backlogs())
                 .extracting(SpillStatus::receiver)
                 .containsExactly("reader"));
-        assertThat(watch.usage().overflows()).isEmpty();
+        assertThat(monitor.usage().overflows()).isEmpty();
 
         publish(25);
         SOON.until(() -> !saved().overflows().isEmpty());
@@ -97,8 +97,8 @@ class NamedQueueMonitorTest {
 
         SOON.until(() -> !isAccepted());
 
-        watch.close();
-        startWatch();
+        monitor.close();
+        startMonitor();
         program.consume("in");
         for (int i = 0; i < 20; i++) {
             program.take(true);
@@ -117,43 +117,43 @@ class NamedQueueMonitorTest {
         send("{not JSON");
         send("{\"plain\":2}");
         SOON.until(() ->
-                reading().hasReceivedKanban() && reading().timeWithoutConsumer().isPositive());
+                readerState().hasReceivedKanban() && readerState().timeWithoutConsumer().isPositive());
         assertThat(aion.messageCount(KANBAN)).isEqualTo(3);
 
         program.consume("in");
         assertThat(program.take(true)).isEqualTo(metadata);
         assertThat(program.take(true)).isEqualTo("{\"plain\":2}");
-        assertThat(reading().timeWithoutConsumer()).isZero();
+        assertThat(readerState().timeWithoutConsumer()).isZero();
     }
 
     @Test
-    void aProgramThatAlsoReadsItsKanbanKeepsThemWhileItReconnects() throws Exception {
+    void kanbanAreNotRelayedWhileAProgramThatConsumesThemReconnects() throws Exception {
         program.consume("in");
         String consumer = aion.basicConsume(KANBAN, (_, _) -> {}, _ -> {});
         SOON.until(() -> saved().readers().getFirst().program() != 0);
-        watch.close();
+        monitor.close();
         aion.basicCancel(consumer);
         send("{}");
-        SOON.until(() -> owner.observer.queuesConsumedByPrograms().isEmpty());
+        SOON.until(() -> reconciler.observer.queuesConsumedByPrograms().isEmpty());
 
-        startWatch();
-        SOON.until(() -> reading().hasReceivedKanban() && reading().pollsWithConsumer() > 3);
+        startMonitor();
+        SOON.until(() -> readerState().hasReceivedKanban() && readerState().pollsWithConsumer() > 3);
         assertThat(aion.messageCount(KANBAN)).isEqualTo(1);
     }
 
-    private void startWatch() {
-        watch = new NamedQueueMonitor(
-                owner, address, new AionHome(home), _ -> OptionalLong.of(4_000_000), _ -> true, Clock.systemUTC());
-        watch.start();
+    private void startMonitor() {
+        monitor = new NamedQueueMonitor(
+                reconciler, address, new AionHome(home), _ -> OptionalLong.of(4_000_000), _ -> true, Clock.systemUTC());
+        monitor.start();
     }
 
     private long limit() throws Exception {
-        var load = owner.observer.readLoads(Set.of(host), new HashSet<>()).get(new QueueId(host, "in"));
+        var load = reconciler.observer.readLoads(Set.of(host), new HashSet<>()).get(new QueueId(host, "in"));
         return Objects.requireNonNull(load).limit().orElseThrow().bytes();
     }
 
-    private NamedQueueReaders.ReaderState reading() {
-        return watch.readers().stateOf(READER).orElseThrow();
+    private NamedQueueReaders.ReaderState readerState() {
+        return monitor.readers().stateOf(READER).orElseThrow();
     }
 
     private NamedQueueFile.Content saved() {

@@ -18,20 +18,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The look at what a file names, on a real RabbitMQ. */
+/** Tests observing named queues on a real RabbitMQ. */
 @OnRabbitMq
 class NamedQueueObserverTest {
 
-    /** With fewer looks, RabbitMQ may never be caught between its list and its answer. */
-    private static final int LOOKS = 60;
+    /** With fewer polls, a deletion may never fall between listing the virtual hosts and reading their details. */
+    private static final int POLLS = 60;
 
     @Test
-    void aVirtualHostThatOthersDeleteMeanwhileIsThereOrNot(TestVirtualHost own, @TempDir Path home) throws Exception {
+    void concurrentlyDeletedVirtualHostIsObservedConsistently(TestVirtualHost own, @TempDir Path home) throws Exception {
         String host = own.name() + "-restless";
-        AtomicBoolean enough = new AtomicBoolean();
-        CompletableFuture<Void> others = CompletableFuture.runAsync(() -> {
+        AtomicBoolean stop = new AtomicBoolean();
+        CompletableFuture<Void> churn = CompletableFuture.runAsync(() -> {
             Management api = own.broker().api();
-            while (!enough.get()) {
+            while (!stop.get()) {
                 api.put("/vhosts/" + host, Map.of());
                 api.delete("/vhosts/" + host);
             }
@@ -40,15 +40,15 @@ class NamedQueueObserverTest {
         try (ManagementApi api = new ManagementApi(URI.create(own.management()), Duration.ofSeconds(20))) {
             NamedQueueObserver observer = new NamedQueueObserver(
                     api, own.name(), "worker", new NamedHostHistory(new AionHome(home), Set::of));
-            for (int i = 0; (i < LOOKS || seen.size() < 2) && !others.isDone(); i++) {
+            for (int i = 0; (i < POLLS || seen.size() < 2) && !churn.isDone(); i++) {
                 ObservedNamedTopology observed = observer.observe(Set.of(host));
                 assertThat(observed.hostDetails().containsKey(host))
                         .isEqualTo(observed.virtualHosts().contains(host));
                 seen.add(observed.virtualHosts().contains(host));
             }
         } finally {
-            enough.set(true);
-            others.join();
+            stop.set(true);
+            churn.join();
         }
     }
 }

@@ -24,11 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Queues that a file names, on a real RabbitMQ, with microservices on plain AMQP. */
+/** Tests the queues that services.yml names, on a real RabbitMQ, with microservices that use plain AMQP. */
 @OnRabbitMq
 class NamedQueuesTest {
 
-    /** Of the same shape as the files of users: two steps by name, a further queue, and services without any. */
+    /**
+     * Resembles users' files: two steps joined by a named queue, an extra output queue, a remote queue, and a service
+     * without queues.
+     */
     private static final String FILE = """
             microservices:
               identify:
@@ -75,7 +78,7 @@ class NamedQueuesTest {
     }
 
     @Test
-    void whatTheFileNamesIsThereAndTheUserOfItsUrlPassesKanban() throws Exception {
+    void namedQueuesAreCreatedAndTheUserOfTheUrlCanPassKanban() throws Exception {
         apply(FILE.formatted(user, host));
         assertThat(api().get("/vhosts/" + host).path("description").asString()).contains("made by AION");
         JsonNode queue = api().get("/queues/" + host + "/register-queue");
@@ -96,14 +99,14 @@ class NamedQueuesTest {
             assertThat(register.take(true)).isEqualTo("{\"n\":2}");
             identify.publish("register-queue", "{\"bad\":1}");
             assertThat(register.take(false)).isEqualTo("{\"bad\":1}");
-            // What is refused without requeue ends where a person sees it.
+            // A message that is rejected without requeue moves to the dead-letter queue.
             identify.consume("dead");
             assertThat(identify.take(true)).isEqualTo("{\"bad\":1}");
             assertThatThrownBy(() -> register.channel().queueDeclare("mine", true, false, false, Map.of()))
                     .as("it may configure nothing")
                     .isInstanceOf(IOException.class);
         }
-        // The owner learns of "dead" at its next look.
+        // The reconciler sees the queue "dead" at its next poll.
         await().untilAsserted(() -> assertThat(owner.deadLetterHosts())
                 .as("what is parked there is shown")
                 .containsExactly(host));
@@ -119,9 +122,11 @@ class NamedQueuesTest {
         assertThat(names("vhosts", api())).doesNotContain("theirs");
     }
 
-    /** What was there before is used as it is, and what AION made stays when nobody names it any more. */
+    /**
+     * AION uses existing objects as they are, and keeps the queues that it created when the file no longer names them.
+     */
     @Test
-    void whatIsThereIsNotChangedAndNothingIsDeleted() throws Exception {
+    void existingObjectsAreNotChangedAndNothingIsDeleted() throws Exception {
         api().put("/vhosts/" + host, Map.of("description", "ours"));
         api().put("/users/" + user, Map.of("password", "pass@word", "tags", "monitoring"));
         api().put("/permissions/" + host + "/" + own.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
@@ -150,7 +155,7 @@ class NamedQueuesTest {
     }
 
     @Test
-    void namesWithoutUrlAreInAionsOwnVirtualHostAndItsMicroservicesMayReadThem(@TempDir Path home) throws Exception {
+    void queuesWithoutAUrlAreInAionsVirtualHostAndReadableByMicroservices(@TempDir Path home) throws Exception {
         ServicesFile file = NamedHosts.file("""
                 microservices:
                   a:
@@ -170,7 +175,7 @@ class NamedQueuesTest {
                     .asString("")
                     .equals("aion.named"));
         }
-        // Another start of AION leaves both as they are.
+        // A restart of AION leaves the queue and the permissions unchanged.
         try (TopologyReconciler topology = Owners.open(own, home)) {
             topology.setDesired(file);
             await().until(() -> topology.status().inPlace());
@@ -193,7 +198,7 @@ class NamedQueuesTest {
     }
 
     @Test
-    void aBrokerThatStandsByMakesNothing() throws Exception {
+    void standbyBrokerCreatesNothing() throws Exception {
         term.set(0);
         owner.setDesired(NamedHosts.file(FILE.formatted(user, host)));
         owner.wake();
@@ -202,9 +207,9 @@ class NamedQueuesTest {
         term.set(2);
         owner.wake();
         await().until(() -> view("log-queue").state().equals("unread"));
-        // Until the last queue works. If a virtual host is deleted while a quorum queue starts in it, RabbitMQ 4.0
-        // restarts that
-        // queue's dead-letter worker until it gives up on all of them, and then no other test can declare a queue.
+        // Waits until the last queue works. If a virtual host is deleted while a quorum queue starts in it, RabbitMQ
+        // 4.0 restarts that queue's dead-letter worker until it gives up on all such workers. After that, no other test
+        // can declare a queue.
         await().until(() -> view("register-queue").state().equals("ok"));
         try (NamedHosts.Client client = hosts.client(user, "pass@word", host)) {
             await().ignoreExceptions().until(() -> policyOf("register-queue").equals("aion.named"));
@@ -213,7 +218,7 @@ class NamedQueuesTest {
     }
 
     @Test
-    void whatRabbitRefusesIsNamedAtItsQueueAndTheOthersAreMade() {
+    void queueThatRabbitMqRejectsIsReportedAndTheOthersAreCreated() {
         String file = FILE.formatted(user, host).replace("log-queue", "$(AMQ)log");
         owner.setDesired(NamedHosts.file(file));
         await().until(() -> view("register-queue").state().equals("ok"));
@@ -221,9 +226,9 @@ class NamedQueuesTest {
                 .anyMatch(view -> view.state().equals("fault") && view.reason().contains("answered 4")));
     }
 
-    /** A file in the style of the original; names of virtual host and user are made the test's own. */
+    /** Uses a file in the original AION's style, with this test's own virtual host and user. */
     @Test
-    void everyQueueOfAFileIsThereForTheUserOfItsUrl() throws Exception {
+    void everyQueueOfASampleFileIsUsableByTheUserOfItsUrl() throws Exception {
         Path sample = Path.of("../common-pipeline/src/test/resources/services/named-queues.yml");
         String yaml = Files.readString(sample)
                 .replace("amqp://username:", "amqp://" + user + ":")

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A virtual host with its owner, and a plain client to look at it from outside. */
+/** Base class that provides a virtual host, its {@link TopologyReconciler} (the "owner"), and a plain AMQP client. */
 @OnRabbitMq
 abstract class OwnedTopology {
 
@@ -96,7 +96,7 @@ abstract class OwnedTopology {
         }
     }
 
-    /** Takes one; a single active consumer's queue answers no basic.get. */
+    /** Takes one message. It uses a consumer, because a single-active-consumer queue does not support basic.get. */
     final String take(String queue) throws Exception {
         try (Channel own = connection.createChannel()) {
             BlockingQueue<Delivery> taken = new LinkedBlockingQueue<>();

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Owners of a test's virtual host, quicker than a device's own. */
+/** Creates a {@link TopologyReconciler} for a test's virtual host, with shorter delays than in production. */
 public final class Owners {
 
     private Owners() {}
 
-    /** One for which a new queue needs no pause. */
+    /** Opens a reconciler that binds new queues without a delay. */
     public static TopologyReconciler open(TestVirtualHost host, Path home) {
         return open(host, home, Duration.ZERO, Clock.systemUTC());
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a RabbitMQ of its own, which goes away and comes back. */
+/** Uses a dedicated RabbitMQ, which the tests stop and start. */
 @OnRabbitMq
 @Tag("more")
 class RabbitAwayTest {
@@ -36,27 +36,27 @@ class RabbitAwayTest {
     private Path home;
 
     @Test
-    void waitsSaysSoAndGoesOnByItself() {
+    void reconcilerReportsAnOutageAndRecoversAfterwards() {
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost();
-                TopologyReconciler owner = Owners.open(host, home)) {
-            owner.setDesired(Files.file(Files.startup("before", 1, Map.of())));
-            await().until(() -> owner.status().inPlace());
+                TopologyReconciler reconciler = Owners.open(host, home)) {
+            reconciler.setDesired(Files.file(Files.startup("before", 1, Map.of())));
+            await().until(() -> reconciler.status().inPlace());
 
             broker.stopApp();
-            await().until(() -> !owner.isReachable());
+            await().until(() -> !reconciler.isReachable());
             await().untilAsserted(() -> {
-                assertThat(owner.status().trouble()).contains("did not respond").doesNotContain(host.name() + ":");
-                assertThat(owner.status().alarm()).isEqualTo("RabbitMQ accepts no kanban: it is unreachable");
+                assertThat(reconciler.status().trouble()).contains("did not respond").doesNotContain(host.name() + ":");
+                assertThat(reconciler.status().alarm()).isEqualTo("RabbitMQ accepts no kanban: it is unreachable");
             });
-            assertThat(owner.queue("before.before.001")).isPresent(); // what was seen last
-            owner.setDesired(Files.file(Files.startup("after", 1, Map.of())));
+            assertThat(reconciler.queue("before.before.001")).isPresent(); // The last observed state.
+            reconciler.setDesired(Files.file(Files.startup("after", 1, Map.of())));
             broker.startApp();
 
-            await().until(() -> owner.status().inPlace());
-            assertThat(owner.status().alarm()).isEmpty();
-            assertThat(owner.queue("before.after.001")).isPresent();
-            await().until(() -> owner.queue("before.before.001").isEmpty());
+            await().until(() -> reconciler.status().inPlace());
+            assertThat(reconciler.status().alarm()).isEmpty();
+            assertThat(reconciler.queue("before.after.001")).isPresent();
+            await().until(() -> reconciler.queue("before.before.001").isEmpty());
         }
     }
 
@@ -67,16 +67,16 @@ class RabbitAwayTest {
                 TestVirtualHost host = broker.newVirtualHost()) {
             String password = URI.create(host.amqp()).getUserInfo().split(":")[1];
             broker.api().put("/users/" + host.name(), Map.of("password", password, "tags", "policymaker"));
-            try (TopologyReconciler owner = Owners.open(host, home);
+            try (TopologyReconciler reconciler = Owners.open(host, home);
                     KanbanSender sender = KanbanSender.open(
                             new BrokerAddress(host.amqp(), () -> true), SenderSettings.DEFAULT, Clock.systemUTC())) {
-                owner.setBaselineDesired();
-                await().until(() -> owner.status().inPlace());
+                reconciler.setBaselineDesired();
+                await().until(() -> reconciler.status().inPlace());
 
                 CompletableFuture<Void> confirmed;
                 try (TestBroker.Changed _ =
                         broker.changed(limit.formatted("0.000001"), limit.formatted("{absolute, \"400MB\"}"))) {
-                    await().until(() -> owner.status().alarm().endsWith("it is low on disk space or memory"));
+                    await().until(() -> reconciler.status().alarm().endsWith("it is low on disk space or memory"));
                     confirmed = sender.send(
                             PublishTarget.forQueue(Names.DEAD), Kanban.empty(), Trail.first("a", "test", 1, 0));
                     // Longer than the 10 s after which a confirm is overdue.
@@ -86,26 +86,26 @@ class RabbitAwayTest {
 
                 confirmed.get(60, TimeUnit.SECONDS);
                 assertThat(host.countMessages(Names.DEAD)).isEqualTo(1);
-                await().until(() -> owner.status().alarm().isEmpty());
+                await().until(() -> reconciler.status().alarm().isEmpty());
             }
         }
     }
 
     @Test
-    void namedQueuesAreMadeWhenItComesBack() {
+    void namedQueuesAreCreatedWhenRabbitMqReturns() {
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost();
                 NamedHosts hosts = new NamedHosts(host);
-                NamedQueuesReconciler owner = hosts.owner(() -> 1)) {
+                NamedQueuesReconciler reconciler = hosts.owner(() -> 1)) {
             broker.stopApp();
-            owner.setDesired(NamedHosts.file("""
+            reconciler.setDesired(NamedHosts.file("""
                     microservices:
                       a:
                         env: {RABBITMQ_URL: 'amqp://u:p@rabbitmq/vision', QUEUE_ORIGIN: in}
                     """));
-            await().untilAsserted(() -> assertThatThrownBy(owner::queues).isInstanceOf(IOException.class));
+            await().untilAsserted(() -> assertThatThrownBy(reconciler::queues).isInstanceOf(IOException.class));
             broker.startApp();
-            await().until(() -> NamedHosts.view(owner, "vision", "in").state().equals("ok"));
+            await().until(() -> NamedHosts.view(reconciler, "vision", "in").state().equals("ok"));
         }
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A queue with a reader attached is replaced by one of another type, on a real RabbitMQ. */
+/** Tests changing the type of a queue while a reader is attached, on a real RabbitMQ. */
 @OnRabbitMq
 @Tag("more")
 class ReadQueueChangesTypeTest {
@@ -41,7 +41,7 @@ class ReadQueueChangesTypeTest {
     private static final String SECOND = "before.b.001.next";
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
-    private final List<Delivery> got = new CopyOnWriteArrayList<>();
+    private final List<Delivery> received = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path home;
@@ -52,46 +52,47 @@ class ReadQueueChangesTypeTest {
     }
 
     @Test
-    void allArriveInOrderAndTheReaderGoesOnByItself() throws Exception {
+    void allKanbanArriveInOrderAndTheReaderResumesAutomatically() throws Exception {
         BrokerAddress address = new BrokerAddress(host.amqp());
-        try (TopologyReconciler owner = Owners.open(host, home);
+        try (TopologyReconciler reconciler = Owners.open(host, home);
                 KanbanSender sender = KanbanSender.open(address, SenderSettings.DEFAULT, Clock.systemUTC());
                 KanbanReader reader = KanbanReader.open(
-                        address, QUEUE, ReaderSettings.DEFAULT.withMaxPrefetch(2), got::add, Clock.systemUTC())) {
-            apply(owner, ORDERED);
+                        address, QUEUE, ReaderSettings.DEFAULT.withMaxPrefetch(2), received::add, Clock.systemUTC())) {
+            apply(reconciler, ORDERED);
             send(sender, 0, 5);
-            await().until(() -> got.size() == 2);
-            owner.setDesired(SHARED);
+            await().until(() -> received.size() == 2);
+            reconciler.setDesired(SHARED);
             await().until(() -> bindings(QUEUE) == 0 && bindings(SECOND) == 2);
             send(sender, 5, 10);
 
-            handle(4);
-            await().until(() -> got.size() == 5);
-            // The last one is in the reader's hands, for longer than an empty queue without a reader would stay.
+            acknowledgeFirst(4);
+            await().until(() -> received.size() == 5);
+            // The reader holds the last kanban unacknowledged, for longer than AION keeps an empty queue without a
+            // reader.
             await().during(Duration.ofSeconds(3))
-                    .until(() -> owner.queue(SECOND).isPresent());
-            assertThat(orderedOnes()).isEqualTo(1);
+                    .until(() -> reconciler.queue(SECOND).isPresent());
+            assertThat(orderedQueueCount()).isEqualTo(1);
             assertThat(host.countMessages(SECOND)).isEqualTo(5);
 
-            handle(5);
-            await().until(() -> owner.status().inPlace());
-            await().until(() -> orderedOnes() == 0);
+            acknowledgeFirst(5);
+            await().until(() -> reconciler.status().inPlace());
+            await().until(() -> orderedQueueCount() == 0);
             send(sender, 10, 15);
-            handle(15);
-            await().until(() -> owner.queue(SECOND).isEmpty());
+            acknowledgeFirst(15);
+            await().until(() -> reconciler.queue(SECOND).isEmpty());
             send(sender, 15, 20);
-            handle(20);
+            acknowledgeFirst(20);
             assertThat(reader.stats().inHand()).isZero();
         }
-        assertThat(got.stream().map(delivery -> delivery.trail().id()))
+        assertThat(received.stream().map(delivery -> delivery.trail().id()))
                 .containsExactlyElementsOf(
                         IntStream.range(0, 20).mapToObj(i -> "k" + i).toList());
         assertThat(host.countMessages(QUEUE)).isZero();
     }
 
-    private static void apply(TopologyReconciler owner, ServicesFile file) {
-        owner.setDesired(file);
-        await().until(() -> owner.status().inPlace());
+    private static void apply(TopologyReconciler reconciler, ServicesFile file) {
+        reconciler.setDesired(file);
+        await().until(() -> reconciler.status().inPlace());
     }
 
     private static void send(KanbanSender sender, int from, int to) throws Exception {
@@ -104,17 +105,17 @@ class ReadQueueChangesTypeTest {
         }
     }
 
-    /** Handles what comes until so many have come in all; what is settled already stays so. */
-    private void handle(int count) {
+    /** Acknowledges the first {@code count} deliveries as they arrive. Repeated acknowledgements have no effect. */
+    private void acknowledgeFirst(int count) {
         await().until(() -> {
-            List.copyOf(got).stream().limit(count).forEach(Delivery::acknowledge);
-            return got.size() >= count;
+            List.copyOf(received).stream().limit(count).forEach(Delivery::acknowledge);
+            return received.size() >= count;
         });
-        List.copyOf(got).stream().limit(count).forEach(Delivery::acknowledge);
+        List.copyOf(received).stream().limit(count).forEach(Delivery::acknowledge);
     }
 
-    /** Queues of the type from before the change. */
-    private long orderedOnes() {
+    /** Returns 1 if the queue still has its old type, and 0 otherwise. */
+    private long orderedQueueCount() {
         return host.api()
                         .get("/queues/" + host.name() + "/" + QUEUE)
                         .path("arguments")
@@ -127,7 +128,7 @@ class ReadQueueChangesTypeTest {
         return host.api().get("/bindings/" + host.name()).findValuesAsString("destination").stream()
                         .filter(queue::equals)
                         .count()
-                - 1; // the default exchange's own
+                - 1; // Excludes the default exchange's binding.
     }
 
     private static ServicesFile file(boolean multiple) {

@@ -10,18 +10,18 @@ import org.junit.jupiter.api.Test;
 class ReconcilerThreadTest {
 
     @Test
-    void aLookWithoutMemoryIsNotTheLast() throws InterruptedException {
-        CountDownLatch looks = new CountDownLatch(2);
+    void threadContinuesAfterAnOutOfMemoryError() throws InterruptedException {
+        CountDownLatch passes = new CountDownLatch(2);
         ReconcilerThread thread = new ReconcilerThread(
                 "test",
                 () -> {
-                    looks.countDown();
+                    passes.countDown();
                     throw new OutOfMemoryError("as a test");
                 },
                 () -> Duration.ofMillis(10));
         thread.start();
         try {
-            assertThat(looks.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(passes.await(10, TimeUnit.SECONDS)).isTrue();
         } finally {
             thread.stop(Duration.ofSeconds(10));
         }

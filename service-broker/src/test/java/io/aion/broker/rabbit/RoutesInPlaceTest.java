@@ -29,7 +29,7 @@ class RoutesInPlaceTest {
     private Instant now = Instant.EPOCH;
 
     @Test
-    void keepsTheEarlierRoutesOverARestartAndReportsAWaitAfterThirtySeconds() {
+    void keepsThePreviousRoutesAcrossARestartAndReportsAWaitAfterThirtySeconds() {
         RoutesFile store = new RoutesFile(new AionHome(home));
         RoutesInPlace first = new RoutesInPlace(store, () -> now);
         first.record(OLD, Set.of());

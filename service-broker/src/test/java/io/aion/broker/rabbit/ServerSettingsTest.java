@@ -16,7 +16,7 @@ class ServerSettingsTest {
     private static final Path SHIPPED = Path.of("..", "config", "rabbitmq");
 
     @Test
-    void whatIsSetAsShippedIsNotNamed() {
+    void defaultSettingsAreNotReported() {
         assertThat(ServerSettings.differences(new ActualSettings("4.3.6", PLUGINS, 1_000_000_000, 400_000_000)))
                 .isEmpty();
         assertThat(ServerSettings.differences(new ActualSettings("3.10.8", PLUGINS, 1L << 30, 400L << 20)))
@@ -30,7 +30,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void eachDifferenceIsNamedWithWhatToSet() {
+    void eachDifferenceIsReportedWithTheRecommendedSetting() {
         List<String> differences = ServerSettings.differences(
                 new ActualSettings("3.9.1", Set.of("rabbitmq_management"), 50_000_000, 15_000_000_000L));
         assertThat(differences)
@@ -42,9 +42,9 @@ class ServerSettingsTest {
                         && text.contains("vm_memory_high_watermark.absolute = 400MB"));
     }
 
-    /** The values above are those of the file that ships; every key of it is checked or named as not to be seen. */
+    /** Ties the values above to the shipped file. Each of its keys is either checked or listed as uncheckable. */
     @Test
-    void itIsTheShippedFileThatIsCompared() throws IOException {
+    void expectedSettingsMatchTheShippedConfiguration() throws IOException {
         List<String> lines = Files.readAllLines(SHIPPED.resolve("rabbitmq.conf")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();

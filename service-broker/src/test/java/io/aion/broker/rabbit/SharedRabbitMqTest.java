@@ -71,7 +71,7 @@ class SharedRabbitMqTest {
     }
 
     @Test
-    void aUserWithTooFewRightsIsToldWhichOnesItNeeds() {
+    void errorForInsufficientPermissionsNamesTheRequiredOnes() {
         try (TopologyReconciler topology = Owners.open(asUser(hosts.user("viewer"), "management"), home)) {
             topology.setDesired(OWN_QUEUE);
             await().untilAsserted(() -> assertThat(topology.status().trouble())

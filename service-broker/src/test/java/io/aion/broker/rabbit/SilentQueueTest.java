@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 
-/** RabbitMQ answers "no kanban, no consumer" for a queue that does not respond. On a real RabbitMQ. */
+/** Tests a queue that does not respond, on a real RabbitMQ, which then reports no messages and no consumers. */
 @OnRabbitMq
 @Tag("more")
 class SilentQueueTest {
@@ -48,7 +48,7 @@ class SilentQueueTest {
             new TopologyExecutor(new RabbitTemplate(connections), api, mover, host.name());
 
     @BeforeEach
-    void aKanbanWaits() throws Exception {
+    void declareQueuesWithOneKanban() throws Exception {
         try (Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             for (Queue queue : List.of(OLD, NEW)) {
@@ -76,7 +76,7 @@ class SilentQueueTest {
             assertThat(delete(OLD)).isZero();
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
-        // A slow answer of an empty queue counts as none, and the owner asks again.
+        // A slow response from an empty queue counts as no response, so the deletion is retried.
         await().alias("an empty one is").pollDelay(Duration.ZERO).until(() -> delete(NEW) == 1);
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long a moved edge waits for a backlog of 100 kanban. {@link MovedEdgeTest} moves one. */
+/** Tests how long a moved edge waits for a backlog of 100 kanban. {@link MovedEdgeTest} tests the move itself. */
 class SourceHoldTest {
 
     private static final ServicesFile FILE =
@@ -47,14 +47,14 @@ class SourceHoldTest {
     private final Notices notices;
     private final SourceHold hold;
 
-    @SuppressWarnings("NullAway") // the source is held already, so it does not call RabbitMQ
+    @SuppressWarnings("NullAway") // The source is already held, so RabbitMQ is never called.
     SourceHoldTest(@TempDir Path home) {
         notices = new Notices(new AionHome(home));
         hold = new SourceHold(null, null, new BypassedBacklogs(notices), clock, Duration.ZERO, () -> true);
     }
 
     @Test
-    void aFileWaitsForASpillWithoutALimit() throws Exception {
+    void changeWaitsIndefinitelyForASpill() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
         MovedEdges moved =
                 new MovedEdges(Set.of(), Set.of(), Set.of(), new BypassedBacklogs(notices).blockingBacklogs(plan));
@@ -67,7 +67,7 @@ class SourceHoldTest {
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
     @CsvSource({"rule, 5, 0, 20", "rule, 0, 0, 3", "rule, 10, 70, 6", "rule, -5, 0, 3", "program, 5, 0, 1"})
-    void itWaitsWhileARuleGetsOn(String service, int perMinute, int left, int minutes) throws Exception {
+    void holdWaitsWhileARuleMakesProgress(String service, int perMinute, int left, int minutes) throws Exception {
         MovedEdges moved = new MovedEdges(Set.of("source"), Set.of(service), Set.of("source"), Map.of());
 
         while (minute.get() < 60

@@ -34,9 +34,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
-/** A service broker's topology, and a microservice {@code sensor} that sends numbered kanban with AION's own client. */
+/** Runs a topology reconciler, and a microservice {@code sensor} that sends numbered kanban with AION's client. */
 final class SpillScene implements AutoCloseable {
-    /** A queue has room for 250. */
+    /** A queue holds 250 kanban of this size. */
     private static final int BYTES = 4_000;
 
     private final TestVirtualHost host;
@@ -85,23 +85,23 @@ final class SpillScene implements AutoCloseable {
         owner.setDesired(file);
     }
 
-    /** Leaves the first numbers to the test. */
+    /** Skips numbers that the test has sent itself. */
     void skip(int count) {
         sent.addAndGet(count);
     }
 
-    /** Returns at once. */
+    /** Starts sending up to the given count, and returns immediately. */
     void sendUntil(int count) {
         until = () -> count;
     }
 
-    /** Goes on sending, at a pace that this reader can catch up with on any machine. Then some kanban are always under way. */
+    /** Keeps sending at a pace that the reader can match on any machine, so that some kanban are always in flight. */
     void sendAheadOf(Reader reader) {
         int before = sent();
         until = () -> Math.max(before + reader.count() / 4, reader.count() + 8);
     }
 
-    /** Returns when RabbitMQ has confirmed the last one. */
+    /** Sends up to the given count, and waits until RabbitMQ has confirmed the last kanban. */
     void sendAll(int count) throws Exception {
         sendUntil(count);
         soon("the sender does not wait", () -> sent.get() >= count);
@@ -117,15 +117,15 @@ final class SpillScene implements AutoCloseable {
                 .anyMatch(name -> name.startsWith("spill.") || name.contains("next"));
     }
 
-    /** Whether the routes of the sensor lead to an intake. */
+    /** Returns whether the sensor's routes lead to the intake queue of a spill. */
     boolean isDiverted() {
-        List<String> ends = host.api()
+        List<String> destinations = host.api()
                 .get("/bindings/" + host.name())
                 .valueStream()
                 .filter(one -> one.path("source").asString().startsWith("route."))
                 .map(one -> one.path("destination").asString())
                 .toList();
-        return ends.stream().anyMatch(name -> name.contains("next"));
+        return destinations.stream().anyMatch(name -> name.contains("next"));
     }
 
     long waiting(String queue) {
@@ -143,7 +143,7 @@ final class SpillScene implements AutoCloseable {
                 .toList();
     }
 
-    /** Reads a queue from now on, as a client does that drops what it has seen. */
+    /** Starts consuming a queue, and discards duplicates as a client does. */
     Reader read(String queue) throws IOException {
         Connection connection = host.connect();
         connections.add(connection);
@@ -154,7 +154,7 @@ final class SpillScene implements AutoCloseable {
                 queue,
                 false,
                 (_, kanban) -> {
-                    reader.got(Integer.parseInt(kanban.getProperties().getMessageId()));
+                    reader.add(Integer.parseInt(kanban.getProperties().getMessageId()));
                     channel.basicAck(kanban.getEnvelope().getDeliveryTag(), false);
                 },
                 _ -> {});
@@ -173,7 +173,7 @@ final class SpillScene implements AutoCloseable {
     static final class Reader {
         private final Set<Integer> numbers = new LinkedHashSet<>();
 
-        private synchronized void got(int number) {
+        private synchronized void add(int number) {
             numbers.add(number);
         }
 
@@ -212,7 +212,7 @@ final class SpillScene implements AutoCloseable {
                 Clock.systemUTC());
     }
 
-    /** Under two keys by turns, with bodies that can't be compressed. */
+    /** Sends incompressible bodies, alternating between two keys. */
     private void send() {
         byte[] body = new byte[BYTES];
         try {

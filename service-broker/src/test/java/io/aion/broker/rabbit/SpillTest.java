@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A queue has room for 250 kanban. Each test waits several times for RabbitMQ's counts, which come every 5 s. */
+/**
+ * Tests spills (disk buffers) behind a queue that holds 250 kanban. Each test waits several times for RabbitMQ's
+ * counts, which are updated every 5 s.
+ */
 @OnRabbitMq
 @Execution(ExecutionMode.CONCURRENT)
 class SpillTest {
@@ -41,11 +44,11 @@ class SpillTest {
                 """.formatted(target, more);
     }
 
-    private static SpillScene scene(Path home, long room, String target, String more) {
-        return new SpillScene(TestBroker.get().newVirtualHost(), home, room, services(target, more));
+    private static SpillScene scene(Path home, long spillBytes, String target, String more) {
+        return new SpillScene(TestBroker.get().newVirtualHost(), home, spillBytes, services(target, more));
     }
 
-    /** Sends less than the queue takes, and waits until the rest would go to the spill. */
+    /** Sends fewer kanban than the queue holds, and waits until new ones are diverted to the spill. */
     private static void beginSpill(SpillScene scene) throws Exception {
         scene.sendAll(150);
         soon("a spill exists", scene::hasSpill);
@@ -54,7 +57,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void anAbsentReceiverHoldsNobodyUpAndThenGetsAllInOrderWhileMoreCome() throws Exception {
+    void absentReceiverBlocksNoSenderAndLaterGetsAllKanbanInOrder() throws Exception {
         try (SpillScene scene =
                 scene(home, PLENTY, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {
             SpillScene.Reader alarm = scene.read("before.alarm.001");
@@ -78,7 +81,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void aReceiverThatHoldsAKanbanGetsRoomOnlyIfTheBoardCallsItStuck() throws Exception {
+    void receiverThatHoldsAKanbanGetsASpillOnlyIfReportedAsStuck() throws Exception {
         try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
             scene.hold(STORE);
             scene.sendUntil(600);
@@ -116,7 +119,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void aRenamedReceiverGetsThemInOrder() throws Exception {
+    void renamedReceiverGetsSpilledKanbanInOrder() throws Exception {
         try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(600);
@@ -131,7 +134,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void drainTakesThoseOfARemovedReceiver() throws Exception {
+    void drainIncludesTheSpillOfARemovedReceiver() throws Exception {
         try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(800);
@@ -153,7 +156,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void whenTheRoomEndsSendersWait() throws Exception {
+    void sendersWaitWhenTheSpillIsFull() throws Exception {
         try (SpillScene scene = scene(home, 1, "{name: store}", "store: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(200);
@@ -171,7 +174,7 @@ class SpillTest {
 
     @Test
     @Tag("more")
-    void orTheOldestOnDiskAreDroppedAndCounted() throws Exception {
+    void dropOldestDiscardsAndCountsSpilledKanbanWhenTheSpillIsFull() throws Exception {
         try (SpillScene scene = scene(home, 1, "{name: store}", "store: {always: yes, whenFull: dropOldest}")) {
             beginSpill(scene);
             scene.sendAll(200);

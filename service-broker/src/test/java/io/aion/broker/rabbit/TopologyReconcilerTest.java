@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** What the owner makes of a file and of what it finds. On a real RabbitMQ. */
+/** Tests how the reconciler brings a real RabbitMQ in line with services.yml. */
 class TopologyReconcilerTest extends OwnedTopology {
 
     @Test
-    void aRemovedServiceWorksOffWhatWaitsAndThenGoes() throws Exception {
+    void removedServiceIsDeletedAfterItsBacklogIsProcessed() throws Exception {
         apply(WATCH);
         channel.exchangeDeclare("orders", "topic", true);
         channel.queueDeclare("to.print", true, false, false, Map.of("x-queue-type", "quorum"));
@@ -31,7 +31,7 @@ class TopologyReconcilerTest extends OwnedTopology {
                 .filter(queue -> queue.draining() && queue.messages() == 1)
                 .isPresent());
         assertThat(names("queues")).contains("before.watch.001", "to.print");
-        // The instance that is left takes it and passes it on by the old edges.
+        // The remaining instance handles the kanban and forwards it along the old edges.
         publish("after.watch", "default.1", "worked off");
         assertThat(take("before.recorder.001")).isEqualTo("worked off");
         assertThat(take("before.watch.001")).isEqualTo("waiting");
@@ -39,18 +39,18 @@ class TopologyReconcilerTest extends OwnedTopology {
         await().until(() -> names("queues").stream().noneMatch(name -> name.contains("watch")));
         await().until(() -> names("exchanges").stream().noneMatch(name -> name.contains("watch")));
         assertThat(names("queues")).contains("to.print", "before.recorder.001", "kanban.log", "dead", "unrouted");
-        assertThat(names("exchanges")).contains("orders", "after.sensor"); // somebody listens to it
+        assertThat(names("exchanges")).contains("orders", "after.sensor"); // A foreign queue is still bound to it.
         await().until(() -> host.api().get("/policies/" + host.name()).findValuesAsString("name").stream()
                 .noneMatch(name -> name.contains("watch")));
     }
 
     @Test
-    void whatSomebodyTookAwayComesBackAndWhatIsInTheWayIsNamed() throws Exception {
+    void deletedObjectsAreRestoredAndConflictsAreReported() throws Exception {
         channel.queueDeclare("before.sensor.001", true, false, false, Map.of("x-queue-type", "classic"));
         owner.setDesired(WATCH);
         await().until(() -> owner.status().inPlace());
         assertThat(owner.status().refused()).hasSize(1).first().asString().contains("before.sensor.001");
-        owner.close(); // else it might put things right before their absence is seen
+        owner.close(); // Otherwise, it might restore the objects before the test sees them missing.
         channel.queueUnbind("before.watch.001", "route.sensor.default", "*.1");
         channel.exchangeDelete("before.report");
         publish("after.sensor", "default.1", "parked");
@@ -64,7 +64,7 @@ class TopologyReconcilerTest extends OwnedTopology {
     }
 
     @Test
-    void anIdleOwnerStillCountsKanbanAndRestoresRoutesAndQueues() throws Exception {
+    void idleReconcilerStillCountsKanbanAndRestoresRoutesAndQueues() throws Exception {
         apply(WATCH);
         var bindings = observe().bindings();
         awaitIdle();
@@ -79,18 +79,18 @@ class TopologyReconcilerTest extends OwnedTopology {
     }
 
     private void awaitIdle() throws InterruptedException {
-        CountDownLatch looks = new CountDownLatch(18);
+        CountDownLatch passes = new CountDownLatch(18);
         owner.setPassListener(_ -> {
-            looks.countDown();
-            if (looks.getCount() > 0) {
+            passes.countDown();
+            if (passes.getCount() > 0) {
                 owner.wake();
             }
         });
-        looks.await();
+        passes.await();
     }
 
     @Test
-    void withoutAFileNothingIsTakenAway() throws Exception {
+    void nothingIsDeletedWithoutAFile() throws Exception {
         owner.setBaselineDesired();
         await().until(() -> owner.status().inPlace());
         assertThat(names("queues")).containsExactlyInAnyOrder("kanban.log", "dead", "unrouted");
@@ -107,17 +107,17 @@ class TopologyReconcilerTest extends OwnedTopology {
     }
 
     @Test
-    void aVirtualHostThatIsMissingIsMade() {
+    void missingVirtualHostIsCreated() {
         host.broker().api().delete("/vhosts/" + host.name());
         apply(WATCH);
         assertThat(names("queues")).contains("before.watch.002");
     }
 
     @Test
-    void aQueueThatOnlyTheFileKnowsIsNotToBeAskedFor() throws Exception {
+    void queueThatExistsOnlyInTheFileIsReportedAsUndeclared() throws Exception {
         apply(WATCH);
         assertThat(owner.isUndeclared("before.watch.001")).isFalse();
-        // Who does nothing any more declares nothing.
+        // A closed reconciler declares nothing.
         owner.close();
         owner.setDesired(Files.file(Files.startup("watch", 3, Map.of())));
         assertThat(owner.isUndeclared("before.watch.002")).isFalse();
@@ -125,7 +125,7 @@ class TopologyReconcilerTest extends OwnedTopology {
     }
 
     @Test
-    void aNewOwnerFindsNothingToDo() throws Exception {
+    void restartedReconcilerFindsNothingToDo() throws Exception {
         apply(WATCH);
         owner.close();
         ObservedTopology before = observe();

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What traced microservices on plain AMQP send, on a real RabbitMQ: to the queue that the file names, and to AION's log. */
+/**
+ * Checks on a real RabbitMQ that messages of traced microservices on plain AMQP reach both the named queue and AION's
+ * log.
+ */
 @OnRabbitMq
 @Tag("more")
 class TracedQueuesTest {
@@ -62,17 +65,17 @@ class TracedQueuesTest {
     private final String host = hosts.host("vision");
     private final String user = hosts.user("username");
     private TopologyReconciler topology;
-    private NamedQueuesReconciler owner;
+    private NamedQueuesReconciler reconciler;
 
     @BeforeEach
     void open() {
         topology = Owners.open(own, home);
-        owner = hosts.owner(term::get);
+        reconciler = hosts.owner(term::get);
     }
 
     @AfterEach
     void close() {
-        owner.close();
+        reconciler.close();
         topology.close();
         hosts.close();
         own.broker().api().delete("/users/aion-" + own.name());
@@ -80,7 +83,7 @@ class TracedQueuesTest {
     }
 
     @Test
-    void whatIsSentReachesItsQueueAsItWasAndAionsLog() throws Exception {
+    void messageReachesItsQueueUnchangedAndIsCopiedToTheLog() throws Exception {
         apply(FILE.formatted(user, host));
         try (NamedHosts.Client identify = hosts.client(user, "pw", host);
                 LogEntries log = LogEntries.of(own)) {
@@ -97,11 +100,11 @@ class TracedQueuesTest {
                 identify.publish(BRIDGE, "{\"n\":" + i + "}");
             }
             identify.publish(BRIDGE, "{\"n\":50}");
-            List<GetResponse> came = take(channel, "my.queue", 52);
-            assertThat(came)
+            List<GetResponse> received = take(channel, "my.queue", 52);
+            assertThat(received)
                     .extracting(each -> text(each.getBody()))
                     .containsExactlyElementsOf(bodies(50, "{\"n\":50}"));
-            AMQP.BasicProperties first = came.getFirst().getProps();
+            AMQP.BasicProperties first = received.getFirst().getProps();
             assertThat(first.getMessageId()).isEqualTo("own-id");
             assertThat(first.getCorrelationId()).isEqualTo("flow-1");
             assertThat(first.getContentType()).isEqualTo("application/json");
@@ -127,14 +130,14 @@ class TracedQueuesTest {
                     .doesNotHaveDuplicates();
         }
         await().until(() -> waiting(host, "traced." + own.name()) == 0);
-        NamedQueueView edge = NamedHosts.view(owner, host, "my.queue");
+        NamedQueueView edge = NamedHosts.view(reconciler, host, "my.queue");
         assertThat(edge.writers()).containsExactly("identify");
         assertThat(edge.readers()).containsExactly("register");
-        assertThat(NamedHosts.view(owner, host, BRIDGE).state()).isEqualTo("bridge");
+        assertThat(NamedHosts.view(reconciler, host, BRIDGE).state()).isEqualTo("bridge");
     }
 
     @Test
-    void inAionsOwnVirtualHostTheLogIsAtTheExchangeItself() throws Exception {
+    void inAionsVirtualHostTheLogIsBoundDirectlyToTheExchange() throws Exception {
         ServicesFile file = apply("""
                 microservices:
                   a:
@@ -143,7 +146,7 @@ class TracedQueuesTest {
                   b:
                     env: {QUEUE_ORIGIN: mid}
                 """);
-        assertThat(owner.bridgeWaitReason(bridges(file, "a"))).isEmpty();
+        assertThat(reconciler.bridgeWaitReason(bridges(file, "a"))).isEmpty();
         String url = topology.microserviceUrl().orElseThrow();
         String password = java.net.URI.create(url).getUserInfo().split(":")[1];
         try (NamedHosts.Client a = hosts.client("aion-" + own.name(), password, own.name());
@@ -156,7 +159,7 @@ class TracedQueuesTest {
             assertThat(entry.getEnvelope().getRoutingKey()).isEqualTo("to.a.001.mid");
             assertThat(text(entry.getBody())).isEqualTo("{\"n\":1}");
         }
-        // The broker's two owners share this virtual host: neither takes the other's away.
+        // Two reconcilers share this virtual host. Neither may delete the other's objects.
         topology.setDesired(file);
         await().until(() -> topology.status().inPlace());
         assertThat(api().get("/policies/" + own.name()).findValuesAsString("name"))
@@ -165,26 +168,26 @@ class TracedQueuesTest {
                 .contains("to.a.001.mid", "mid");
     }
 
-    /** What the queue does not take stays in the bridge. */
+    /** Messages that the full queue rejects stay in the bridge. */
     @Test
-    void aFullQueueLosesNothingAndHoldsUpNoLog() throws Exception {
-        fill();
+    void fullQueueLosesNothingAndDoesNotBlockTheLog() throws Exception {
+        overfillTargetQueue();
     }
 
-    /** RabbitMQ offers again what was refused after three to six minutes. */
+    /** RabbitMQ retries rejected messages after three to six minutes. */
     @Test
     @Tag("long")
-    void whatAFullQueueDidNotTakeGoesOnWhenThereIsRoomAgain() throws Exception {
-        fill();
+    void rejectedMessagesAreDeliveredOnceTheQueueHasSpace() throws Exception {
+        overfillTargetQueue();
         api().delete("/policies/" + host + "/small");
         try (NamedHosts.Client identify = hosts.client(user, "pw", host)) {
-            List<GetResponse> came = take(identify.channel(), "my.queue", 21);
-            assertThat(came).extracting(each -> text(each.getBody())).containsExactlyInAnyOrderElementsOf(bodies(20));
+            List<GetResponse> received = take(identify.channel(), "my.queue", 21);
+            assertThat(received).extracting(each -> text(each.getBody())).containsExactlyInAnyOrderElementsOf(bodies(20));
         }
         await().until(() -> waiting(host, BRIDGE) == 0);
     }
 
-    private void fill() throws Exception {
+    private void overfillTargetQueue() throws Exception {
         api().put("/vhosts/" + host, Map.of());
         api().put("/permissions/" + host + "/" + own.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
         api().put(
@@ -212,14 +215,14 @@ class TracedQueuesTest {
     }
 
     @Test
-    void whatIsNotInTheLogYetIsBroughtThereByTheBrokerThatActsNext() throws Exception {
+    void nextLeaderCopiesPendingMessagesToTheLog() throws Exception {
         apply(FILE.formatted(user, host));
         String password = java.net.URI.create(own.amqp()).getUserInfo().split(":")[1];
-        // Over AMQP: the management API may still show the 0 from before the broker began to read.
+        // Uses AMQP, because the management API may still show 0 consumers from before the broker started to read.
         try (NamedHosts.Client broker = hosts.client(own.name(), password, host)) {
             awaitReadersOfCopies(broker.channel(), 1);
             term.set(0);
-            owner.wake();
+            reconciler.wake();
             awaitReadersOfCopies(broker.channel(), 0);
         }
         try (NamedHosts.Client identify = hosts.client(user, "pw", host)) {
@@ -227,27 +230,27 @@ class TracedQueuesTest {
             take(identify.channel(), "my.queue", 1);
         }
         await().until(() -> waiting(host, "traced." + own.name()) == 1);
-        // Another file by then, without any of it: what lies there is brought to the log all the same.
-        owner.setDesired(NamedHosts.file("microservices: {}"));
+        // The pending copy must reach the log even if the file no longer names these queues.
+        reconciler.setDesired(NamedHosts.file("microservices: {}"));
         term.set(2);
-        owner.wake();
+        reconciler.wake();
         try (LogEntries log = LogEntries.of(own)) {
             assertThat(log.take(1)).hasSize(1);
         }
-        await().until(() -> NamedHosts.view(owner, host, BRIDGE).state().equals("unused"));
+        await().until(() -> NamedHosts.view(reconciler, host, BRIDGE).state().equals("unused"));
     }
 
     @Test
-    void anInstanceIsHeldBackUntilItsBridgesStand() throws Exception {
+    void instanceWaitsUntilItsBridgesAreReady() throws Exception {
         term.set(0);
         ServicesFile file = NamedHosts.file(FILE.formatted(user, host));
-        owner.setDesired(file);
-        assertThat(owner.bridgeWaitReason(bridges(file, "identify")).orElseThrow())
+        reconciler.setDesired(file);
+        assertThat(reconciler.bridgeWaitReason(bridges(file, "identify")).orElseThrow())
                 .contains(BRIDGE);
-        assertThat(owner.bridgeWaitReason(bridges(file, "register"))).isEmpty();
+        assertThat(reconciler.bridgeWaitReason(bridges(file, "register"))).isEmpty();
         term.set(1);
-        owner.wake();
-        await().until(() -> owner.bridgeWaitReason(bridges(file, "identify")).isEmpty());
+        reconciler.wake();
+        await().until(() -> reconciler.bridgeWaitReason(bridges(file, "identify")).isEmpty());
     }
 
     private ServicesFile apply(String yaml) {
@@ -255,11 +258,11 @@ class TracedQueuesTest {
         await().until(() ->
                 topology.status().inPlace() && topology.microserviceUrl().isPresent());
         ServicesFile file = NamedHosts.file(yaml);
-        owner.setDesired(file);
+        reconciler.setDesired(file);
         await().until(() ->
-                owner.queues().stream().noneMatch(view -> view.state().equals("fault"))
+                reconciler.queues().stream().noneMatch(view -> view.state().equals("fault"))
                         && file.microservices().keySet().stream()
-                                .allMatch(name -> owner.bridgeWaitReason(bridges(file, name))
+                                .allMatch(name -> reconciler.bridgeWaitReason(bridges(file, name))
                                         .isEmpty()));
         return file;
     }
@@ -271,14 +274,14 @@ class TracedQueuesTest {
     }
 
     private static List<GetResponse> take(Channel channel, String queue, int count) {
-        List<GetResponse> came = new ArrayList<>();
+        List<GetResponse> received = new ArrayList<>();
         await().atMost(Duration.ofSeconds(480))
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> {
-                    Optional.ofNullable(channel.basicGet(queue, true)).ifPresent(came::add);
-                    return came.size() == count;
+                    Optional.ofNullable(channel.basicGet(queue, true)).ifPresent(received::add);
+                    return received.size() == count;
                 });
-        return came;
+        return received;
     }
 
     private static List<String> bodies(int last, String... more) {

@@ -5,7 +5,10 @@ import io.aion.testing.TestVirtualHost;
 import java.time.Duration;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
-/** A mover that empties a queue in one call. That of a test's owner stops after one resync, which a slow confirm outlasts. */
+/**
+ * Provides a mover that empties a queue in one call. The mover of a test's reconciler stops after one resync interval,
+ * which a slow confirm can exceed.
+ */
 public final class UnhurriedMover implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

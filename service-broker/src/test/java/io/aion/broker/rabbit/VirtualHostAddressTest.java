@@ -18,7 +18,7 @@ class VirtualHostAddressTest {
     }
 
     @Test
-    void orWithoutTlsWhereTheyKnowNoCertificates() {
+    void microservicesCanUseAPlainAddressWithoutTls() {
         assertThat(address(SECURE).urlForUser("aion-prj", "pw", "rabbitmq:5672"))
                 .isEqualTo("amqp://aion-prj:pw@rabbitmq:5672/prj");
     }

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The owner of the instances on real processes, with pauses short enough to wait for. */
+/** Runs an {@link InstanceReconciler} with real processes, and with backoffs that are short enough for a test. */
 final class Fixture implements AutoCloseable {
 
-    /** So long that what is seen within a test was not found by a resync. */
+    /** A resync interval so long that no resync happens during a test. */
     static final Duration NEVER = Duration.ofMinutes(10);
 
     /** How long an instance runs before it needs no hints. */
@@ -33,7 +33,7 @@ final class Fixture implements AutoCloseable {
 
     final InstanceRuntime runtime;
     final InstanceReconciler reconciler;
-    /** 0: another broker acts. */
+    /** The leadership term. 0 means that another broker is the leader. */
     volatile long term = 1;
 
     private volatile Optional<ServicesFile> file = Optional.empty();
@@ -99,7 +99,7 @@ final class Fixture implements AutoCloseable {
         return all;
     }
 
-    /** Ends every process, too. */
+    /** Also stops all processes. */
     @Override
     public void close() throws InterruptedException {
         reconciler.close();
@@ -107,7 +107,7 @@ final class Fixture implements AutoCloseable {
         runtime.close();
     }
 
-    /** The broker ends; its instances do not. */
+    /** Stops the broker, but leaves its instances running. */
     void leave() {
         reconciler.close();
         runtime.close();

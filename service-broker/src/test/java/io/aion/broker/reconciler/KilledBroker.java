@@ -4,7 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A broker in a process of its own, to be killed: {@code HOME SERVICES_YML}. Says {@code running} when one is. */
+/**
+ * A broker in a separate process, for a test to kill. Takes the arguments {@code HOME SERVICES_YML}, and prints
+ * {@code running} once an instance runs.
+ */
 final class KilledBroker {
 
     private KilledBroker() {}

@@ -23,28 +23,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Started by kanban, on a real RabbitMQ and with real processes. The process only waits for a word from the test, which
- * reads the queue in its place: so each moment of a run can be chosen.
+ * Tests on-demand instances with a real RabbitMQ and real processes. The process only waits for a signal from the test,
+ * which consumes the queue in its place. The test thus controls each step of a run.
  */
 @OnRabbitMq
 @Tag("more")
 class OnDemandTest {
 
-    /** Ends with the code that is written to the file {@code go}. */
-    private static final String PUPPET =
+    /** A command that exits with the code that the test writes to the file {@code go}. */
+    private static final String CONTROLLED_COMMAND =
             "[sh, -c, 'while ! test -s go; do sleep 0.02; done; read code <go; rm go; exit $code']";
 
     private static final String FILE = """
         microservices:
           alert:
             command: %s
-        """.formatted(PUPPET);
+        """.formatted(CONTROLLED_COMMAND);
 
     @TempDir
     Path home;
 
     @Test
-    void aKanbanStartsItAndItsEndIsJudgedByTheQueue(TestVirtualHost host) throws Exception {
+    void kanbanStartsTheInstanceAndTheQueueDecidesWhetherTheRunFailed(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER, Duration.ofSeconds(3))) {
             world.fixture.apply(FILE);
             world.awaitState("waiting", "no kanban is waiting");
@@ -55,10 +55,10 @@ class OnDemandTest {
             System.out.printf("kanban sent to process running: %d ms%n", (System.nanoTime() - sent) / 1_000_000);
             world.handle("k1");
             world.end(1);
-            // It acknowledged one.
+            // The run acknowledged a kanban, so there is no backoff.
             world.awaitState("waiting", "no kanban is waiting; its last run exited 1");
 
-            // The hint comes again after a run: nothing but it can have told of this one.
+            // Hints resume after a run. The resync is off, so only a hint can trigger this start.
             world.send("k2");
             world.awaitState("running");
             await().untilAsserted(() -> assertThat(world.view().waiting()).isEqualTo(1));
@@ -72,7 +72,7 @@ class OnDemandTest {
     }
 
     @Test
-    void aNewNameStartsWithAllThatTheOldOneStored(TestVirtualHost host) throws Exception {
+    void renamedServiceStartsWithTheCompleteStateOfTheOldName(TestVirtualHost host) throws Exception {
         Path state = Files.createDirectories(home.resolve("Data/former_1/.state"));
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
             world.declare("before.former.001");
@@ -94,31 +94,31 @@ class OnDemandTest {
     }
 
     @Test
-    void whatHasRunForAWhileNeedsNoHintUntilItEnds(TestVirtualHost host) throws Exception {
+    void longRunningInstanceNeedsNoHintsUntilItExits(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
-            AtomicReference<Set<Instance>> awake = new AtomicReference<>(Set.of());
-            world.fixture.reconciler.setLongRunningListener(awake::set);
+            AtomicReference<Set<Instance>> longRunning = new AtomicReference<>(Set.of());
+            world.fixture.reconciler.setLongRunningListener(longRunning::set);
             world.fixture.apply(FILE);
             world.send("k1");
             world.awaitState("running");
             Instant since = Objects.requireNonNull(world.view().since());
-            await().until(() -> Set.of(new Instance("alert", 1)).equals(awake.get()));
+            await().until(() -> Set.of(new Instance("alert", 1)).equals(longRunning.get()));
             assertThat(Duration.between(since, Instant.now())).isGreaterThanOrEqualTo(Fixture.HINT_FOR);
             world.handle("k1");
             world.end(0);
-            await().until(() -> Set.of().equals(awake.get()));
+            await().until(() -> Set.of().equals(longRunning.get()));
         }
     }
 
     @Test
-    void whatIsGivenBackByADyingRunIsSeenBeforeItIsJudged(TestVirtualHost host) throws Exception {
+    void runIsEvaluatedOnlyAfterItsKanbanWereRequeued(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER, Duration.ofSeconds(10))) {
             world.fixture.apply(FILE);
             world.send("k1");
             world.awaitState("running");
             Connection instance = host.connect();
             world.take(instance, "k1");
-            // The process ends first, its connection a moment later, as a killed one's does.
+            // The process exits first and its connection closes a moment later, as after a kill.
             world.end(137);
             await().until(() -> world.view().pid() == null);
             world.awaitState("waiting", "checking whether the instance's last run acknowledged a kanban");
@@ -128,7 +128,7 @@ class OnDemandTest {
     }
 
     @Test
-    void afterFiveRunsTheFirstKanbanIsParkedAndTheNextOneIsHandled(TestVirtualHost host) throws Exception {
+    void afterFiveFailedRunsTheHeadIsDeadLetteredAndTheNextKanbanIsHandled(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER)) {
             world.fixture.apply(
                     """
@@ -156,7 +156,7 @@ class OnDemandTest {
     }
 
     @Test
-    void aKanbanIsNotParkedWhereThereIsNoQueueForIt(TestVirtualHost host) throws Exception {
+    void kanbanStaysInItsQueueIfTheDeadLetterQueueIsMissing(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER)) {
             world.channel.queueDelete("dead");
             world.fixture.apply("""
@@ -197,7 +197,7 @@ class OnDemandTest {
     }
 
     @Test
-    void aKeptOneIsNotStartedBeforeItsQueueIsThereAndDoesNotNeedRabbitMqAfterwards(TestVirtualHost host)
+    void alwaysOnInstanceWaitsForItsQueueAndSurvivesALostConnection(TestVirtualHost host)
             throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
             world.channel.queueDelete(OnDemandWorld.QUEUE);
@@ -207,7 +207,7 @@ class OnDemandTest {
             world.awaitState("running");
             Long pid = world.view().pid();
             host.closeConnections();
-            // What is seen of this one, a new connection has seen.
+            // The reconciler can see this kanban only after it has reconnected.
             try (Connection again = host.connect();
                     Channel sends = again.createChannel()) {
                 sends.basicPublish("", OnDemandWorld.QUEUE, null, "{}".getBytes(StandardCharsets.UTF_8));

@@ -24,8 +24,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A service on demand, {@code alert}, with the topology that the broker would have made of it, and the test in the place
- * of its process: it takes and acknowledges the kanban, and says when the process ends and how.
+ * Sets up an on-demand service {@code alert} with the topology that the broker would create. The test acts for the
+ * service's process: it takes and acknowledges kanban, and decides when and how the process exits.
  */
 final class OnDemandWorld implements AutoCloseable {
 
@@ -81,7 +81,7 @@ final class OnDemandWorld implements AutoCloseable {
         return fixture.only("alert");
     }
 
-    /** State and reason come with the same look, but the one may be there a look before the other. */
+    /** Waits for both, because the state may be reached one pass before the reason. */
     void awaitState(String state, String reason) {
         await().untilAsserted(() -> {
             InstanceView seen = view();
@@ -106,29 +106,29 @@ final class OnDemandWorld implements AutoCloseable {
                 new AMQP.BasicProperties.Builder().messageId(id).deliveryMode(2).build(),
                 "{}".getBytes(StandardCharsets.UTF_8));
         channel.waitForConfirmsOrDie(20_000);
-        // On a slow disk all looks of the first hint come before the kanban. A device then has its resync, which these
-        // tests turn off.
+        // On a slow disk, all checks after the first hint may happen before the kanban arrives. In production the
+        // resync covers that, but these tests turn it off.
         channel.basicPublish("", "activate.alert", null, new byte[0]);
     }
 
-    /** As the instance would: takes the first kanban and acknowledges it. */
+    /** Takes the first kanban and acknowledges it, as the instance would. */
     void handle(String id) throws Exception {
         try (Connection instance = host.connect()) {
-            Channel its = take(instance, id);
-            its.basicAck(1, false);
-            its.close();
+            Channel consumer = take(instance, id);
+            consumer.basicAck(1, false);
+            consumer.close();
         }
     }
 
     Channel take(Connection instance, String id) throws Exception {
-        Channel its = instance.createChannel();
-        its.basicQos(1);
+        Channel consumer = instance.createChannel();
+        consumer.basicQos(1);
         BlockingQueue<Delivery> first = new LinkedBlockingQueue<>();
-        its.basicConsume(QUEUE, false, (tag, delivery) -> first.add(delivery), tag -> {});
+        consumer.basicConsume(QUEUE, false, (tag, delivery) -> first.add(delivery), tag -> {});
         Delivery delivery = first.poll(60, TimeUnit.SECONDS);
         assertThat(delivery).isNotNull();
         assertThat(delivery.getProperties().getMessageId()).isEqualTo(id);
-        return its;
+        return consumer;
     }
 
     void end(int code) throws IOException {

@@ -26,17 +26,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On a real RabbitMQ. */
+/** Tests inspecting the head of a queue on a real RabbitMQ. */
 @OnRabbitMq
 class QueueHeadInspectorTest {
 
     private static final String QUEUE = "before.watch.001";
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** With a look that takes the first one alone, that one comes after the others that the receiver gave back. */
+    /** An inspection that took only the first kanban would requeue it behind the others that the receiver returned. */
     @ParameterizedTest
     @CsvSource({"32, 0", "500, 0", "64, 1"})
-    void aLookAfterAReceiverDiedWithManyInHandKeepsTheOrder(int prefetch, int handledByNextRun) throws Exception {
+    void inspectionKeepsTheOrderAfterAReceiverDiedWithManyUnacknowledged(int prefetch, int handledByNextRun) throws Exception {
         List<String> all = IntStream.rangeClosed(1, prefetch + 100)
                 .mapToObj(String::valueOf)
                 .toList();
@@ -47,12 +47,12 @@ class QueueHeadInspectorTest {
             channel.queueDeclare(
                     QUEUE, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
             channel.confirmSelect();
-            for (String one : all) {
+            for (String message : all) {
                 channel.basicPublish(
-                        "", QUEUE, MessageProperties.PERSISTENT_BASIC, one.getBytes(StandardCharsets.UTF_8));
+                        "", QUEUE, MessageProperties.PERSISTENT_BASIC, message.getBytes(StandardCharsets.UTF_8));
             }
             channel.waitForConfirmsOrDie(LIMIT.toMillis());
-            dieWithManyInHand(host, prefetch, 0);
+            consumeAndDisconnect(host, prefetch, 0);
             await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
             try (RabbitInstanceQueues queues = new RabbitInstanceQueues(
                     new BrokerAddress(host.amqp()), Clock.systemUTC(), _ -> false, _ -> -1, connected::countDown)) {
@@ -64,33 +64,33 @@ class QueueHeadInspectorTest {
             await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
             List<String> rest = all.subList(handledByNextRun, all.size());
             if (handledByNextRun > 0) {
-                dieWithManyInHand(host, prefetch, handledByNextRun);
+                consumeAndDisconnect(host, prefetch, handledByNextRun);
                 await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == rest.size());
             }
             List<String> read = new CopyOnWriteArrayList<>();
             channel.basicConsume(
-                    QUEUE, true, (_, one) -> read.add(new String(one.getBody(), StandardCharsets.UTF_8)), _ -> {});
+                    QUEUE, true, (_, message) -> read.add(new String(message.getBody(), StandardCharsets.UTF_8)), _ -> {});
             await().atMost(LIMIT).until(() -> read.size() == rest.size());
             assertThat(read).isEqualTo(rest);
         }
     }
 
-    private static void dieWithManyInHand(TestVirtualHost host, int prefetch, int handled) throws Exception {
-        CountDownLatch inHand = new CountDownLatch(prefetch + handled);
+    private static void consumeAndDisconnect(TestVirtualHost host, int prefetch, int handled) throws Exception {
+        CountDownLatch delivered = new CountDownLatch(prefetch + handled);
         try (Connection connection = host.connect()) {
             Channel channel = connection.createChannel();
             channel.basicQos(prefetch);
             channel.basicConsume(
                     QUEUE,
                     false,
-                    (_, one) -> {
-                        if (one.getEnvelope().getDeliveryTag() <= handled) {
-                            channel.basicAck(one.getEnvelope().getDeliveryTag(), false);
+                    (_, message) -> {
+                        if (message.getEnvelope().getDeliveryTag() <= handled) {
+                            channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
                         }
-                        inHand.countDown();
+                        delivered.countDown();
                     },
                     _ -> {});
-            assertThat(inHand.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(delivered.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 }

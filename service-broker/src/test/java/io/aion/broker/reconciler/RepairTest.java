@@ -10,24 +10,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes, with a pause that no test waits out. */
+/** Uses real processes, and a backoff that is longer than any test. */
 class RepairTest {
 
     @TempDir
     Path home;
 
     @Test
-    void aMendedProgramStartsAtOnce() throws Exception {
+    void fixedProgramStartsWithoutWaitingForTheBackoff() throws Exception {
         Path script =
                 Files.writeString(Files.createDirectory(home.resolve("code")).resolve("main.sh"), "exit 1");
         try (Fixture broker = new Fixture(home, new NoQueues(), Duration.ofMillis(100), Fixture.NEVER)) {
             broker.apply(
                     "microservices: {one: {always: yes, withoutKanban: yes, command: [sh, %s]}}".formatted(script));
             await().until(() -> broker.only("one").state().equals("backing-off"));
-            AtomicInteger looks = new AtomicInteger();
-            broker.reconciler.setPassListener(took -> looks.incrementAndGet());
+            AtomicInteger passes = new AtomicInteger();
+            broker.reconciler.setPassListener(took -> passes.incrementAndGet());
             broker.reconciler.wake();
-            await().until(() -> looks.get() >= 2);
+            await().until(() -> passes.get() >= 2);
 
             Files.writeString(script, "sleep 300");
             await().until(() -> broker.only("one").state().equals("running"));

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A device without a battery sets its clock while AION runs. With real processes. */
+/** Tests clock changes with real processes. A device without a battery-backed clock sets its time while AION runs. */
 class SetClockTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -22,7 +22,7 @@ class SetClockTest {
     Path home;
 
     @Test
-    void aClockThatIsSetBackDelaysNoPause() throws Exception {
+    void settingTheClockBackDoesNotExtendABackoff() throws Exception {
         try (Fixture fixture = new Fixture(home, new NoQueues(), Fixture.NEVER, Duration.ofMillis(500), clock)) {
             fixture.apply("""
                 microservices:
@@ -41,7 +41,7 @@ class SetClockTest {
     }
 
     @Test
-    void aClockThatIsSetDoesNotMoveTheNextStart() throws Exception {
+    void settingTheClockDoesNotMoveTheNextScheduledStart() throws Exception {
         try (Fixture fixture = new Fixture(home, new NoQueues(), Fixture.NEVER, Duration.ofMillis(500), clock)) {
             fixture.apply("""
                 microservices:

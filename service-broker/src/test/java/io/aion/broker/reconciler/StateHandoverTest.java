@@ -36,7 +36,7 @@ class StateHandoverTest {
 
     @Test
     void hiddenEntriesAndTheDatabaseFollowARenameAndItsRollback() throws IOException {
-        String[] memory = {
+        String[] stateFiles = {
             ".in-hand/mark",
             ".sent.db",
             ".sent.db-wal",
@@ -45,7 +45,7 @@ class StateHandoverTest {
             "db/parts.db",
             "db/parts.db-wal"
         };
-        create("parts_1", memory);
+        create("parts_1", stateFiles);
         create("parts_1", "received/a.csv", ".in-hand/arriving/b.csv");
         create("results_1", ".in-hand/arriving/c.csv");
         ServicesFile renamed = parse(RENAMED).withRenamesOf(OLD);
@@ -59,16 +59,16 @@ class StateHandoverTest {
         assertThat(waiting(renamed, "parts")).containsExactly("results");
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
         assertThat(waiting(renamed)).isEmpty();
-        assertThat(filesIn("results_1")).contains(memory);
+        assertThat(filesIn("results_1")).contains(stateFiles);
         assertThat(filesIn("parts_1")).containsExactly(".in-hand/arriving/b.csv", "received/a.csv");
 
         assertThat(waiting(OLD.withRenamesOf(renamed))).isEmpty();
-        assertThat(filesIn("parts_1")).contains(memory);
+        assertThat(filesIn("parts_1")).contains(stateFiles);
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
     }
 
     @Test
-    void aDatabaseOfTheNewNameIsNeitherReplacedNorGivenAnotherJournal() throws IOException {
+    void existingDatabaseOfTheNewNameIsNotReplacedOrGivenAnotherJournal() throws IOException {
         create("parts_1", ".sent.db", ".sent.db-wal", "db/parts.db", "db/parts.db-wal");
         create("results_1", ".sent.db", "db/parts.db");
         ServicesFile renamed = parse(RENAMED).withRenamesOf(OLD);

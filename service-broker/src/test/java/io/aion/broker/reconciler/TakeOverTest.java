@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The broker dies or is replaced; instances do not notice, and the next one knows them. */
+/** Checks that instances keep running when the broker dies or is replaced, and that the next broker adopts them. */
 class TakeOverTest {
 
     private static final String FILE = """
@@ -62,7 +62,7 @@ class TakeOverTest {
             await().untilAsserted(() -> assertThat(next.only("ticker").state()).isEqualTo("running"));
             assertThat(next.only("ticker").pid()).isEqualTo(pid);
             assertThat(next.runtime.observe()).hasSize(1);
-            // It is no child of this broker, and still its end is seen and followed by a start.
+            // The process is not a child of this broker, which must still detect its exit and restart it.
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
             await().untilAsserted(() -> {
                 assertThat(next.only("ticker").state()).isEqualTo("running");
@@ -75,7 +75,7 @@ class TakeOverTest {
     }
 
     @Test
-    void aChangeMadeWhileNobodyWatchedIsMadeGood() throws IOException, InterruptedException {
+    void changeMadeWhileNoBrokerRanIsAppliedByTheNextBroker() throws IOException, InterruptedException {
         Fixture first = new Fixture(home, new NoQueues(), Fixture.NEVER);
         first.apply(FILE + """
               other:
@@ -101,7 +101,7 @@ class TakeOverTest {
     }
 
     @Test
-    void onlyWhatWasChangedIsStartedAnew() throws IOException, InterruptedException {
+    void onlyChangedMicroservicesAreRestarted() throws IOException, InterruptedException {
         try (Fixture broker = new Fixture(home, new NoQueues(), Fixture.NEVER)) {
             String two = FILE + """
                   other:
@@ -129,7 +129,7 @@ class TakeOverTest {
     }
 
     @Test
-    void saysWhyItDoesNotRun() throws IOException, InterruptedException {
+    void reportsWhyAnInstanceIsNotRunning() throws IOException, InterruptedException {
         try (Fixture broker = new Fixture(home, new NoQueues(), Fixture.NEVER)) {
             broker.apply("""
                 microservices:

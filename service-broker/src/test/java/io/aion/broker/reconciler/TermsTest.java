@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker whose turn comes and goes, with real processes. */
+/** Tests a broker that loses and regains the leadership, with real processes. */
 class TermsTest {
 
     private static final String ONE =
@@ -20,20 +20,20 @@ class TermsTest {
     Path home;
 
     @Test
-    void aLookWithoutMemoryIsNotTheLast() throws Exception {
+    void reconcilerContinuesAfterAnOutOfMemoryError() throws Exception {
         try (Fixture broker = new Fixture(home, new NoQueues(), Duration.ofMillis(200))) {
-            AtomicInteger looks = new AtomicInteger();
+            AtomicInteger passes = new AtomicInteger();
             broker.reconciler.setPassListener(took -> {
-                if (looks.incrementAndGet() == 1) {
+                if (passes.incrementAndGet() == 1) {
                     throw new OutOfMemoryError("as a test");
                 }
             });
-            await().until(() -> looks.get() >= 2);
+            await().until(() -> passes.get() >= 2);
         }
     }
 
     @Test
-    void nothingIsStartedOrEndedOutOfTurn() throws Exception {
+    void standbyStartsAndStopsNothing() throws Exception {
         try (Fixture broker = new Fixture(home, new NoQueues(), Duration.ofMillis(200))) {
             broker.apply(ONE);
             await().until(() -> broker.only("one").state().equals("running"));
@@ -42,15 +42,15 @@ class TermsTest {
             broker.term = 0;
             broker.reconciler.wake();
             await().until(() -> broker.reconciler.instances().isEmpty());
-            AtomicInteger looks = new AtomicInteger();
-            broker.reconciler.setPassListener(took -> looks.incrementAndGet());
+            AtomicInteger passes = new AtomicInteger();
+            broker.reconciler.setPassListener(took -> passes.incrementAndGet());
             broker.apply(TWO);
-            await().until(() -> looks.get() >= 3);
+            await().until(() -> passes.get() >= 3);
             assertThat(home.resolve("run/two-001")).doesNotExist();
             broker.term = 2;
             broker.reconciler.wake();
 
-            // It knows again what has run on, and starts what has come meanwhile.
+            // The broker adopts the instance that kept running, and starts the one that was added meanwhile.
             await().until(() -> broker.only("two").state().equals("running"));
             assertThat(broker.only("one").pid()).isEqualTo(pid);
             assertThat(broker.only("one").state()).isEqualTo("running");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CyclePriorityTest {
 
     @Test
-    void aShortCycleLearnsWhatItLacks() {
+    void warnsThatAShortCycleNeedsRealTimePriority() {
         assertThat(warning("cycle: 1ms", true)).contains("chrt, --rr").doesNotContain("LimitRTPRIO");
         assertThat(warning("cycle: 500us", false)).contains("chrt, --rr", "LimitRTPRIO=10");
         assertThat(warning("cycle: 1ms, command: [chrt, --rr, '10', run]", true))
@@ -19,7 +19,7 @@ class CyclePriorityTest {
     }
 
     @Test
-    void aPriorityThatLinuxRefusesIsNamed() {
+    void warnsAboutAPriorityThatLinuxWouldRefuse() {
         assertThat(warning("command: [taskset, '1', /usr/bin/chrt, -f, '20', run]", false))
                 .contains("can't start", "LimitRTPRIO=20");
         assertThat(warning("command: [chrt, --idle, '0', run]", false)).isEmpty();

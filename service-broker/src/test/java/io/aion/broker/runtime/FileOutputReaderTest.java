@@ -18,7 +18,7 @@ class FileOutputReaderTest {
     @TempDir
     Path folder;
 
-    private String reached = "";
+    private String position = "";
 
     private void print(String text) throws IOException {
         Files.writeString(folder.resolve("output.log"), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -28,22 +28,22 @@ class FileOutputReaderTest {
         return new OutputLog(folder, List.of("tiger-42"));
     }
 
-    /** All that is new, by a reader that begins where the one before ended. */
+    /** Returns all new output, using a new reader that starts where the previous one stopped. */
     private String read() throws IOException {
-        return read(log().read(reached));
+        return read(log().read(position));
     }
 
     private String read(OutputReader reader) throws IOException {
         StringBuilder all = new StringBuilder();
         for (Optional<OutputReader.OutputChunk> next = reader.next(); next.isPresent(); next = reader.next()) {
             all.append(next.get().text());
-            reached = next.get().endPosition();
+            position = next.get().endPosition();
         }
         return all.toString();
     }
 
     @Test
-    void anotherReaderGoesOnWhereTheOneBeforeEnded() throws IOException {
+    void newReaderResumesWhereThePreviousOneStopped() throws IOException {
         assertThat(read()).isEmpty();
         print("one\ntwo, the key is tiger");
         assertThat(read()).isEqualTo("one\n");
@@ -53,7 +53,7 @@ class FileOutputReaderTest {
     }
 
     @Test
-    void nothingIsLostOrRepeatedOverRotations() throws IOException {
+    void nothingIsLostOrRepeatedAcrossRotations() throws IOException {
         Random random = new Random(7);
         StringBuilder printed = new StringBuilder();
         StringBuilder seen = new StringBuilder();
@@ -66,7 +66,7 @@ class FileOutputReaderTest {
                 log().rotate(20, 9);
             }
             if (random.nextInt(4) == 0) {
-                reader = log().read(reached);
+                reader = log().read(position);
             }
             if (random.nextInt(2) == 0) {
                 seen.append(read(reader));
@@ -77,7 +77,7 @@ class FileOutputReaderTest {
     }
 
     @Test
-    void anOutputThatBeganAnewIsReadFromItsFront() throws IOException {
+    void recreatedOutputFileIsReadFromTheStart() throws IOException {
         print("a long line of the first one\n");
         assertThat(read()).isNotEmpty();
         for (String name : List.of("output.log", "output.begin")) {
@@ -88,7 +88,7 @@ class FileOutputReaderTest {
     }
 
     @Test
-    void whatIsNotCopiedIsPassedOverAndNothingIsRepeated() throws IOException {
+    void outputThatARotationDiscardsIsSkippedAndNothingIsRepeated() throws IOException {
         print("one\n");
         assertThat(read()).isEqualTo("one\n");
         log().rotate(2, 2);
@@ -103,18 +103,18 @@ class FileOutputReaderTest {
         assertThat(read()).isEqualTo("seven\n");
     }
 
-    /** Killed right before the file is cut off, and right behind. */
+    /** Simulates a kill just before the truncation, and just after it. */
     @Test
-    void aKillWhileTheFileIsCutOffChangesNothing() throws IOException {
+    void killDuringTruncationLosesAndRepeatsNothing() throws IOException {
         print("one\n");
         assertThat(read()).isEqualTo("one\n");
-        OutputOffsets places = new OutputOffsets(folder);
-        places.beginTruncation(4);
+        OutputOffsets offsets = new OutputOffsets(folder);
+        offsets.beginTruncation(4);
         print("two\n");
         assertThat(read()).as("nobody knows yet").isEmpty();
         log().recover();
         assertThat(read()).isEqualTo("two\n");
-        places.beginTruncation(8);
+        offsets.beginTruncation(8);
         Files.writeString(folder.resolve("output.log"), "");
         log().recover();
         print("three\n");
@@ -122,7 +122,7 @@ class FileOutputReaderTest {
     }
 
     @Test
-    void filesThatAPowerCutHasEmptiedCountAsNotThere() throws IOException {
+    void offsetFilesEmptiedByAPowerCutAreTreatedAsMissing() throws IOException {
         for (String left : List.of("", "\0\0\0\0")) {
             print("one\n");
             Files.writeString(folder.resolve("output.begin"), left);
@@ -135,7 +135,7 @@ class FileOutputReaderTest {
     }
 
     @Test
-    void aLineWithoutAnEndComesInPieces() throws IOException {
+    void longUnterminatedLineIsReturnedInChunks() throws IOException {
         String text = "x".repeat(200_000);
         print(text);
         String first = read();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** With the ready-mades' own heartbeat. The test makes the looks, so it need not wait for minutes. */
+/** Uses the real heartbeat of the connectors. The test triggers the checks itself, so it need not wait for minutes. */
 class HangWatchTest extends RealProcesses {
 
     private static final String PROGRAM = """
@@ -30,13 +30,13 @@ class HangWatchTest extends RealProcesses {
         long pid = awaitPid();
         HangWatch watch = new HangWatch(new Notices(new AionHome(home)));
         await().until(() -> log().contains("beat 1") && !ProcessTable.isBusy(pid));
-        look(watch, 12);
+        runChecks(watch, 12);
         new ProcessBuilder("sh", "-c", "kill -USR1 " + pid).start().waitFor();
         await().until(() -> log().contains("beat 2") && !ProcessTable.isBusy(pid));
-        look(watch, 12);
+        runChecks(watch, 12);
         assertThat(home.resolve("notices")).doesNotExist();
 
-        look(watch, 1);
+        runChecks(watch, 1);
 
         assertThat(awaitEnd().code()).hasValue(137);
         assertThat(home.resolve("notices/restarted.sensor-001")).content().contains("hung");
@@ -46,11 +46,11 @@ class HangWatchTest extends RealProcesses {
     void leavesAProgramWithoutAHeartbeatAlone() {
         start("exec sleep 1000", Map.of());
         awaitPid();
-        look(new HangWatch(new Notices(new AionHome(home))), 100);
+        runChecks(new HangWatch(new Notices(new AionHome(home))), 100);
         assertThat(home.resolve("notices")).doesNotExist();
     }
 
-    private void look(HangWatch watch, int times) {
+    private void runChecks(HangWatch watch, int times) {
         for (int i = 0; i < times; i++) {
             watch.check(runtime.observe());
         }

@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Instances as processes, from their start to their end. */
+/** Tests instances as local processes, from start to exit. */
 class LocalRuntimeTest extends RealProcesses {
 
     @Test
-    void givesTheEnvironmentAndWritesDownHowItEnded() throws IOException {
+    void passesTheEnvironmentAndRecordsTheExit() throws IOException {
         start("echo number $MS_NUMBER in $(pwd); test -z \"$AION_TEST_RABBITMQ\"; exit 7", Map.of("MS_NUMBER", "1"));
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(7);
@@ -52,7 +52,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void saysWhyAProgramCanNotBeStarted() {
+    void reportsWhyAProgramCannotBeStarted() {
         runtime.start(ID, launch(Map.of(), "no-such-program"), OptionalInt.empty());
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(127);
@@ -60,18 +60,18 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void saysWhyAScriptThatIsThereCanNotBeStarted() throws IOException {
-        assertThat(printed("#!/bin/sh\r\necho up\r\n"))
+    void reportsWhyAnExistingScriptCannotBeStarted() throws IOException {
+        assertThat(lastLinesOf("#!/bin/sh\r\necho up\r\n"))
                 .contains("the interpreter \"/bin/sh\\r\" is missing")
                 .contains("has Windows line ends")
                 .contains("sed -i 's/\\r$//' " + home.resolve("run.sh"));
-        assertThat(printed("#!/usr/bin/env sh\r\necho up\r\n")).contains("has Windows line ends");
-        assertThat(printed("#! /no/such/python -u\n"))
+        assertThat(lastLinesOf("#!/usr/bin/env sh\r\necho up\r\n")).contains("has Windows line ends");
+        assertThat(lastLinesOf("#! /no/such/python -u\n"))
                 .contains("the interpreter /no/such/python is missing")
                 .doesNotContain("Windows");
-        assertThat(printed("\uFEFF#!/usr/bin/env python3\nexit(1)\n")).contains("begins with a byte order mark");
-        assertThat(printed("#!/bin/sh\necho done; exit 3\n")).isEqualTo("done");
-        assertThat(printed("")).isEqualTo("AION: " + home.resolve("run.sh") + " is empty");
+        assertThat(lastLinesOf("\uFEFF#!/usr/bin/env python3\nexit(1)\n")).contains("begins with a byte order mark");
+        assertThat(lastLinesOf("#!/bin/sh\necho done; exit 3\n")).isEqualTo("done");
+        assertThat(lastLinesOf("")).isEqualTo("AION: " + home.resolve("run.sh") + " is empty");
         runtime.start(ID, launch(Map.of(), home.toString()), OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).endsWith(home + " is a folder, not a program");
     }
@@ -88,7 +88,7 @@ class LocalRuntimeTest extends RealProcesses {
         assertThat(awaitEnd().lastLines()).contains("no folder of PATH").endsWith("write ./watch.py");
     }
 
-    private String printed(String script) throws IOException {
+    private String lastLinesOf(String script) throws IOException {
         Path file = home.resolve("run.sh");
         Files.writeString(file, script);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
@@ -97,7 +97,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void theShownProcessIsTheMicroserviceItself() {
+    void reportedPidIsThatOfTheMicroserviceItself() {
         start("exec sleep 1000", Map.of());
         long pid = awaitPid();
         ProcessHandle process = ProcessHandle.of(pid).orElseThrow();
@@ -110,7 +110,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void endsTheWholeGroupPolitely() {
+    void stopTerminatesTheWholeProcessGroupGracefully() {
         start("trap 'echo bye; exit 0' TERM; sleep 1000 & (trap '' HUP; sleep 1001) & wait", Map.of());
         awaitPid();
         Run run = only();
@@ -188,7 +188,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void killsWhatDoesNotListen() throws IOException {
+    void killsAProcessThatIgnoresSigterm() throws IOException {
         runtime.close();
         runtime = open(Duration.ofMillis(300));
         start("trap '' TERM; echo deaf; while :; do sleep 1; done", Map.of());
@@ -212,7 +212,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void whatACrashedOneLeftBehindIsEndedBeforeItCountsAsEnded() {
+    void childrenOfACrashedProcessAreKilled() {
         start("sleep 1000 & echo started; kill -9 $$", Map.of());
         Run run = only();
         Exit exit = awaitEnd();
@@ -221,14 +221,14 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void whatACrashedOneLeftBehindIsEndedAlsoWithoutItsEnvironment() {
+    void childrenOfACrashedProcessAreKilledEvenWithAClearedEnvironment() {
         start("env -i sleep 1000 & while grep -q AION /proc/$!/environ; do :; done; echo $!; exit 1", Map.of());
         long left = Long.parseLong(awaitEnd().lastLines());
         assertThat(ProcessTable.find(left).filter(entry -> !entry.isDead())).isEmpty();
     }
 
     @Test
-    void aKilledWrapperDoesNotMakeASecondOne() {
+    void instanceStillCountsAsRunningAfterItsWrapperIsKilled() {
         start("exec sleep 1000", Map.of());
         long pid = awaitPid();
         long wrapper = ProcessTable.find(pid).orElseThrow().parentPid();
@@ -295,7 +295,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void anEarlierPasswordStaysHiddenWhileItsOutputIsThere() throws IOException {
+    void previousPasswordStaysMaskedInOldOutput() throws IOException {
         start("echo old $DB_PASSWORD", Map.of("DB_PASSWORD", "hunter-one"));
         awaitEnd();
         start("echo new $DB_PASSWORD", Map.of("DB_PASSWORD", "hunter-two"));
@@ -307,7 +307,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void noLineOfASecretOfSeveralLinesIsShown() {
+    void everyLineOfAMultiLineSecretIsMasked() {
         start(
                 "echo \"$SERVER_PRIVATE_KEY\" | sed 's/^/  /'",
                 Map.of(
@@ -320,7 +320,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void whatTwoRunsPrintWithoutALineEndStandsOnTwoLines() {
+    void unterminatedOutputOfTwoRunsAppearsOnSeparateLines() {
         start("printf one", Map.of());
         awaitEnd();
         InstanceLog.LogFollower follower = runtime.log(ID).orElseThrow().follow(0);
@@ -333,7 +333,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void whoFollowsSeesNoSecretOfALaterRun() {
+    void followerMasksTheSecretsOfALaterRun() {
         start("echo one", Map.of());
         awaitEnd();
         InstanceLog.LogFollower follower = runtime.log(ID).orElseThrow().follow(0);
@@ -344,9 +344,9 @@ class LocalRuntimeTest extends RealProcesses {
         assertThat(out).hasToString("the key is ***\n");
     }
 
-    /** It counted as running for ever, and the value was in the log. */
+    /** Such a start must not count as running forever, and the rejected value must not be logged. */
     @Test
-    void whatJavaRefusesToStartHasFailed() {
+    void launchThatJavaRejectsCountsAsFailed() {
         runtime.start(ID, launch(Map.of("A", "hidden\0value"), "true"), OptionalInt.empty());
         Exit exit = awaitEnd();
         assertThat(exit.lastLines()).contains("could not be started").doesNotContain("hidden");

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Prints random secrets in random surroundings, cut at random places, and looks for any part of them. */
+/** Prints random secrets in random contexts, splits the output at random positions, and searches it for leaks. */
 class MaskingPropertyTest {
 
-    /** The surroundings have none of these letters, so each one in an output is a leak. */
+    /** The surrounding text has none of these letters, so each one in the output is a leak. */
     private static final String SECRET_LETTERS = "GHJKLMNQRVWXYZ";
 
-    private static final int[] SECRET_SIGNS =
+    private static final int[] SECRET_SYMBOLS =
             " \"'\\/+=&;:@%?#,{}<>*$\tü鍵😀".codePoints().toArray();
     private static final List<String> SURROUNDINGS = List.of(
             "%s",
@@ -60,7 +60,7 @@ class MaskingPropertyTest {
         Seeds.forEach(30, random -> {
             List<String> secrets = List.of(secret(random), secret(random));
             OutputLog log = new OutputLog(Files.createTempDirectory(root, "run"), secrets);
-            // A line longer than the readers' buffer is cut by them too.
+            // The readers also split a line that is longer than their buffer.
             StringBuilder text =
                     new StringBuilder(random.nextInt(4) == 0 ? "-".repeat(65_536 - random.nextInt(60)) : "");
             for (int i = 0; i < 4; i++) {
@@ -125,7 +125,7 @@ class MaskingPropertyTest {
         return random.ints(4 + random.nextInt(random.nextInt(10) == 0 ? 300 : 20))
                         .mapToObj(_ -> Character.toString(
                                 random.nextInt(3) == 0
-                                        ? SECRET_SIGNS[random.nextInt(SECRET_SIGNS.length)]
+                                        ? SECRET_SYMBOLS[random.nextInt(SECRET_SYMBOLS.length)]
                                         : SECRET_LETTERS.charAt(random.nextInt(SECRET_LETTERS.length()))))
                         .collect(Collectors.joining())
                 + "Z";

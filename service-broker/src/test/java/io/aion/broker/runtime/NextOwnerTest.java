@@ -22,13 +22,16 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the next owner of an AION home makes of what it finds there. */
+/**
+ * Tests how a restarted runtime recovers the runs that it finds in the AION home. The "owner" is the runtime that holds
+ * the home's lock.
+ */
 class NextOwnerTest extends RealProcesses {
 
     private static final Path LOCKS = Path.of("/proc/locks");
 
     @Test
-    void theNextOwnerFindsItAgain() throws IOException {
+    void newRuntimeAdoptsARunningProcess() throws IOException {
         start("echo $$; exec sleep 1000", Map.of("API_TOKEN", "hidden-value"));
         long pid = awaitPid();
         Run before = only();
@@ -44,7 +47,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void theNextOwnerKnowsHowLongItHasRunThoughTheClockWasSetMeanwhile() throws IOException {
+    void newRuntimeKnowsTheUptimeEvenIfTheClockWasSet() throws IOException {
         start("exec sleep 1000", Map.of());
         awaitPid();
         for (Duration by : new Duration[] {Duration.ofDays(20_000), Duration.ofDays(-20_100)}) {
@@ -57,7 +60,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void theNextOwnerKnowsHowItEndedMeanwhile() throws IOException {
+    void newRuntimeReportsAnExitThatHappenedMeanwhile() throws IOException {
         start("while ! test -e go; do sleep 0.02; done; echo done; exit 3", Map.of());
         awaitPid();
         runtime.close();
@@ -69,9 +72,9 @@ class NextOwnerTest extends RealProcesses {
         assertThat(exit.lastLines()).isEqualTo("done");
     }
 
-    /** The script that {@code make run} ends with. */
+    /** Runs the script with which {@code make run} stops the instances. */
     @Test
-    void theNextOwnerKnowsWhatEndedWithAllOfAion() throws Exception {
+    void newRuntimeKnowsWhichRunsWereStoppedByAShutdownOfAion() throws Exception {
         start("exit 3", Map.of());
         awaitEnd();
         InstanceId second = InstanceId.firstCopy("sensor", 2);
@@ -94,12 +97,12 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void theNextOwnerGoesOnEndingIt() throws IOException {
+    void newRuntimeCompletesAPendingStop() throws IOException {
         start("trap '' TERM; echo deaf; while :; do sleep 0.1; done", Map.of());
         awaitPid();
         await().until(() -> log().contains("deaf"));
         runtime.close();
-        // As if the owner had died right after it asked it to end.
+        // Simulates a runtime that died just after it requested the stop.
         Files.createFile(home.resolve("run/sensor-001/stopping"));
         runtime = open(Duration.ofMillis(300));
         Exit exit = awaitEnd();
@@ -108,7 +111,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void theNextOwnerFindsOneThatWasJustBeingStarted() throws IOException {
+    void newRuntimeAdoptsAProcessWhosePidFileIsNotWrittenYet() throws IOException {
         start("exec sleep 1000", Map.of());
         long pid = awaitPid();
         Path pidFile = home.resolve("run/sensor-001/pid");
@@ -123,17 +126,17 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void whatIsLeftOfOneThatEndedMeanwhileIsEnded() throws IOException {
+    void newRuntimeKillsTheChildrenOfAProcessThatExitedMeanwhile() throws IOException {
         start("sleep 1000 & exec sleep 1001", Map.of());
         long pid = awaitPid();
         String runId = only().runId();
         long wrapper = ProcessTable.find(pid).orElseThrow().parentPid();
-        // The wrapper, the program and its helper, and two that copy the output.
+        // The wrapper, the program, its child, and two processes that copy the output.
         await().until(() -> ProcessTable.processesOfRun(runId).size() == 5);
         ProcessHandle.of(wrapper).orElseThrow().destroyForcibly();
         await().until(() -> ProcessTable.processesOfRun(runId).size() == 2);
         runtime.close();
-        // Its watcher goes with this process, not with the owner: the helper is still there for a moment.
+        // The run's watcher thread outlives the closed runtime in this JVM, so the child survives only briefly.
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         runtime = open(Duration.ofSeconds(5));
         assertThat(awaitEnd().code()).isEmpty();
@@ -141,7 +144,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void aUsedAgainProcessNumberIsNotTakenForIt() throws IOException {
+    void reusedPidIsNotMistakenForTheInstance() throws IOException {
         start("exec sleep 1000", Map.of());
         awaitPid();
         Path pidFile = home.resolve("run/sensor-001/pid");
@@ -157,7 +160,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void afterAStartOfTheMachineOldRunsDoNotCount() throws IOException {
+    void runsFromBeforeARebootAreIgnored() throws IOException {
         start("exit 0", Map.of());
         awaitEnd();
         runtime.close();
@@ -168,7 +171,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void whatOldRunsLeftGoesWithTheirMicroservice() throws IOException {
+    void filesOfOldRunsAreDeletedWithTheirMicroservice() throws IOException {
         ResolvedLaunch wanted = ResolvedLaunch.notReady(new Launchable.NotYet("a test"), "");
         for (InstanceId id : List.of(ID, new InstanceId("sensor", 1, 2), InstanceId.firstCopy("sensor", 11))) {
             runtime.start(id, launch(Map.of("API_TOKEN", "hidden-value"), "true"), OptionalInt.empty());
@@ -188,24 +191,24 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void oneHomeHasOneOwner() {
+    void secondRuntimeCannotLockTheSameHome() {
         assertThatThrownBy(() -> open(Duration.ofSeconds(5)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("is already locked by this process");
     }
 
-    /** By the rules of POSIX, closing any channel to a file lets go of the locks that this process has on it. */
+    /** Under POSIX, closing any channel to a file releases all of the process's locks on that file. */
     @Test
-    void aSecondOwnerThatWasRefusedTakesTheLockFromNobodyWhenItIsCollected() throws IOException {
+    void garbageCollectingARejectedRuntimeDoesNotReleaseTheLock() throws IOException {
         assertThat(Files.readString(LOCKS)).contains(lockEntry());
         for (int i = 0; i < 3; i++) {
-            oneHomeHasOneOwner();
+            secondRuntimeCannotLockTheSameHome();
         }
-        Path left = home.resolve("left");
-        FileChannel.open(left, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        Path leaked = home.resolve("left");
+        FileChannel.open(leaked, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         await().until(() -> {
             System.gc();
-            return !openFiles().contains(left.toString());
+            return !openFiles().contains(leaked.toString());
         });
         assertThat(Files.readString(LOCKS)).contains(lockEntry());
     }
@@ -229,7 +232,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void whatNobodyMaySeeIsHiddenByTheNextOwnerTooWhenTheProcessHasEnded() throws IOException {
+    void newRuntimeStillMasksTheSecretsOfAnExitedProcess() throws IOException {
         runtime.start(
                 ID,
                 new ProcessLaunch(

@@ -19,7 +19,7 @@ class OutputLogTest {
     Path folder;
 
     @Test
-    void nothingPrintedIsNothingRead() {
+    void logIsEmptyBeforeAnyOutput() {
         assertThat(log().lastLines(10)).isEmpty();
         assertThat(log().follow(0)).isNotNull();
     }
@@ -37,7 +37,7 @@ class OutputLogTest {
     }
 
     @Test
-    void keepsSoManyFilesAndNoMore() throws IOException {
+    void keepsOnlyTheConfiguredNumberOfFiles() throws IOException {
         for (int i = 1; i <= 5; i++) {
             print("file " + i + "\n");
             log().rotate(4, 2);
@@ -48,7 +48,7 @@ class OutputLogTest {
     }
 
     @Test
-    void ofALargeOutputOnlyWhatAllOldFilesMayHoldIsCopied() throws IOException {
+    void rotationCopiesOnlyAsMuchAsTheRetainedFilesMayHold() throws IOException {
         print("an old one\n");
         log().rotate(10, 3);
         for (int i = 0; i < 1000; i++) {
@@ -61,7 +61,7 @@ class OutputLogTest {
     }
 
     @Test
-    void anOutputThatCantBeCopiedDoesNotKeepTheDiskFull() throws IOException {
+    void outputIsTruncatedEvenIfAFullDiskPreventsTheCopy() throws IOException {
         for (String full : List.of("output.log.copy", "output.cutting.new")) {
             print("a line\n");
             Files.createSymbolicLink(folder.resolve(full), Path.of("/dev/full"));
@@ -76,7 +76,7 @@ class OutputLogTest {
     }
 
     @Test
-    void anInstanceThatAppendsGoesOnAtTheFront() throws IOException {
+    void appendingWriterContinuesAtTheStartAfterARotation() throws IOException {
         try (var out = Files.newOutputStream(
                 folder.resolve("output.log"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             out.write("before\n".getBytes());
@@ -87,7 +87,7 @@ class OutputLogTest {
     }
 
     @Test
-    void aFollowerGoesOnAfterARotation() throws IOException {
+    void followerContinuesAfterARotation() throws IOException {
         print("old\n");
         InstanceLog.LogFollower follower = log().follow(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -104,7 +104,7 @@ class OutputLogTest {
     }
 
     @Test
-    void aLineLongerThanTheBufferIsHandedOnAllTheSame() throws IOException {
+    void followerDeliversALineLongerThanItsBuffer() throws IOException {
         InstanceLog.LogFollower follower = log().follow(0);
         String line = "x".repeat(100_000);
         print(line + "\n");
@@ -114,7 +114,7 @@ class OutputLogTest {
     }
 
     @Test
-    void aSecretIsNotCutInTwoWhereMoreWasPrintedThanIsLookedAt() throws IOException {
+    void readWindowThatStartsInsideASecretDoesNotLeakIt() throws IOException {
         String rest = "r".repeat(99) + "\n";
         String secret = "tiger-and-lion-42";
         print(secret + "\n");
@@ -127,7 +127,7 @@ class OutputLogTest {
     }
 
     @Test
-    void anEndlessLineHidesNoOther() throws IOException {
+    void oversizedLineIsTruncatedAndHidesNoOtherLines() throws IOException {
         print("before\n");
         print("A".repeat(1_500_000) + "\n");
         assertThat(log().lastLines(100).lines())
@@ -157,7 +157,7 @@ class OutputLogTest {
     }
 
     @Test
-    void aLineWithoutAnEndIsFollowedOnceNothingIsAddedToIt() throws IOException {
+    void followerShowsAnUnterminatedLineOnceItStopsGrowing() throws IOException {
         print("old\nhalf");
         InstanceLog.LogFollower follower = log().follow(2);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -172,7 +172,7 @@ class OutputLogTest {
     }
 
     @Test
-    void theBeginningOfASecretIsNotFollowed() throws IOException {
+    void followerWithholdsAPartialSecret() throws IOException {
         OutputLog log = new OutputLog(folder, List.of("tiger-42"));
         InstanceLog.LogFollower follower = log.follow(0);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -200,7 +200,7 @@ class OutputLogTest {
     }
 
     @Test
-    void charactersOfSeveralBytesAreFollowedWhole() throws IOException {
+    void followerDoesNotSplitMultiByteCharacters() throws IOException {
         InstanceLog.LogFollower follower = log().follow(0);
         String line = "x" + "ä".repeat(60_000) + "\n";
         print(line);

@@ -36,7 +36,7 @@ class ProcessLaunchResolverTest {
     private Optional<String> url = Optional.of("amqp://ms:pw@broker:5672/v");
 
     @Test
-    void givesWhatTheOriginalGivesAndWhatItsClientsRead() {
+    void setsTheVariablesOfTheOriginalAionAndItsClients() {
         ProcessLaunch launch = launch("""
                 deviceName: cell-7
                 debug: yes
@@ -69,7 +69,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void onlyAMicroserviceWithACycleIsToldOfIt() {
+    void cycleVariableIsSetOnlyWithACycle() {
         assertThat(launch("microservices: {press: {command: [run], cycle: 2.5ms}}", 1)
                         .environment())
                 .containsEntry("AION_CYCLE_MICROS", "2500");
@@ -78,7 +78,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void onlyAMicroserviceThatSendsOrReceivesInMemoryIsToldOfIt() {
+    void inMemoryVariableIsSetOnlyForInMemoryMicroservices() {
         assertThat(launch("microservices: {press: {command: [run], inMemory: yes}}", 1)
                         .environment())
                 .containsEntry("AION_IN_MEMORY", "{\"default\":false}");
@@ -88,7 +88,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void theUsersEnvironmentWinsAndSecretsAreFilledIn() throws IOException {
+    void userEnvironmentTakesPrecedenceAndSecretsAreResolved() throws IOException {
         writeSecret("tiger\n".getBytes(StandardCharsets.UTF_8));
         ProcessLaunch launch = launch("""
                 microservices:
@@ -107,9 +107,9 @@ class ProcessLaunchResolverTest {
                 .containsEntry("PORT", "3306");
     }
 
-    /** On Kubernetes that name is there; here it is not. */
+    /** The host name {@code rabbitmq} resolves on Kubernetes, but not for local processes. */
     @Test
-    void theHostRabbitmqIsThisDevicesRabbit() throws IOException {
+    void hostRabbitmqIsReplacedByTheLocalRabbitMq() throws IOException {
         writeSecret("p@ss\n".getBytes(StandardCharsets.UTF_8));
         String file = """
                 microservices:
@@ -123,16 +123,16 @@ class ProcessLaunchResolverTest {
         assertThat(launch.environment())
                 .containsEntry("RABBITMQ_URL", "amqp://user:p@ss@broker:5672/vision?heartbeat=5")
                 .containsEntry("COPY", "amqp://user:p@ss@broker:5672/vision?heartbeat=5");
-        assertThat(rabbit(file, "amqp://rabbitmq")).isEqualTo("amqp://broker:5672");
-        assertThat(rabbit(file, "amqp://u:p@RabbitMQ/")).isEqualTo("amqp://u:p@broker:5672/");
+        assertThat(resolvedRabbitUrl(file, "amqp://rabbitmq")).isEqualTo("amqp://broker:5672");
+        assertThat(resolvedRabbitUrl(file, "amqp://u:p@RabbitMQ/")).isEqualTo("amqp://u:p@broker:5672/");
         for (String other : List.of(
                 "amqp://u:p@rabbitmq.example.com/v",
                 "amqp://rabbitmq:pw@elsewhere:5672/rabbitmq",
                 "amqp://u:p@h/@rabbitmq")) {
-            assertThat(rabbit(file, other)).isEqualTo(other);
+            assertThat(resolvedRabbitUrl(file, other)).isEqualTo(other);
         }
         url = Optional.of("amqp://ms:pw@[::1]/v");
-        assertThat(rabbit(file, "amqp://u:p@rabbitmq:5672/x")).isEqualTo("amqp://u:p@[::1]/x");
+        assertThat(resolvedRabbitUrl(file, "amqp://u:p@rabbitmq:5672/x")).isEqualTo("amqp://u:p@[::1]/x");
     }
 
     @Test
@@ -168,21 +168,21 @@ class ProcessLaunchResolverTest {
         assertThat(node.start().getInputStream()).hasContent("own amqp://h 131072 8192");
     }
 
-    private String rabbit(String file, String url) {
+    private String resolvedRabbitUrl(String file, String url) {
         return String.valueOf(launch(file.formatted(url), 1).environment().get("RABBITMQ_URL"));
     }
 
     @Test
-    void aSecretStaysAsItIsAndIsHiddenUnderWhateverName() throws IOException {
+    void secretIsNotExpandedAndIsMaskedUnderAnyVariableName() throws IOException {
         writeSecret("ti$$ger$(AION_HOME)\n".getBytes(StandardCharsets.UTF_8));
         ProcessLaunch launch = launch(WITH_SECRET, 1);
         assertThat(launch.environment()).containsEntry("DB", "ti$$ger$(AION_HOME)");
         assertThat(launch.secrets()).contains("ti$$ger$(AION_HOME)");
     }
 
-    /** Java's own refusal of such a value prints it. */
+    /** Java's own exception for such a value would print the secret. */
     @Test
-    void aSecretThatIsNoTextIsNamedAndNothingIsStarted() throws IOException {
+    void binarySecretIsReportedAndNothingIsStarted() throws IOException {
         for (byte[] binary : List.of(new byte[] {'a', 0, 'b'}, new byte[] {(byte) 0xff, (byte) 0xd8})) {
             writeSecret(binary);
             ResolvedLaunch resolved = resolve(WITH_SECRET, 1);
@@ -196,7 +196,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void thePasswordOfAnAddressIsHiddenWithAnyCharacter() {
+    void passwordInAUrlIsMaskedWhateverCharactersItHas() {
         for (String password : List.of("tiger/lion", "tiger?lion", "tiger#lion", "tiger@lion", "123/tiger")) {
             String file = "microservices:\n  a:\n    command: [run]\n    env: {CAMERA: 'rtsp://me:%s@10.0.0.2/live'}\n";
             assertThat(launch(file.formatted(password), 1).secrets()).contains(password);
@@ -204,7 +204,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void anOversizedSecretIsNotCalledMissing() throws IOException {
+    void oversizedSecretIsNotReportedAsMissing() throws IOException {
         Files.writeString(Files.createDirectories(home.resolve("secrets")).resolve("db"), "x".repeat(70_000));
         assertThat(resolve(WITH_SECRET, 1).launchable())
                 .isInstanceOfSatisfying(
@@ -213,7 +213,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void aMissingSecretIsNamedAndNothingIsStarted() {
+    void missingSecretIsReportedAndNothingIsStarted() {
         ResolvedLaunch resolved = resolve(WITH_SECRET, 1);
         assertThat(resolved.launch()).isEmpty();
         assertThat(resolved.launchable())
@@ -225,7 +225,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void aRelativeProgramIsLookedForInItsFolderAndBesideTheFile() throws IOException {
+    void relativeProgramIsSearchedInItsFolderAndNextToServicesYml() throws IOException {
         String file = """
                 microservices:
                   a:
@@ -256,7 +256,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void withoutCommandItIsTheFileRunOrNothing() throws IOException {
+    void commandDefaultsToTheFileRunIfItExists() throws IOException {
         String file = "microservices:\n  a:\n    startup: yes\n";
         assertThat(resolve(file, 1).launchable()).isInstanceOf(Launchable.NoCommand.class);
         Files.createDirectories(home.resolve("Runtime/a"));
@@ -266,7 +266,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void oneForAnotherNodeIsNotStartedHere() {
+    void microserviceForAnotherNodeIsNotStartedHere() {
         String file = "deviceName: here\nmicroservices:\n  a:\n    command: [run]\n    targetNode: %s\n";
         assertThat(resolve(file.formatted("there"), 1).launchable())
                 .isEqualTo(new Launchable.Elsewhere("its targetNode is there, but this node is here"));
@@ -281,7 +281,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void theFingerprintTellsEveryChangeAndNothingElse() {
+    void fingerprintChangesOnlyWhenTheLaunchChanges() {
         String file = "microservices:\n  a:\n    command: [run, x]\n    env: {A: '1', B: '2'}\n";
         String same = launch(file, 1).fingerprint();
         assertThat(launch(file.replace("{A: '1', B: '2'}", "{B: '2', A: '1'}"), 1)
@@ -298,7 +298,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void aReadyMadeGetsItsSettingsWithSecretsFilledInAndHidden() throws IOException {
+    void connectorGetsItsSettingsWithSecretsResolvedAndMasked() throws IOException {
         String file = """
                 microservices:
                   a:
@@ -325,7 +325,7 @@ class ProcessLaunchResolverTest {
     }
 
     @Test
-    void aWorkerRunsTheFoldersThatItsPartPins() throws IOException {
+    void workerRunsTheProgramVersionsThatTheMasterPinned() throws IOException {
         String id = "a".repeat(64);
         String part = "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
         String beside = part.formatted("""
@@ -348,7 +348,7 @@ class ProcessLaunchResolverTest {
         assertThat(inside.directory()).isEqualTo(version);
     }
 
-    /** The secret {@code db}. */
+    /** Writes the secret {@code db}. */
     private void writeSecret(byte[] secret) throws IOException {
         Files.createDirectories(home.resolve("secrets"));
         Files.write(home.resolve("secrets/db"), secret);

@@ -28,7 +28,7 @@ class ProgramFilesTest {
         "beside/.venv/lib/site.py, false",
         "beside/node_modules/a/index.js, false"
     })
-    void onlySourceFilesAreTheProgram(String file, boolean counts) throws IOException {
+    void onlySourceFilesAffectTheChecksum(String file, boolean counts) throws IOException {
         write("beside/main.py", "one");
         long before = checksum();
 
@@ -37,7 +37,7 @@ class ProgramFilesTest {
     }
 
     @Test
-    void codeThatIsWrittenAgainAsItWasIsNoChangeButMakingItExecutableIs() throws IOException {
+    void checksumIgnoresTheModificationTimeButNotTheExecutableBit() throws IOException {
         Path file = write("work/run", "one");
         long before = checksum();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes; each test ends what it started, and says so if something is left. */
+/** Base class for tests with real processes. After each test, it stops them all and fails if any remains. */
 abstract class RealProcesses {
 
     static final InstanceId ID = InstanceId.firstCopy("sensor", 1);
@@ -39,7 +39,7 @@ abstract class RealProcesses {
     }
 
     @AfterEach
-    void nothingIsLeft() throws InterruptedException {
+    void stopAllAndAssertNoProcessRemains() throws InterruptedException {
         List<String> ids = runtime.observe().stream().map(Run::runId).toList();
         runtime.stopAll();
         runtime.close();
@@ -60,7 +60,7 @@ abstract class RealProcesses {
         assertThat(only().startedAt()).isBefore(Instant.now().plusSeconds(1));
     }
 
-    /** One whose secrets are those that the names of its variables tell. */
+    /** Returns a launch whose secrets are detected from the names of its variables. */
     ProcessLaunch launch(Map<String, String> environment, String... command) {
         return new ProcessLaunch(
                 List.of(command),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code docs/clients/asyncapi.yml} says what the code does. */
+/** Checks {@code docs/clients/asyncapi.yml} against the code. */
 class AsyncApiTest {
 
     private static final Path PAGE = Path.of("../docs/clients/asyncapi.yml");
@@ -35,9 +35,9 @@ class AsyncApiTest {
 
     private final Map<?, ?> page = page();
 
-    /** Exchanges and queues are those that the broker makes, by name and kind. */
+    /** Compares the names and types of the exchanges and queues with those that the broker creates. */
     @Test
-    void everyChannelIsThere() {
+    void channelsMatchTheTopology() {
         Topology topology = TopologyCompiler.compile(FILE, Files.LIMITS);
         Set<String> named = new TreeSet<>();
         for (Object channel : map(page, "channels").values()) {
@@ -65,7 +65,7 @@ class AsyncApiTest {
     }
 
     @Test
-    void routingKeysAreThoseOfTheCode() {
+    void routingKeysMatchTheCode() {
         assertThat(summary("finish")).endsWith(Names.afterKey("default", 1));
         assertThat(String.valueOf(map(page, "operations", "finish").get("description")))
                 .endsWith(Names.afterKey("default", 1, "edge-2"));
@@ -74,7 +74,7 @@ class AsyncApiTest {
     }
 
     @Test
-    void everyHeaderOfTheCodeIsThere() {
+    void everyHeaderIsDocumented() {
         Set<String> named = new LinkedHashSet<>();
         collect(map(page, "components", "schemas"), named);
         assertThat(named)
@@ -100,7 +100,7 @@ class AsyncApiTest {
     }
 
     @Test
-    void theExamplesAreWhatTheyAreCalled() {
+    void examplesParseWithTheirDeclaredContentTypes() {
         assertThat(contentType("kanban")).isEqualTo(KanbanCodec.JSON_CONTENT_TYPE);
         assertThat(contentType("finished")).isEqualTo(KanbanCodec.JSON_CONTENT_TYPE);
         assertThat(contentType("receipt")).isEqualTo(Receipt.CONTENT_TYPE);
@@ -130,7 +130,7 @@ class AsyncApiTest {
         return address.replace("{service}", "watch").replace("{number}", "001");
     }
 
-    /** The names of all properties, however deep. */
+    /** Collects the names of all properties, at any depth. */
     private static void collect(@Nullable Object value, Set<String> names) {
         if (value instanceof Map<?, ?> map) {
             if (map.get("properties") instanceof Map<?, ?> properties) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Files for tests, written out or random. */
+/** Builds {@link ServicesFile} objects for tests, from arguments or at random. */
 public final class Files {
 
     private static final List<String> NAMES = List.of("a", "b", "c.d", "e", "f");
@@ -32,7 +32,7 @@ public final class Files {
         return new ServicesFile("me", false, Map.of(), byName);
     }
 
-    /** The same file with these devices. */
+    /** Returns a copy of the file with the given devices. */
     public static ServicesFile withDevices(ServicesFile file, String... names) {
         Map<String, Device> devices = new LinkedHashMap<>();
         for (String name : names) {
@@ -72,7 +72,7 @@ public final class Files {
     static ServicesFile random(Random random) {
         List<String> names = new ArrayList<>(NAMES);
         names.removeIf(name -> random.nextInt(3) == 0);
-        // What has no queue can't be a next service: the parser refuses such a file.
+        // The parser rejects a next service that has no queue.
         List<String> targets = new ArrayList<>(names);
         targets.removeIf(name -> random.nextInt(8) == 0);
         List<Microservice> services = new ArrayList<>();
@@ -93,19 +93,19 @@ public final class Files {
                     withoutKanban,
                     nextService));
         }
-        // One of them has a name that could be taken for a number of an instance.
+        // The name "7" could be mistaken for an instance number.
         String[] devices = Stream.of("me", "other", "7")
                 .filter(name -> random.nextBoolean())
                 .toArray(String[]::new);
         return withDevices(file(services.toArray(Microservice[]::new)), devices);
     }
 
-    /** The same service, with the name it had before. */
+    /** Returns a copy of the service with {@code renamedFrom}. */
     public static Microservice renamed(Microservice service, String from) {
         return changed(service, service.fast(), from);
     }
 
-    /** The same service with {@code fast: yes}. */
+    /** Returns a copy of the service with {@code fast: yes}. */
     public static Microservice fast(Microservice service) {
         return changed(service, true, service.renamedFrom());
     }

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** All that is not AION's. */
+/** A snapshot of the objects in a {@link World} that AION does not own. */
 record Foreign(Set<Exchange> exchanges, Set<Queue> queues, Set<Binding> bindings, Set<Policy> policies) {
 
     static Foreign of(World world) {

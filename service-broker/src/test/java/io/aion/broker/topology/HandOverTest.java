@@ -17,7 +17,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A service gets another name, or its queue another type: what waits comes along, in front of what comes then. */
+/**
+ * Tests renaming a service and changing the type of its queue, on a model of RabbitMQ. The backlog must move to the new
+ * queue ahead of newer kanban.
+ */
 class HandOverTest {
 
     private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
@@ -39,36 +42,36 @@ class HandOverTest {
     private World world = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
 
     @Test
-    void aRenamedServiceTakesWhatWaitsBeforeAnythingNewReachesIt() {
+    void renamedServiceGetsTheBacklogBeforeAnyNewKanban() {
         Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.messages.put("before.b.002", 2);
         world.consumers.put("before.b.001", 1);
-        round(desired);
-        later(2);
-        // The old instance has not let go yet: what comes goes on to come to it, behind what waits.
-        assertThat(round(desired).isUnfinished()).isTrue();
+        reconcileOnce(desired);
+        advanceSeconds(2);
+        // The old instance still consumes, so new kanban keep going to the old queue, behind the backlog.
+        assertThat(reconcileOnce(desired).isUnfinished()).isTrue();
         assertThat(world.reach("after.a", "default.1")).contains("before.b.001").doesNotContain("before.new.001");
         assertThat(world.exchanges).as("who sends to it directly must wait").doesNotContainKey("before.new");
         assertThat(world.messages).containsEntry("before.b.001", 3);
 
         world.consumers.put("before.b.001", 0);
-        round(desired);
+        reconcileOnce(desired);
         assertThat(world.messages).containsEntry("before.new.001", 5).containsEntry("before.b.001", 0);
         assertThat(world.reach("before.new", "1")).contains("before.new.001");
         assertThat(world.reach("after.a", "default.2"))
                 .contains("before.new.001")
                 .doesNotContain("before.b.002");
-        // What came in the last moment comes along too.
+        // A kanban that arrived at the last moment is moved too.
         world.messages.put("before.b.002", 1);
-        round(desired);
+        reconcileOnce(desired);
         assertThat(world.messages).containsEntry("before.new.001", 6);
-        end(desired);
+        converge(desired);
         assertThat(world.queues.keySet()).noneMatch(name -> name.startsWith("before.b."));
     }
 
     @Test
-    void aSenderThatComesAndGoesDuringTheMovePassesItsBacklogOnAfterIt() {
+    void senderAddedAndRemovedDuringTheMoveForwardsItsBacklogAfterwards() {
         Topology between = TopologyCompiler.compile(
                 Files.file(
                         Files.startup("a", 2, Map.of("default", List.of(Files.to("in.between")))),
@@ -77,22 +80,22 @@ class HandOverTest {
                 Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.consumers.put("before.b.001", 1);
-        round(between);
-        later(2);
-        round(between);
-        round(between);
+        reconcileOnce(between);
+        advanceSeconds(2);
+        reconcileOnce(between);
+        reconcileOnce(between);
         world.messages.put(Names.beforeQueue("in.between", 1), 5);
 
         Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
-        round(desired);
+        reconcileOnce(desired);
         assertThat(world.reach(Names.afterExchange("in.between"), "default.1")).isEmpty();
         world.consumers.put("before.b.001", 0);
-        round(desired);
+        reconcileOnce(desired);
         assertThat(world.reach(Names.afterExchange("in.between"), "default.1"))
                 .containsExactlyInAnyOrder("before.new.001", Names.LOG_STREAM);
 
         world.messages.put(Names.beforeQueue("in.between", 1), 0);
-        end(desired);
+        converge(desired);
         assertThat(world.bindings).isEqualTo(desired.bindings());
     }
 
@@ -104,12 +107,12 @@ class HandOverTest {
                         Files.startup("b", 2, Map.of()),
                         Files.onDemand("mail", 1, Map.of())),
                 Files.LIMITS);
-        assertThat(round(desired).unroutedSenders()).containsExactlyInAnyOrder("a", "mail");
-        assertThat(round(desired).unroutedSenders()).containsExactly("a");
-        later(2);
-        assertThat(round(desired).unroutedSenders()).containsExactly("a");
+        assertThat(reconcileOnce(desired).unroutedSenders()).containsExactlyInAnyOrder("a", "mail");
+        assertThat(reconcileOnce(desired).unroutedSenders()).containsExactly("a");
+        advanceSeconds(2);
+        assertThat(reconcileOnce(desired).unroutedSenders()).containsExactly("a");
         assertThat(world.reach("after.a", "default.1")).contains("before.mail.001");
-        assertThat(round(desired).unroutedSenders()).isEmpty();
+        assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
     }
 
     @Test
@@ -119,9 +122,9 @@ class HandOverTest {
             world.messages.put("before.b.001", 3);
             world.consumers.put("before.b.001", 1);
             for (int i = 0; i < 20; i++) {
-                assertThat(round(TopologyCompiler.compile(file, Files.LIMITS)).unroutedSenders())
+                assertThat(reconcileOnce(TopologyCompiler.compile(file, Files.LIMITS)).unroutedSenders())
                         .doesNotContain("a");
-                later(3);
+                advanceSeconds(3);
             }
         }
     }
@@ -131,11 +134,11 @@ class HandOverTest {
         Topology desired = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.full.add("before.new.001");
-        round(desired);
-        later(2);
-        round(desired);
+        reconcileOnce(desired);
+        advanceSeconds(2);
+        reconcileOnce(desired);
 
-        assertThat(round(desired).unroutedSenders()).isEmpty();
+        assertThat(reconcileOnce(desired).unroutedSenders()).isEmpty();
         assertThat(world.reach("after.a", "default.1"))
                 .contains("before.b.001", "before.history.001")
                 .doesNotContain("before.new.001");
@@ -148,13 +151,13 @@ class HandOverTest {
         assertThat(changes).allMatch(TopologyAction.HandOver.class::isInstance);
 
         world.full.clear();
-        end(desired);
+        converge(desired);
         assertThat(world.bindings).isEqualTo(desired.bindings());
         assertThat(world.messages).containsEntry("before.new.001", 3);
     }
 
     @Test
-    void withoutRenamedFromWhatWaitsStays() {
+    void backlogIsNotMovedWithoutRenamedFrom() {
         Topology desired = TopologyCompiler.compile(
                 Files.file(
                         Files.startup("a", 2, Map.of("default", List.of(Files.to("new")))),
@@ -162,31 +165,31 @@ class HandOverTest {
                 Files.LIMITS);
         world.messages.put("before.b.001", 3);
         for (int i = 0; i < 20; i++) {
-            round(desired);
-            later(2);
+            reconcileOnce(desired);
+            advanceSeconds(2);
         }
         assertThat(world.messages).containsEntry("before.b.001", 3).containsEntry("before.new.001", 0);
     }
 
     @Test
-    void anotherTypeGoesThroughASecondQueue() {
+    void changeOfTypeUsesATemporarySecondQueue() {
         Topology desired = TopologyCompiler.compile(MULTIPLE, Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.consumers.put("before.b.001", 1);
-        round(desired);
-        later(2);
-        assertThat(round(desired).isUnfinished()).isTrue();
+        reconcileOnce(desired);
+        advanceSeconds(2);
+        assertThat(reconcileOnce(desired).isUnfinished()).isTrue();
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.ORDERED))
                 .containsEntry("before.b.001.next", new Queue("before.b.001.next", QueueKind.SHARED));
         world.publish("after.a", "default.1");
-        world.messages.put("before.b.001.next", 1); // the model's reach does not tell the two apart
+        world.messages.put("before.b.001.next", 1); // The model's routing treats both queues as one.
         world.messages.put("before.b.001", 2);
-        later(60);
-        round(desired);
+        advanceSeconds(60);
+        reconcileOnce(desired);
         assertThat(world.queues).as("not while its reader has work").containsKey("before.b.001");
         world.messages.put("before.b.001", 0);
-        end(desired);
+        converge(desired);
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.SHARED))
                 .doesNotContainKey("before.b.001.next");
@@ -207,41 +210,41 @@ class HandOverTest {
                 Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.messages.put("before.a.001", 2);
-        round(desired);
-        later(2);
-        round(desired);
+        reconcileOnce(desired);
+        advanceSeconds(2);
+        reconcileOnce(desired);
         assertThat(world.messages).containsEntry("before.b.001", 3).containsEntry("before.a.001.next", 2);
         world.messages.put("before.b.001", 0);
-        end(desired);
+        converge(desired);
         assertThat(world.queues).containsEntry("before.b.001", new Queue("before.b.001", QueueKind.FAST_ORDERED));
     }
 
     @Test
-    void aThirdTypeInTheMiddleOfAChangeUsesTheSecondQueueThatIsThere() {
+    void thirdTypeDuringAChangeReusesTheExistingSecondQueue() {
         world.messages.put("before.b.001", 3);
         world.consumers.put("before.b.001", 1);
-        round(TopologyCompiler.compile(MULTIPLE, Files.LIMITS));
+        reconcileOnce(TopologyCompiler.compile(MULTIPLE, Files.LIMITS));
         Topology fast = TopologyCompiler.compile(FAST, Files.LIMITS);
-        assertThat(round(fast).problems()).isEmpty();
+        assertThat(reconcileOnce(fast).problems()).isEmpty();
         world.consumers.put("before.b.001", 0);
-        end(fast);
+        converge(fast);
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.FAST_ORDERED))
                 .doesNotContainKey("before.b.001.next");
         assertThat(world.messages).containsEntry("before.b.001", 3);
     }
 
-    /** Somebody else's binding keeps the queue of the removed sender for ever, and that kept its way to the old queue. */
+    /** A foreign binding keeps the removed sender's queue forever. That must not keep its route to the old queue. */
     @Test
-    void anIdleRemovedSenderDoesNotHoldUpAChangeOfType() {
+    void idleRemovedSenderDoesNotBlockAChangeOfType() {
         world.exchanges.put("orders", new Exchange("orders", "topic", ""));
         world.bindings.add(Binding.queue("orders", "new", "before.a.001"));
         world.consumers.put("before.b.001", 1);
         Topology desired = TopologyCompiler.compile(
                 Files.file(Files.service("b", 2, true, true, true, false, Map.of())), Files.LIMITS);
         for (int i = 0; i < 30; i++) {
-            round(desired);
-            later(5);
+            reconcileOnce(desired);
+            advanceSeconds(5);
         }
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.SHARED))
@@ -249,29 +252,34 @@ class HandOverTest {
                 .doesNotContainKey("before.b.001.next");
     }
 
-    /** RabbitMQ tells of a reader, and of what it holds, up to 5 s late: the queue went with a kanban in its hands. */
+    /**
+     * RabbitMQ reports a reader and its unacknowledged kanban up to 5 s late, so a forced deletion could lose a kanban.
+     */
     @Test
-    void aQueueThatOnlyLooksUnreadIsNotDeletedUnderAReader() {
+    void queueThatOnlyAppearsUnreadIsNotForceDeleted() {
         Topology desired = TopologyCompiler.compile(MULTIPLE, Files.LIMITS);
         world.observe();
-        later(60);
+        advanceSeconds(60);
         List<TopologyAction> all = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            all.addAll(round(desired).actions());
+            all.addAll(reconcileOnce(desired).actions());
         }
-        later(2);
-        all.addAll(round(desired).actions());
-        all.addAll(round(desired).actions());
+        advanceSeconds(2);
+        all.addAll(reconcileOnce(desired).actions());
+        all.addAll(reconcileOnce(desired).actions());
         assertThat(all)
                 .filteredOn(TopologyAction.DeleteQueue.class::isInstance)
                 .isNotEmpty()
                 .allMatch(action -> !((TopologyAction.DeleteQueue) action).evenIfRead());
     }
 
-    /** Interrupted anywhere, changed back or on, with kanban coming and going: none is lost, and it ends. */
+    /**
+     * Interrupts plans and switches files at random while kanban arrive. No kanban may be lost, and the plan must
+     * converge.
+     */
     @Test
     @Tag("more")
-    void losesNothingWhateverHappensInBetween() {
+    void randomInterruptionsAndChangesLoseNoKanban() {
         List<ServicesFile> files = List.of(OLD, RENAMED, RENAMED_WITH_NEIGHBOURS, MULTIPLE, FAST);
         Seeds.forEach(200, random -> run(random, files));
     }
@@ -298,19 +306,19 @@ class HandOverTest {
             int stop = random.nextInt(plan.actions().size() + 1);
             world.carryOut(plan.actions().subList(0, stop), desired, action -> {});
             assertThat(waiting()).as("kanban after %s", plan.actions()).isEqualTo(before);
-            later(random.nextInt(4));
+            advanceSeconds(random.nextInt(4));
         }
         world.consumers.replaceAll((name, count) -> 0);
         int before = waiting();
         Topology last = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
         world.full.addAll(last.queues().keySet());
         for (int i = 0; i < 4; i++) {
-            round(last);
-            later(2);
+            reconcileOnce(last);
+            advanceSeconds(2);
         }
-        assertThat(round(last).unroutedSenders()).as("behind full queues").doesNotContain("a", "scanner");
+        assertThat(reconcileOnce(last).unroutedSenders()).as("behind full queues").doesNotContain("a", "scanner");
         world.full.clear();
-        end(last);
+        converge(last);
         assertThat(waiting()).isEqualTo(before);
         assertThat(world.messages.keySet().stream().filter(Ownership::isInputQueue))
                 .containsExactlyInAnyOrder(
@@ -325,26 +333,26 @@ class HandOverTest {
                 .sum();
     }
 
-    private Plan round(Topology desired) {
+    private Plan reconcileOnce(Topology desired) {
         Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
         world.carryOut(plan.actions(), desired, action -> {});
         return plan;
     }
 
-    private void later(int seconds) {
+    private void advanceSeconds(int seconds) {
         world.now = world.now.plusSeconds(seconds);
     }
 
-    private void end(Topology desired) {
+    private void converge(Topology desired) {
         for (int i = 0; i < 100; i++) {
-            Plan plan = round(desired);
+            Plan plan = reconcileOnce(desired);
             if (plan.actions().isEmpty()
                     && !plan.isUnfinished()
                     && plan.drainingQueues().isEmpty()) {
                 return;
             }
-            later(2);
+            advanceSeconds(2);
         }
-        throw new AssertionError("no end: " + round(desired));
+        throw new AssertionError("no end: " + reconcileOnce(desired));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A stream that RabbitMQ never counts may be there by name only; nobody but a person may delete it. */
+/** A stream for which RabbitMQ reports no count may be broken. Only an operator may delete it. */
 class LostLogTest {
 
     private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
@@ -20,7 +20,7 @@ class LostLogTest {
     private final World world = World.of(desired);
 
     @Test
-    void isNamedWithWhatToDoWhenItHasNotBeenCountedForAWhile() {
+    void uncountedLogIsReportedWithAdviceAfterAWhile() {
         world.declared.put("kanban.log", world.now);
         world.messages.put("kanban.log", -1);
         world.now = world.now.plusSeconds(15);

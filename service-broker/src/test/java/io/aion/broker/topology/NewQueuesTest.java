@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A quorum queue is bound only when a kill of RabbitMQ can't bring it back empty any more. */
+/** Checks that a new quorum queue is bound only after a delay, when a kill of RabbitMQ can no longer empty it. */
 class NewQueuesTest {
 
     private static final Duration QUIET = Duration.ofSeconds(10);
-    private static final PlanDelays WITH = new PlanDelays(QUIET, Duration.ofSeconds(2));
-    private static final PlanDelays WITHOUT = new PlanDelays(QUIET, Duration.ZERO);
+    private static final PlanDelays WITH_DELAY = new PlanDelays(QUIET, Duration.ofSeconds(2));
+    private static final PlanDelays WITHOUT_DELAY = new PlanDelays(QUIET, Duration.ZERO);
     private static final ServicesFile OLD = Files.file(
             Files.startup("a", 1, Map.of("default", List.of(Files.to("b")))),
             Files.startup("b", 1, Map.of()),
@@ -29,8 +29,8 @@ class NewQueuesTest {
     private final Topology desired = TopologyCompiler.compile(NEW, Files.LIMITS);
 
     @Test
-    void withoutThePauseAConfirmedKanbanIsLostByAKill() {
-        round(WITHOUT);
+    void withoutTheDelayAKillLosesAConfirmedKanban() {
+        reconcileOnce(WITHOUT_DELAY);
         world.publish("after.a", "default.1");
         assertThat(world.messages).containsEntry("before.c.001", 1);
         world.kill();
@@ -38,9 +38,9 @@ class NewQueuesTest {
     }
 
     @Test
-    void withItTheOldWayServesUntilTheNewOneIsSafe() {
-        round(WITH);
-        Plan waits = round(WITH);
+    void withTheDelayTheOldRouteIsUsedUntilTheNewQueueIsSafe() {
+        reconcileOnce(WITH_DELAY);
+        Plan waits = reconcileOnce(WITH_DELAY);
         assertThat(waits.newQueues()).contains("before.c.001");
         assertThat(waits.isUnfinished()).isTrue();
         assertThat(waits.replanAt()).contains(world.now.plusSeconds(2));
@@ -49,32 +49,32 @@ class NewQueuesTest {
         assertThat(world.messages).containsEntry("before.b.001", 1).containsEntry("before.c.001", 0);
 
         world.now = world.now.plusSeconds(2);
-        round(WITH);
+        reconcileOnce(WITH_DELAY);
         world.publish("after.a", "default.1");
         world.kill();
         assertThat(world.messages).containsEntry("before.b.001", 1).containsEntry("before.c.001", 1);
-        assertThat(round(WITH).isUnfinished()).isFalse();
+        assertThat(reconcileOnce(WITH_DELAY).isUnfinished()).isFalse();
     }
 
     @Test
     void aChangeThatNeedsNoNewQueueDoesNotWait() {
-        round(WITH);
+        reconcileOnce(WITH_DELAY);
         assertThat(world.reach("after.other", "default.1")).containsExactlyInAnyOrder("before.b.001", "kanban.log");
     }
 
-    /** Who sends to one that is not there waits for it; what is sent to one that leads nowhere would be parked. */
+    /** A sender waits for a missing exchange, but an exchange without bindings would send its kanban to "unrouted". */
     @Test
-    void anExchangeComesWithItsBindings() {
-        round(WITH);
+    void exchangeIsCreatedTogetherWithItsBindings() {
+        reconcileOnce(WITH_DELAY);
         assertThat(world.exchanges).containsKey("after.c").doesNotContainKey("before.c");
         world.now = world.now.plusSeconds(2);
-        round(WITH);
+        reconcileOnce(WITH_DELAY);
         assertThat(world.reach("before.c", "1")).containsExactly("before.c.001");
     }
 
-    /** Pods and rules send before their routes are made. What reaches no queue is sent again. */
+    /** Pods and rules send before their routes exist. They resend a kanban that reaches no queue. */
     @Test
-    void aNewSenderReachesAllItsTargetsOrNoneWhereverARoundWasCutOff() {
+    void newSenderReachesAllTargetsOrNoneWhereverAPlanWasInterrupted() {
         Topology forked = TopologyCompiler.compile(
                 Files.file(
                         Files.startup("fork", 1, Map.of("default", List.of(Files.to("b"), Files.to("other")))),
@@ -82,13 +82,13 @@ class NewQueuesTest {
                         Files.startup("other", 1, Map.of())),
                 Files.LIMITS);
         List<TopologyAction> first =
-                TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT).actions();
+                TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT_DELAY).actions();
         for (int done = 0; done < first.size(); done++) {
             World cut = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
             cut.carryOut(first.subList(0, done), forked, _ -> {});
 
             cut.carryOut(
-                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT).actions(),
+                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT_DELAY).actions(),
                     forked,
                     action -> assertThat(cut.reach("after.fork", "default.1"))
                             .as("after %s", action)
@@ -102,30 +102,30 @@ class NewQueuesTest {
     }
 
     @Test
-    void whatIsKilledInThePauseBeginsItAnew() {
-        round(WITH);
+    void delayRestartsIfAKillRemovesTheNewQueue() {
+        reconcileOnce(WITH_DELAY);
         world.queues.remove("before.c.001"); // it never reached the disk
         world.declared.remove("before.c.001");
         world.now = world.now.plusSeconds(5);
-        round(WITH);
-        assertThat(round(WITH).newQueues()).contains("before.c.001");
+        reconcileOnce(WITH_DELAY);
+        assertThat(reconcileOnce(WITH_DELAY).newQueues()).contains("before.c.001");
         world.now = world.now.plusSeconds(2);
-        round(WITH);
+        reconcileOnce(WITH_DELAY);
         assertThat(world.reach("after.a", "default.1")).contains("before.c.001");
-        assertThat(round(WITH).actions()).isEmpty();
+        assertThat(reconcileOnce(WITH_DELAY).actions()).isEmpty();
     }
 
-    /** A new owner of the topology has seen every queue only just now. */
+    /** To a restarted reconciler, every queue looks new. */
     @Test
-    void whatIsBoundAlreadyIsOldEnough() {
+    void queueThatIsAlreadyBoundNeedsNoDelay() {
         World fresh = World.of(desired);
         fresh.declared.replaceAll((name, at) -> fresh.now);
-        Plan plan = TopologyPlan.plan(desired, fresh.observe(), fresh.now, WITH);
+        Plan plan = TopologyPlan.plan(desired, fresh.observe(), fresh.now, WITH_DELAY);
         assertThat(plan.actions()).isEmpty();
         assertThat(plan.isUnfinished()).isFalse();
     }
 
-    private Plan round(PlanDelays pauses) {
+    private Plan reconcileOnce(PlanDelays pauses) {
         Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, pauses);
         world.carryOut(plan.actions(), desired, action -> {});
         return plan;

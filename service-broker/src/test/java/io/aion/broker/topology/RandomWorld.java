@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Any state a RabbitMQ may be found in, and what goes on in it meanwhile. */
+/** Creates random states of a {@link World}, and simulates activity in it. */
 final class RandomWorld {
 
     private RandomWorld() {}
@@ -52,7 +52,7 @@ final class RandomWorld {
         world.consumers.replaceAll((name, count) -> random.nextBoolean() ? 0 : 1);
     }
 
-    /** Instances work off what waits; those of queues that ran empty may go. */
+    /** Lets instances process some kanban. The consumer of an empty queue may disconnect. */
     static void work(World world, Random random) {
         for (String name : List.copyOf(world.messages.keySet())) {
             world.messages.computeIfPresent(name, (queue, count) -> Math.max(0, count - random.nextInt(3)));

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * A service has fewer instances than before, and other next services: those that stay go by the new file at once, the
- * removed one passes on what it works off by the old one.
+ * Tests a change that both scales a service down and changes its {@code nextService}. The remaining instances use the
+ * new routes at once. The removed instance forwards its backlog along the old routes.
  */
 class ScaledDownTest {
 
@@ -22,38 +22,38 @@ class ScaledDownTest {
     private final World world = World.of(TopologyCompiler.compile(file(2, ALERT), Files.LIMITS));
 
     @Test
-    void withADefaultEntryThatItDidNotHave() {
+    void newDefaultEntryAppliesOnlyToTheRemainingInstance() {
         apply(file(1, Map.of("default", List.of(Files.to("c")))));
         assertThat(world.reach("after.a", "default.1")).containsExactlyInAnyOrder("kanban.log", "before.c.001");
         assertThat(world.reach("after.a", "default.2")).containsExactly("kanban.log");
         assertThat(world.reach("after.a", "alert.2")).containsExactlyInAnyOrder("kanban.log", "before.b.001");
-        end(file(1, Map.of("default", List.of(Files.to("c")))));
+        drainAndAssertConverged(file(1, Map.of("default", List.of(Files.to("c")))));
     }
 
     @Test
-    void withoutANextService() {
+    void removedInstanceKeepsItsRoutesWhenNextServiceIsRemoved() {
         apply(file(1, Map.of()));
         assertThat(world.reach("after.a", "alert.1")).containsExactly("kanban.log");
         assertThat(world.reach("after.a", "alert.1.device.far")).containsExactly("kanban.log");
         assertThat(world.reach("after.a", "alert.2")).containsExactlyInAnyOrder("kanban.log", "before.b.001");
         assertThat(world.reach("after.a", "alert.2.device.far")).containsExactlyInAnyOrder("kanban.log", "device.far");
         assertThat(world.reach("after.a", "kanban.receipt.2")).containsExactly("kanban.log");
-        end(file(1, Map.of()));
+        drainAndAssertConverged(file(1, Map.of()));
     }
 
     @Test
-    void withoutTheDefaultEntryThatItHad() {
+    void removedInstanceKeepsItsDefaultRouteWhenTheEntryIsRemoved() {
         ServicesFile before = file(2, Map.of("default", List.of(Files.to("c"))));
-        World its = World.of(TopologyCompiler.compile(before, Files.LIMITS));
-        its.messages.put("before.a.002", 3);
-        rounds(its, file(1, ALERT));
-        assertThat(its.reach("after.a", "default.1")).containsExactly("kanban.log");
-        assertThat(its.reach("after.a", "default.2")).containsExactlyInAnyOrder("kanban.log", "before.c.001");
+        World withDefault = World.of(TopologyCompiler.compile(before, Files.LIMITS));
+        withDefault.messages.put("before.a.002", 3);
+        reconcile(withDefault, file(1, ALERT));
+        assertThat(withDefault.reach("after.a", "default.1")).containsExactly("kanban.log");
+        assertThat(withDefault.reach("after.a", "default.2")).containsExactlyInAnyOrder("kanban.log", "before.c.001");
     }
 
-    /** AION once had one binding for all numbers there. */
+    /** An earlier version of AION used one binding for all instance numbers. */
     @Test
-    void onADeviceWhoseBindingsAreOlder() {
+    void legacyWildcardBindingIsReplacedWithoutMisrouting() {
         world.bindings.removeIf(binding -> binding.key().startsWith("default."));
         world.bindings.add(Binding.queue("route.a", "default.*", "kanban.log"));
         world.messages.put("before.a.002", 3);
@@ -65,7 +65,7 @@ class ScaledDownTest {
                         .as("after %s", action)
                         .allMatch(key -> world.reach("after.a", key).equals(Set.of("kanban.log"))));
         assertThat(world.bindings).doesNotContain(Binding.queue("route.a", "default.*", "kanban.log"));
-        end(file(1, ALERT));
+        drainAndAssertConverged(file(1, ALERT));
     }
 
     private static ServicesFile file(int scale, Map<String, List<Next>> next) {
@@ -78,22 +78,22 @@ class ScaledDownTest {
                 "far");
     }
 
-    /** Kanban wait for the removed instance. */
+    /** Applies the file while kanban wait for the removed instance. */
     private void apply(ServicesFile file) {
         world.messages.put("before.a.002", 3);
-        rounds(world, file);
+        reconcile(world, file);
     }
 
-    /** It has worked them off: nothing is left of it. */
-    private void end(ServicesFile file) {
+    /** Empties the removed instance's queue, and checks that none of its bindings remain. */
+    private void drainAndAssertConverged(ServicesFile file) {
         world.messages.put("before.a.002", 0);
-        rounds(world, file);
+        reconcile(world, file);
         assertThat(world.bindings)
                 .containsExactlyInAnyOrderElementsOf(
                         TopologyCompiler.compile(file, Files.LIMITS).bindings());
     }
 
-    private static void rounds(World world, ServicesFile file) {
+    private static void reconcile(World world, ServicesFile file) {
         Topology desired = TopologyCompiler.compile(file, Files.LIMITS);
         for (int i = 0; i < 20; i++) {
             world.carryOut(

@@ -18,14 +18,14 @@ class SpillBudgetTest {
         "the limit, 900000, 1000000, 1000, 15000",
         "others have filled the disk, 1100, 100000, 6000, 0"
     })
-    void inMegabytes(String name, long free, long size, long taken, long left) {
+    void remainingSpaceDependsOnTheDiskAndTheLimit(String name, long free, long size, long taken, long left) {
         assertThat(new SpillBudget(free * MB, 1_000 * MB, size * MB).remainingBytes(taken * MB, 16_000 * MB))
                 .as(name)
                 .isEqualTo(left * MB);
     }
 
     @Test
-    void itWarnsWhileANotificationCanStillBeSent() {
+    void warnsWhileANotificationCanStillBeSent() {
         assertThat(new SpillBudget(1_400 * MB, 1_000 * MB, 0).warning()).contains("1400 MB free", "including alarms");
         assertThat(new SpillBudget(1_600 * MB, 1_000 * MB, 0).warning()).isEmpty();
     }

@@ -13,7 +13,7 @@ class StrandedKanbanCheckTest {
             Files.file(Files.onDemand("kept", 2, Map.of()), Files.renamed(Files.onDemand("new", 1, Map.of()), "old"));
 
     @Test
-    void namesServicesWhoseKanbanNobodyWillHandle() {
+    void warnsAboutKanbanThatNoInstanceWillHandle() {
         Map<String, Long> unread = Map.of(
                 "before.kept.002", 1L,
                 "before.kept.003", 3L,

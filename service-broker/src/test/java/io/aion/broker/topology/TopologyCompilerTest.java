@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class TopologyCompilerTest {
 
-    /** For a plan of a thousand services. */
+    /** The time limit for planning a thousand services. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final ServicesFile WATCH = Files.file(
@@ -59,7 +59,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void everyServiceHasItsQueuesAndThoseThatAKanbanStartsAHint() {
+    void everyServiceGetsItsQueuesAndThoseStartedByKanbanAHintQueue() {
         assertThat(topology.queues().values().stream()
                         .map(queue -> queue.name() + " " + queue.kind())
                         .toList())
@@ -83,7 +83,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void whatIsFinishedGoesToTheLogAndThroughTheKeysToDefaultAndUnrouted() {
+    void outputIsRoutedByKeyThenByDefaultThenToUnrouted() {
         assertThat(topology.exchanges().values())
                 .contains(
                         new Exchange("after.watch", "topic", ""),
@@ -99,9 +99,9 @@ class TopologyCompilerTest {
 
     @Test
     void bindsEveryKeyForEveryNumber() {
-        assertThat(of("after.watch")).containsExactlyInAnyOrder("# kanban.log", "# route.watch");
-        assertThat(of("after.report")).containsExactly("# kanban.log");
-        assertThat(of("route.watch"))
+        assertThat(bindingsOf("after.watch")).containsExactlyInAnyOrder("# kanban.log", "# route.watch");
+        assertThat(bindingsOf("after.report")).containsExactly("# kanban.log");
+        assertThat(bindingsOf("route.watch"))
                 .containsExactlyInAnyOrder(
                         "kanban.*.* kanban.log",
                         "alert.1 before.report.001",
@@ -110,15 +110,15 @@ class TopologyCompilerTest {
                         "alert.2 before.report.001",
                         "alert.2 activate.report",
                         "alert.2 device.ot%2Eher.report.001");
-        assertThat(of("route.watch.default"))
+        assertThat(bindingsOf("route.watch.default"))
                 .containsExactlyInAnyOrder("*.1 before.recorder.001", "*.2 before.recorder.001");
-        assertThat(of("before.watch"))
+        assertThat(bindingsOf("before.watch"))
                 .containsExactlyInAnyOrder(
                         "1 before.watch.001", "1 activate.watch", "2 before.watch.002", "2 activate.watch");
     }
 
     @Test
-    void aNumberThatRunsMakesNoHints() {
+    void runningInstanceHasNoHintBindings() {
         ServicesFile file = Files.file(
                 Files.startup("sensor", 2, Map.of("alert", List.of(Files.to("report")))),
                 Files.onDemand("report", 2, Map.of()));
@@ -138,7 +138,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void ofAServiceThatMayRunSeveralTimesAKanbanStartsOneMore() {
+    void serviceWithMultipleKeepsItsHintBindingsWhileRunning() {
         ServicesFile file = Files.file(
                 Files.startup("sensor", 1, Map.of("alert", List.of(Files.to("report")))),
                 Files.service("report", 1, false, false, true, false, Map.of()));
@@ -149,7 +149,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void withoutADefaultEntryAKanbanOfThatKeyEndsInTheLog() {
+    void withoutADefaultEntryTheKeyDefaultGoesOnlyToTheLog() {
         Topology keyed = TopologyCompiler.compile(
                 Files.file(
                         Files.always("a", 1, Map.of("alert", List.of(Files.to("b")))), Files.startup("b", 1, Map.of())),
@@ -173,7 +173,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void highPriorityHasAQueueOfItsOwnBesideTheOneOfBefore() {
+    void highPriorityGetsItsOwnQueueAndTheNormalQueueRemains() {
         Topology topology = TopologyCompiler.compile(
                 Files.file(Files.always(
                         "a", 1, Map.of("alert", List.of(new Next("report", Pattern.SAME, "far", true))))),
@@ -187,7 +187,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void whatNamesAnotherDeviceGoesToItsQueueWhateverItsKey() {
+    void kanbanThatNamesAnotherDeviceGoesToItsQueueWhateverTheKey() {
         ServicesFile file = Files.withDevices(
                 Files.file(
                         Files.always("a", 2, Map.of("alert", List.of(Files.to("b")))), Files.startup("b", 1, Map.of())),
@@ -198,7 +198,7 @@ class TopologyCompilerTest {
         Topology without = TopologyCompiler.compile(Files.withDevices(file), Files.LIMITS);
         Set<Binding> more = new HashSet<>(named.bindings());
         more.removeAll(without.bindings());
-        // Not for this device itself, and not from one that passes nothing on.
+        // This device gets no binding, and neither does a service without nextService.
         assertThat(more)
                 .containsExactlyInAnyOrder(
                         Binding.queue("route.a", "*.*.device.ot%2Eher", "device.ot%2Eher"),
@@ -220,7 +220,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void limitsAreAllPolicy() {
+    void allLimitsAreSetThroughPolicies() {
         assertThat(topology.policies().get("aion.to.watch.002"))
                 .isEqualTo(new Policy(
                         "aion.to.watch.002",
@@ -244,14 +244,14 @@ class TopologyCompilerTest {
         assertThat(topology.policies().keySet()).contains("aion.before", "aion.device", "aion.activate", "aion.parked");
     }
 
-    /** RabbitMQ reads through the last segment after a kill, and nobody sends meanwhile. */
+    /** After a kill, RabbitMQ scans the last segment, and no sender can publish until it has finished. */
     @Test
     void aLargeLogHasNoLargeSegments() {
         assertThat(new TopologyLimits(1, 1, 1_000_000_000, Duration.ofDays(7)).logSegmentBytes())
                 .isEqualTo(10_000_000);
     }
 
-    /** The limit allows for a busy machine, so this finds only a way that takes far too long. */
+    /** The limit allows for a busy machine, so this test detects only a far too slow algorithm. */
     @Test
     void plansAThousandServicesInSeconds() {
         ServicesFile thousand = Files.file(IntStream.range(0, 1000)
@@ -298,7 +298,7 @@ class TopologyCompilerTest {
         assertThat(ofChange).isLessThan(LIMIT);
     }
 
-    /** Tried again where it took too long: what else the machine does is not what is measured here. */
+    /** Retries a slow attempt, so that other load on the machine does not count. */
     private static Duration fastest(Runnable work) {
         Duration fastest = Duration.ofDays(1);
         for (int i = 0; i < 5 && fastest.compareTo(LIMIT) >= 0; i++) {
@@ -310,7 +310,7 @@ class TopologyCompilerTest {
         return fastest;
     }
 
-    private Set<String> of(String exchange) {
+    private Set<String> bindingsOf(String exchange) {
         return topology.bindings().stream()
                 .filter(binding -> binding.source().equals(exchange))
                 .map(binding -> binding.key() + " " + binding.destination())

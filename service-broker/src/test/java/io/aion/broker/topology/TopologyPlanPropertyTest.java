@@ -23,18 +23,18 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Safety first, then convergence, from random starts. */
+/** Checks from random initial states that topology plans are safe and converge. */
 @Tag("more")
 class TopologyPlanPropertyTest {
 
     private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
 
     private static final int RUNS = 150;
-    /** Each follows every kanban after every step. */
+    /** Fewer runs for the test that checks every route after every action. */
     private static final int LONG_RUNS = 50;
 
     @Test
-    void fromAnyStartItHarmsNothingAndEndsAtWhatIsDesired() {
+    void planLeavesForeignObjectsAloneAndConvergesFromAnyState() {
         Seeds.forEach(RUNS, random -> {
             World world = RandomWorld.of(random);
             ServicesFile file = Files.random(random);
@@ -47,17 +47,17 @@ class TopologyPlanPropertyTest {
     }
 
     @Test
-    void aKanbanOfTheOldFileOrTheNewReachesAllTargetsAtEveryMomentOfAChange() {
+    void kanbanReachesAllOldOrAllNewTargetsAtEveryStepOfAChange() {
         Seeds.forEach(LONG_RUNS, random -> {
             ServicesFile old = Files.random(random);
             ServicesFile file = Files.random(random);
             World world = World.of(TopologyCompiler.compile(old, Files.LIMITS));
             RandomWorld.fill(world, random);
-            List<Way> ways = ways(old, file);
+            List<ExpectedRoute> expectedRoutes = expectedRoutes(old, file);
             converge(world, TopologyCompiler.compile(file, Files.LIMITS), random, new Check() {
                 @Override
                 public void after(TopologyAction action) {
-                    ways.forEach(way -> assertDelivered(world, way, action));
+                    expectedRoutes.forEach(route -> assertDelivered(world, route, action));
                     if (world.exchanges.containsValue(RouteSwitch.EXCHANGES.getFirst()) && random.nextInt(30) == 0) {
                         throw new CancellationException("the service broker is killed during a switch");
                     }
@@ -67,7 +67,7 @@ class TopologyPlanPropertyTest {
     }
 
     @Test
-    void anInterruptedChangeGoesOnWhereItStoppedEvenToAnotherFile() {
+    void interruptedChangesStillConvergeEvenToAnotherFile() {
         Seeds.forEach(RUNS, random -> {
             World world = World.of(TopologyCompiler.compile(Files.random(random), Files.LIMITS));
             RandomWorld.fill(world, random);
@@ -86,7 +86,7 @@ class TopologyPlanPropertyTest {
     }
 
     @Test
-    void whatIsAsDesiredIsLeftAlone() {
+    void topologyInTheDesiredStateNeedsNoActions() {
         Seeds.forEach(RUNS, random -> {
             Topology desired = TopologyCompiler.compile(Files.random(random), Files.LIMITS);
             World world = World.of(desired);
@@ -96,7 +96,7 @@ class TopologyPlanPropertyTest {
         });
     }
 
-    /** What a run looks at after each action. */
+    /** An assertion that runs after each action. */
     private interface Check {
         default void after(TopologyAction action) {}
     }
@@ -117,7 +117,7 @@ class TopologyPlanPropertyTest {
             boolean idle = world.messages.entrySet().stream()
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
-            // A queue that was made a moment ago is bound by the clock alone.
+            // A new queue is bound only after a delay.
             boolean waits = plan.replanAt().isPresent() || waits(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
                 assertThat(plan.unroutedSenders()).isEmpty();
@@ -136,7 +136,9 @@ class TopologyPlanPropertyTest {
                         !world.now.minusSeconds(11).isAfter(world.emptySince.getOrDefault(queue.name(), world.now)));
     }
 
-    /** The old queue goes only when it has been empty for a while. */
+    /**
+     * Returns whether a change of type is pending. The old queue is deleted only after it has been empty for a while.
+     */
     private static boolean changesType(World world, Plan plan) {
         Set<String> held = heldByOthers(world);
         return plan.pendingChanges().stream().anyMatch(reason -> held.stream().noneMatch(reason::contains));
@@ -151,7 +153,7 @@ class TopologyPlanPropertyTest {
                         TopologyAction.PutPolicy _,
                         TopologyAction.Bind _ -> false;
                 case TopologyAction.HandOver _, TopologyAction.Switch _ ->
-                    removing; // a change by itself, of one way only
+                    removing; // A self-contained change of one route.
                 case TopologyAction.Unbind _,
                         TopologyAction.DeleteQueue _,
                         TopologyAction.DeleteExchange _,
@@ -192,13 +194,13 @@ class TopologyPlanPropertyTest {
         assertThat(extra).as("bindings left over").isEmpty();
     }
 
-    /** What somebody else's bindings lead to or from stays, and with it what it needs. */
+    /** Returns the objects that must stay because a foreign binding refers to them. */
     private static Set<String> heldByOthers(World world) {
         Set<String> held = new HashSet<>();
         Foreign.of(world).bindings().forEach(binding -> {
             held.add(binding.source());
             held.add(binding.destination());
-            held.add(binding.destination() + ".next"); // whose first queue can't be replaced
+            held.add(binding.destination() + ".next"); // Its first queue cannot be replaced.
         });
         return held;
     }
@@ -211,20 +213,22 @@ class TopologyPlanPropertyTest {
     }
 
     /**
-     * What a kanban must reach while one file follows another.
+     * The queues that a kanban must reach while the file changes.
      *
-     * @param service that publishes it
-     * @param key its routing key
+     * @param service the publishing service
+     * @param key the routing key
      * @param byOld the queues that the old file names
-     * @param byNew those of the new file; empty if its sender is not in that one any more, or sends no more
-     * @param removed its service, or its number, is not in the new file
+     * @param byNew the queues that the new file names; empty if the sender was removed or no longer publishes
+     * @param removed whether the new file lacks the service or its instance number
      */
-    private record Way(
+    private record ExpectedRoute(
             String service, int number, String key, Set<String> byOld, Optional<Set<String>> byNew, boolean removed) {}
 
-    /** All that can be sent by the old file. Worked out once: each is looked at after every action. */
-    private static List<Way> ways(ServicesFile old, ServicesFile file) {
-        List<Way> ways = new ArrayList<>();
+    /**
+     * Returns every route of the old file. The list is computed once, because each route is checked after every action.
+     */
+    private static List<ExpectedRoute> expectedRoutes(ServicesFile old, ServicesFile file) {
+        List<ExpectedRoute> expectedRoutes = new ArrayList<>();
         for (Microservice before : old.microservices().values()) {
             Microservice after = file.microservices().get(before.name());
             for (int number = 1; number <= before.scale(); number++) {
@@ -235,7 +239,7 @@ class TopologyPlanPropertyTest {
                 for (String key :
                         List.of("default", "alert", "x.y", "other", "unknown", "alert to 7", "x.y to nobody")) {
                     String[] named = key.split(" to ", 2);
-                    ways.add(new Way(
+                    expectedRoutes.add(new ExpectedRoute(
                             before.name(),
                             number,
                             named.length == 1
@@ -243,25 +247,25 @@ class TopologyPlanPropertyTest {
                                     : Names.afterKey(named[0], number, named[1]),
                             expected(old, before.name(), named, number),
                             stays ? Optional.of(expected(file, before.name(), named, number)) : Optional.empty(),
-                            // A device that is new in the file is one for all numbers.
+                            // A device that the new file adds applies to all instance numbers.
                             after == null || (number > after.scale() && named.length == 1)));
                 }
             }
         }
-        return ways;
+        return expectedRoutes;
     }
 
-    private static void assertDelivered(World world, Way way, TopologyAction action) {
+    private static void assertDelivered(World world, ExpectedRoute route, TopologyAction action) {
         boolean drains =
-                way.removed() && world.messages.getOrDefault(Names.beforeQueue(way.service(), way.number()), 0) > 0;
-        if (way.byNew().isEmpty() && !drains) {
+                route.removed() && world.messages.getOrDefault(Names.beforeQueue(route.service(), route.number()), 0) > 0;
+        if (route.byNew().isEmpty() && !drains) {
             return;
         }
-        Set<String> reached = world.reach(Names.afterExchange(way.service()), way.key());
-        Set<String> byNew = way.byNew().orElse(way.byOld());
-        boolean bothWays = reachesOnlyOf(way.byOld(), byNew, reached) && reachesOnlyOf(byNew, way.byOld(), reached);
-        if (bothWays || !(reached.containsAll(way.byOld()) || reached.containsAll(byNew))) {
-            throw new AssertionError("after %s: %s reached %s".formatted(action, way, reached));
+        Set<String> reached = world.reach(Names.afterExchange(route.service()), route.key());
+        Set<String> byNew = route.byNew().orElse(route.byOld());
+        boolean bothWays = reachesOnlyOf(route.byOld(), byNew, reached) && reachesOnlyOf(byNew, route.byOld(), reached);
+        if (bothWays || !(reached.containsAll(route.byOld()) || reached.containsAll(byNew))) {
+            throw new AssertionError("after %s: %s reached %s".formatted(action, route, reached));
         }
     }
 
@@ -269,7 +273,7 @@ class TopologyPlanPropertyTest {
         return reached.stream().anyMatch(queue -> one.contains(queue) && !other.contains(queue));
     }
 
-    /** @param named the key, and the device that a kanban names */
+    /** Returns the expected queues. {@code named} holds the key and, optionally, the device that the kanban names. */
     private static Set<String> expected(ServicesFile file, String service, String[] named, int number) {
         InstanceRoutes routes = InstanceRoutes.of(file);
         if (named.length == 2) {

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A model of one virtual host. It carries out a plan's actions and refuses, by an assertion, each that must never
- * happen; and it routes a kanban as RabbitMQ does, alternate exchanges included.
+ * Models one virtual host. It executes the actions of a plan, and fails an assertion on any unsafe action. It routes
+ * kanban as RabbitMQ does, including alternate exchanges.
  */
 final class World {
 
@@ -55,17 +55,17 @@ final class World {
         declared.put(queue.name(), now);
     }
 
-    /** RabbitMQ is killed: a quorum queue that is younger than a second comes back empty, as seen on 4.3. */
+    /** Simulates a kill of RabbitMQ. A quorum queue that is younger than a second comes back empty, as seen on 4.3. */
     void kill() {
         messages.replaceAll((name, count) -> declared.getOrDefault(name, now).isAfter(now.minusSeconds(1)) ? 0 : count);
     }
 
-    /** A kanban is published: one more in every queue it reaches. */
+    /** Adds one kanban to every queue that the key reaches. */
     void publish(String exchange, String key) {
         reach(exchange, key).forEach(name -> messages.merge(name, 1, Integer::sum));
     }
 
-    /** Carries out a whole plan, step by step. */
+    /** Executes a plan, and calls {@code after} after each action. */
     void carryOut(List<TopologyAction> actions, Topology desired, Consumer<TopologyAction> after) {
         for (TopologyAction action : actions) {
             if (action instanceof TopologyAction.HandOver(var _, List<Move> moves, var then, var meanwhile)) {
@@ -102,7 +102,7 @@ final class World {
         return true;
     }
 
-    /** What a look finds now; notes since when each queue has been empty, as the owner does. */
+    /** Returns the current state, and records since when each queue has been empty, as the reconciler does. */
     ObservedTopology observe() {
         Map<String, ObservedQueue> seen = new LinkedHashMap<>();
         Set<String> bound = new HashSet<>();
@@ -218,7 +218,7 @@ final class World {
         }
     }
 
-    /** The queues that a kanban published there reaches. */
+    /** Returns the queues that a kanban reaches from the given exchange. */
     Set<String> reach(String exchange, String key) {
         Set<String> reached = new HashSet<>();
         route(exchange, key, reached, new HashSet<>());
@@ -241,7 +241,7 @@ final class World {
         }
         for (Binding binding : matching) {
             if (binding.toQueue()) {
-                // A second queue stands for the first one while that is replaced.
+                // A second queue counts as the first one while that is being replaced.
                 String queue = binding.destination();
                 reached.add(queue.endsWith(NEXT) ? queue.substring(0, queue.length() - NEXT.length()) : queue);
             } else {
@@ -253,13 +253,16 @@ final class World {
     private static boolean matches(String type, String pattern, String key) {
         return switch (type) {
             case Exchange.FANOUT -> true;
-            case Exchange.TOPIC -> pattern.equals("#") || words(pattern, key);
+            case Exchange.TOPIC -> pattern.equals("#") || matchesTopic(pattern, key);
             default -> pattern.equals(key);
         };
     }
 
-    /** A star stands for one word, a hash at the end for any. Without making strings of them: nothing here is asked more often. */
-    private static boolean words(String pattern, String key) {
+    /**
+     * Matches a topic pattern: {@code *} is one word, and a final {@code #} is any number of words. It allocates no
+     * strings, because it is the most frequently called method.
+     */
+    private static boolean matchesTopic(String pattern, String key) {
         int p = 0;
         int k = 0;
         while (true) {
@@ -280,8 +283,8 @@ final class World {
         }
     }
 
-    private static int end(String words, int from) {
-        int point = words.indexOf('.', from);
-        return point < 0 ? words.length() : point;
+    private static int end(String matchesTopic, int from) {
+        int point = matchesTopic.indexOf('.', from);
+        return point < 0 ? matchesTopic.length() : point;
     }
 }

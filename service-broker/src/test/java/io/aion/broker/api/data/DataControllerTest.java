@@ -32,7 +32,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** The call over HTTP, on files and links that this test makes. */
+/** Tests the download endpoint over HTTP, with files and links that the test creates. */
 class DataControllerTest {
 
     private static final byte[] PNG = HexFormat.of().parseHex("89504e470d0a1a0a0000000d49484452");
@@ -77,7 +77,7 @@ class DataControllerTest {
     }
 
     @Test
-    void aPictureIsShownWhateverItIsCalled() throws Exception {
+    void imageIsServedInlineWhateverItsFileName() throws Exception {
         Files.write(data.resolve("camera_1/bottle 1 瓶.txt"), PNG);
         HttpResponse<byte[]> answer =
                 get(home.resolve("Data/camera_1/bottle 1 瓶.txt").toString());
@@ -90,7 +90,7 @@ class DataControllerTest {
     }
 
     @Test
-    void whatABrowserCouldRunIsADownload() throws Exception {
+    void contentThatABrowserCouldExecuteIsServedAsADownload() throws Exception {
         String page = "<svg xmlns='http://www.w3.org/2000/svg'><script>alert(1)</script></svg>".repeat(2_000);
         for (String name : new String[] {"a.svg", "a.html", "a.png"}) {
             Files.writeString(data.resolve("camera_1").resolve(name), page);
@@ -102,7 +102,7 @@ class DataControllerTest {
     }
 
     @Test
-    void videoAndSoundHaveTheirTypeAndCanBeSought() throws Exception {
+    void videoAndAudioHaveTheirContentTypeAndSupportRanges() throws Exception {
         for (String file : List.of(
                 "a.MP4 video/mp4",
                 "a.webm video/webm",
@@ -115,16 +115,16 @@ class DataControllerTest {
             assertThat(header(get("camera_1/" + file.split(" ")[0]), "Content-Type"))
                     .isEqualTo(file.split(" ")[1]);
         }
-        assertThat(part("bytes=0-1")).isEqualTo("206 bytes 0-1/10 01");
-        assertThat(part("bytes=7-")).isEqualTo("206 bytes 7-9/10 789");
-        assertThat(part("bytes=8-99")).isEqualTo("206 bytes 8-9/10 89");
-        assertThat(part("bytes=-3")).isEqualTo("206 bytes 7-9/10 789");
-        assertThat(part("bytes=10-")).isEqualTo("416 bytes */10 ");
-        assertThat(part("bytes=0-1,4-5")).isEqualTo("200  0123456789");
-        assertThat(part("lines=1")).isEqualTo("200  0123456789");
+        assertThat(getRange("bytes=0-1")).isEqualTo("206 bytes 0-1/10 01");
+        assertThat(getRange("bytes=7-")).isEqualTo("206 bytes 7-9/10 789");
+        assertThat(getRange("bytes=8-99")).isEqualTo("206 bytes 8-9/10 89");
+        assertThat(getRange("bytes=-3")).isEqualTo("206 bytes 7-9/10 789");
+        assertThat(getRange("bytes=10-")).isEqualTo("416 bytes */10 ");
+        assertThat(getRange("bytes=0-1,4-5")).isEqualTo("200  0123456789");
+        assertThat(getRange("lines=1")).isEqualTo("200  0123456789");
     }
 
-    private static String part(String range) throws Exception {
+    private static String getRange(String range) throws Exception {
         HttpResponse<byte[]> answer =
                 send(request(links.urlFor("camera_1/a.MP4")).header("Range", range));
         return answer.statusCode() + " "
@@ -133,7 +133,7 @@ class DataControllerTest {
     }
 
     @Test
-    void itsSizeIsKnownWithoutReadingIt() throws Exception {
+    void headRequestReturnsTheSize() throws Exception {
         Files.write(data.resolve("camera_1/large"), new byte[300_000]);
         HttpResponse<byte[]> answer =
                 send(request(links.urlFor("camera_1/large")).method("HEAD", BodyPublishers.noBody()));
@@ -142,29 +142,29 @@ class DataControllerTest {
     }
 
     @Test
-    void nothingLeadsOutOfTheFolder() throws Exception {
+    void pathsAndSymlinksCannotEscapeTheDataFolder() throws Exception {
         Files.writeString(elsewhere.resolve("secret"), "secret");
         Files.createSymbolicLink(data.resolve("camera_1/link"), elsewhere.resolve("secret"));
         Files.createSymbolicLink(data.resolve("away"), elsewhere);
-        refused("camera_1/link", "link");
-        refused("away/secret", "link");
-        refused("../token", "is outside");
-        refused("camera_1/../../token", "is outside");
-        refused(home.resolve("token").toString(), "is outside");
-        refused("/etc/hostname", "is outside");
-        refused(data.toString(), "is outside");
-        refused("a\0b", "is outside");
+        assertRefused("camera_1/link", "link");
+        assertRefused("away/secret", "link");
+        assertRefused("../token", "is outside");
+        assertRefused("camera_1/../../token", "is outside");
+        assertRefused(home.resolve("token").toString(), "is outside");
+        assertRefused("/etc/hostname", "is outside");
+        assertRefused(data.toString(), "is outside");
+        assertRefused("a\0b", "is outside");
     }
 
     @Test
-    void whatIsNoFileIsNamed() throws Exception {
-        refused("camera_1", "folder");
-        refused("camera_1/gone.jpg", "was deleted");
-        refused("none/gone.jpg", "was deleted");
+    void folderOrMissingFileIsRefusedWithTheReason() throws Exception {
+        assertRefused("camera_1", "folder");
+        assertRefused("camera_1/gone.jpg", "was deleted");
+        assertRefused("none/gone.jpg", "was deleted");
     }
 
     @Test
-    void onlyWhatTheLogNamesHasALink() throws Exception {
+    void onlyAValidSignedLinkGivesAccess() throws Exception {
         Files.writeString(data.resolve("camera_1/other"), "other");
         String path = "camera_1/other";
         DataLinks foreign = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
@@ -179,7 +179,7 @@ class DataControllerTest {
         assertThat(send(request("/api/data?path=camera_1/other")).statusCode()).isEqualTo(400);
     }
 
-    private static void refused(String path, String reason) throws Exception {
+    private static void assertRefused(String path, String reason) throws Exception {
         HttpResponse<byte[]> answer = get(path);
         assertThat(answer.statusCode()).as(path).isEqualTo(404);
         assertThat(new String(answer.body(), StandardCharsets.UTF_8)).as(path).contains(reason);

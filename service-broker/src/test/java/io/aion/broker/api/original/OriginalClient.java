@@ -25,8 +25,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stands in for the original's aionctl and workers, as its {@code internal/services/client.go} and {@code cmd/service-broker/main.go}
- * call. It writes and reads fields by their numbers, so it shares no table with the server.
+ * Simulates the original AION's aionctl and workers, following its {@code internal/services/client.go} and
+ * {@code cmd/service-broker/main.go}. It accesses fields by number, so it shares no schema with the server.
  */
 public final class OriginalClient implements AutoCloseable {
 
@@ -37,7 +37,7 @@ public final class OriginalClient implements AutoCloseable {
                 .build();
     }
 
-    /** A message of pairs: a field's number, then a String, an Integer or a message. */
+    /** Builds a message from pairs of a field number and a String, an Integer or a message. */
     static ByteString message(Object... pairs) {
         UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
         for (int i = 0; i < pairs.length; i += 2) {
@@ -51,7 +51,7 @@ public final class OriginalClient implements AutoCloseable {
         return fields.build().toByteString();
     }
 
-    /** An entry of a map. */
+    /** Builds a map entry. */
     static ByteString entry(String key, Object value) {
         return message(1, key, 2, value);
     }
@@ -64,7 +64,7 @@ public final class OriginalClient implements AutoCloseable {
         }
     }
 
-    /** A string or a message; it must be there. */
+    /** Returns a required string or message field. */
     static ByteString bytes(ByteString message, int number) {
         return field(message, number).getLengthDelimitedList().getFirst();
     }
@@ -85,7 +85,7 @@ public final class OriginalClient implements AutoCloseable {
                 request);
     }
 
-    /** The code of the answer (1: OK, 2: Failed), and its message. */
+    /** Returns the response's code (1: OK, 2: Failed) and its message. */
     String answer(String name, ByteString setting) {
         ByteString response = call(name, setting);
         List<Long> code = field(response, 2).getVarintList();
@@ -98,7 +98,7 @@ public final class OriginalClient implements AutoCloseable {
         return status;
     }
 
-    /** A worker says who it is, and then waits. */
+    /** Joins as a worker: sends its name and address, and keeps the call open. */
     Joined join(String name, String address) {
         Joined worker = new Joined();
         worker.reports = ClientCalls.asyncBidiStreamingCall(
@@ -117,7 +117,7 @@ public final class OriginalClient implements AutoCloseable {
         @SuppressWarnings("NullAway.Init") // by join
         StreamObserver<ByteString> reports;
 
-        /** The next AionSetting. The real worker crashes at an Apply without one. */
+        /** Returns the next AionSetting. The real worker crashes on an Apply without one. */
         ByteString next() throws InterruptedException {
             ByteString apply = received.poll(1, TimeUnit.MINUTES);
             if (apply == null) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port for the original's aionctl and workers, over a real socket and on real files. */
+/** Tests the port for the original AION's aionctl and workers, with a real socket and real files. */
 class OriginalToolsTest {
 
     /** Every field of a microservice but interval and withoutKanban, in the order of their numbers. */
@@ -92,7 +92,7 @@ class OriginalToolsTest {
     @TempDir
     private Path folder;
 
-    private final AtomicBoolean acts = new AtomicBoolean(true);
+    private final AtomicBoolean isLeader = new AtomicBoolean(true);
     private DesiredFile file;
     private OriginalWorkers workers;
     private OriginalServer server;
@@ -126,11 +126,13 @@ class OriginalToolsTest {
                                 () -> 0)),
                 workers,
                 List::of,
-                acts::get);
+                isLeader::get);
         client = new OriginalClient(server.port());
     }
 
-    /** The server first: a worker that leaves would make it write into a folder that is being deleted. */
+    /**
+     * Closes the server first. Otherwise, a disconnecting worker makes it write into a folder that is being deleted.
+     */
     @AfterEach
     void close() {
         server.close();
@@ -139,7 +141,7 @@ class OriginalToolsTest {
     }
 
     @Test
-    void applyMakesARevisionWithoutThePasswordsOfDevices() throws IOException {
+    void applyCreatesARevisionWithoutDevicePasswords() throws IOException {
         assertThat(client.answer("Apply", SETTING)).startsWith("1 Success");
 
         assertThat(text()).startsWith("""
@@ -164,7 +166,7 @@ class OriginalToolsTest {
     }
 
     @Test
-    void aWrongSettingChangesNothingAndNamesEachFaultByItsKeys() {
+    void invalidSettingChangesNothingAndReportsTheKeyPathOfEachError() {
         client.answer("Apply", SETTING);
         String before = text();
 
@@ -182,7 +184,7 @@ class OriginalToolsTest {
     }
 
     @Test
-    void deleteRemovesOnlyWhatItNames() throws ApplyException {
+    void deleteRemovesOnlyTheNamedMicroservices() throws ApplyException {
         apply("""
                 microservices:
                   a: {nextService: {default: [{name: b}]}}
@@ -208,7 +210,7 @@ class OriginalToolsTest {
         ByteString part = edge.next();
         assertThat(map(part, 1)).containsOnlyKeys("camera", "store").containsEntry("camera", CAMERA);
         assertThat(bytes(part, 3).toStringUtf8()).isEqualTo("edge");
-        // With its own name there, it would send its kanban to itself.
+        // If the worker found its own name among the devices, it would send its kanban to itself.
         assertThat(map(part, 2)).doesNotContainKey("edge");
         assertThat(states()).containsExactly("edge current");
 
@@ -227,7 +229,7 @@ class OriginalToolsTest {
     }
 
     @Test
-    void aWorkerKeepsItsNameOverARestartUntilNothingNamesIt() throws Exception {
+    void workerIsRememberedAcrossARestartUntilTheFileNoLongerNamesIt() throws Exception {
         client.join("edge", "10.0.0.2").next();
         apply("microservices: {a: {targetNode: edge}}");
         close();
@@ -240,7 +242,7 @@ class OriginalToolsTest {
     }
 
     @Test
-    void whatTheOriginalCannotDoIsAFault() throws Exception {
+    void featuresThatTheOriginalAionLacksAreReported() throws Exception {
         client.join("edge", "10.0.0.2").next();
 
         assertThat(apply("""
@@ -286,17 +288,17 @@ class OriginalToolsTest {
         assertThat(client.join("edge", "10.0.0.3").whyEnded()).contains("connected from another address");
         assertThat(client.join("../edge", "10.0.0.3").whyEnded()).contains("NODE_NAME");
         assertThat(client.join("master", "10.0.0.3").whyEnded()).contains("is the master");
-        // As after a restart that the master has not noticed.
+        // Simulates a restart of the worker that the master has not noticed.
         client.join("edge", "10.0.0.2").next();
         assertThat(first.whyEnded()).contains("has opened a new connection");
         assertThat(states()).containsExactly("edge unused");
     }
 
     @Test
-    void aBrokerThatStandsByTakesNoCall() throws Exception {
+    void standbyBrokerRejectsCalls() throws Exception {
         Joined edge = client.join("edge", "10.0.0.2");
         edge.next();
-        acts.set(false);
+        isLeader.set(false);
 
         assertThat(edge.whyEnded()).contains("on standby");
         assertThatThrownBy(() -> client.call("Apply", SETTING)).hasMessageContaining("UNAVAILABLE");
