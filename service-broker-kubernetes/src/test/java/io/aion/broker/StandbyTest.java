@@ -24,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Two whole brokers of one home, of which one acts. */
+/** Runs two complete brokers on one home folder. One is the leader, and the other is on standby. */
 @OnRabbitMq
 class StandbyTest {
 
@@ -80,7 +80,7 @@ class StandbyTest {
     }
 
     @Test
-    void oneActsTheOtherAnswersWhatItKnowsAndSaysWhoActs() throws Exception {
+    void standbyServesTheFileNamesTheLeaderAndTakesOver() throws Exception {
         ConfigurableApplicationContext first = broker("first");
         await().until(() -> ready(first));
         try (ConfigurableApplicationContext second = broker("second")) {
@@ -140,7 +140,7 @@ class StandbyTest {
         String base = "http://127.0.0.1:" + broker.getEnvironment().getProperty(port);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-                // The text of the file, and not one with its secrets masked.
+                // With the token, the response has the file's real text, without masked secrets.
                 .header(
                         "Authorization",
                         "Bearer " + Files.readString(home.resolve("token")).strip());

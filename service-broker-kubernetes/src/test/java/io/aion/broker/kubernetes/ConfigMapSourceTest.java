@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class ConfigMapSourceTest {
 
-    /** {@code kubectl create configmap --from-file} does that with a file in UTF-16. */
+    /** {@code kubectl create configmap --from-file} stores a UTF-16 file as binary data. */
     @Test
-    void aFileThatKubectlKeepsAsBinaryDataIsThereToo() {
+    void readsFilesFromBinaryDataToo() {
         byte[] utf16 = "\uFEFFmicroservices:\n".getBytes(StandardCharsets.UTF_16LE);
         ConfigMap map = new ConfigMapBuilder()
                 .addToBinaryData("services.yml", Base64.getEncoder().encodeToString(utf16))

@@ -19,12 +19,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
-/** Keeps objects by their paths. Its watches tell nothing, as after a power cut on the other side. */
+/** A fake API server that stores objects by path. Its watches deliver no events, as after a power cut of the server. */
 final class FakeKubernetes implements AutoCloseable {
 
     private final Map<String, String> objects = new ConcurrentSkipListMap<>();
-    /** Paths that no list has. */
-    private final Set<String> untold = ConcurrentHashMap.newKeySet();
+    /** Paths that are omitted from list responses. */
+    private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
 
     private final CountDownLatch end = new CountDownLatch(1);
     private final HttpServer server;
@@ -52,11 +52,11 @@ final class FakeKubernetes implements AutoCloseable {
                 "prj");
     }
 
-    void put(String folder, HasMetadata object, boolean told) {
+    void put(String folder, HasMetadata object, boolean listed) {
         String path = folder + "/" + object.getMetadata().getName();
         objects.put(path, Serialization.asJson(object));
-        if (!told) {
-            untold.add(path);
+        if (!listed) {
+            unlisted.add(path);
         }
     }
 
@@ -77,33 +77,33 @@ final class FakeKubernetes implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         switch (exchange.getRequestMethod()) {
             case "POST" -> {
-                HasMetadata made = Serialization.unmarshal(new String(body, StandardCharsets.UTF_8));
-                String named = path + "/" + made.getMetadata().getName();
-                made.getMetadata().setUid(named);
-                boolean first = objects.putIfAbsent(named, Serialization.asJson(made)) == null;
-                say(exchange, first ? 201 : 409, first ? Serialization.asJson(made) : status(409));
+                HasMetadata received = Serialization.unmarshal(new String(body, StandardCharsets.UTF_8));
+                String objectPath = path + "/" + received.getMetadata().getName();
+                received.getMetadata().setUid(objectPath);
+                boolean first = objects.putIfAbsent(objectPath, Serialization.asJson(received)) == null;
+                respond(exchange, first ? 201 : 409, first ? Serialization.asJson(received) : status(409));
             }
             case "PATCH" -> {
                 if (patchAnswer != 200) {
-                    say(exchange, patchAnswer, status(patchAnswer));
+                    respond(exchange, patchAnswer, status(patchAnswer));
                     return;
                 }
-                HasMetadata made = Serialization.unmarshal(new String(body, StandardCharsets.UTF_8));
-                objects.put(path, Serialization.asJson(made));
-                say(exchange, 200, Serialization.asJson(made));
+                HasMetadata received = Serialization.unmarshal(new String(body, StandardCharsets.UTF_8));
+                objects.put(path, Serialization.asJson(received));
+                respond(exchange, 200, Serialization.asJson(received));
             }
             case "DELETE" -> {
                 String deleted = objects.remove(path);
-                say(exchange, deleted == null ? 404 : 200, deleted == null ? status(404) : deleted);
+                respond(exchange, deleted == null ? 404 : 200, deleted == null ? status(404) : deleted);
             }
             default -> {
                 if (String.valueOf(exchange.getRequestURI().getQuery()).contains("watch=true")) {
-                    rest(exchange);
+                    holdWatchOpen(exchange);
                 } else if (path.matches(".*/(deployments|jobs|pods|services|endpoints)")) {
-                    say(exchange, 200, list(path));
+                    respond(exchange, 200, list(path));
                 } else {
-                    String there = objects.get(path);
-                    say(exchange, there == null ? 404 : 200, there == null ? status(404) : there);
+                    String stored = objects.get(path);
+                    respond(exchange, stored == null ? 404 : 200, stored == null ? status(404) : stored);
                 }
             }
         }
@@ -111,7 +111,7 @@ final class FakeKubernetes implements AutoCloseable {
 
     private String list(String folder) {
         return objects.entrySet().stream()
-                .filter(one -> one.getKey().startsWith(folder + "/") && !untold.contains(one.getKey()))
+                .filter(one -> one.getKey().startsWith(folder + "/") && !unlisted.contains(one.getKey()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.joining(
                         ",",
@@ -119,10 +119,10 @@ final class FakeKubernetes implements AutoCloseable {
                         "]}"));
     }
 
-    private void rest(HttpExchange exchange) throws IOException {
+    private void holdWatchOpen(HttpExchange exchange) throws IOException {
         if (exchange.getRequestHeaders().containsKey("Upgrade")) {
-            // No WebSocket: the client asks again without one.
-            say(exchange, 200, "{}");
+            // Declines the WebSocket upgrade, so that the client retries with plain HTTP.
+            respond(exchange, 200, "{}");
             return;
         }
         exchange.sendResponseHeaders(200, 0);
@@ -138,7 +138,7 @@ final class FakeKubernetes implements AutoCloseable {
         return "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":" + code + "}";
     }
 
-    private static void say(HttpExchange exchange, int code, String answer) throws IOException {
+    private static void respond(HttpExchange exchange, int code, String answer) throws IOException {
         byte[] bytes = answer.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(code, bytes.length);

@@ -16,7 +16,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** As much of Kubernetes as an election needs: one lease, and the label of pods. Each broker has a way to it of its own. */
+/**
+ * Fakes the parts of Kubernetes that a leader election needs: one lease and the labels of pods. Each broker connects
+ * through its own {@link Way}.
+ */
 public final class FakeLeases {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -25,7 +28,7 @@ public final class FakeLeases {
     private int version;
     private final ConcurrentSkipListSet<String> labelled = new ConcurrentSkipListSet<>();
 
-    /** Pods that have the label of the broker that acts. */
+    /** Returns the pods that have the leader's label. */
     public String labelled() {
         return String.join(" ", new TreeSet<>(labelled));
     }
@@ -34,25 +37,25 @@ public final class FakeLeases {
         return lease == null ? "" : lease.path("spec").path("holderIdentity").asString("");
     }
 
-    /** As somebody would by hand. */
+    /** Replaces the lease, as a manual edit would. */
     synchronized void put(String json) {
         lease = (ObjectNode) JSON.readTree(json);
-        written();
+        incrementVersion();
     }
 
-    private void written() {
+    private void incrementVersion() {
         if (lease != null) {
             ((ObjectNode) lease.path("metadata")).put("resourceVersion", Integer.toString(++version));
         }
     }
 
-    /** How one broker reaches it. */
+    /** One broker's endpoint of the fake API server. */
     public final class Way implements AutoCloseable {
 
         private final HttpServer server;
         private volatile boolean refuses;
 
-        /** Whoever holds it delays the patches of pods. */
+        /** A test holds this lock to delay the patches of pods. */
         final ReentrantLock patches = new ReentrantLock();
 
         public Way() throws IOException {
@@ -66,7 +69,7 @@ public final class FakeLeases {
             return "http://127.0.0.1:" + server.getAddress().getPort();
         }
 
-        /** From now on it may ask for nothing, or again for all. */
+        /** Starts or stops rejecting all requests. */
         void refuse(boolean everything) {
             refuses = everything;
         }
@@ -75,7 +78,7 @@ public final class FakeLeases {
             byte[] body = exchange.getRequestBody().readAllBytes();
             String path = exchange.getRequestURI().getPath();
             if (refuses) {
-                say(exchange, 403, status(403, "leases is forbidden"));
+                respond(exchange, 403, status(403, "leases is forbidden"));
             } else if (path.contains("/leases")) {
                 lease(exchange, body);
             } else if (path.contains("/pods/")) {
@@ -92,38 +95,38 @@ public final class FakeLeases {
                         .putObject("metadata")
                         .put("name", name));
                 list.withArray("items");
-                say(exchange, 200, list);
+                respond(exchange, 200, list);
             } else {
-                say(exchange, 404, status(404, path + " not found"));
+                respond(exchange, 404, status(404, path + " not found"));
             }
         }
 
         private void lease(HttpExchange exchange, byte[] body) throws IOException {
             synchronized (FakeLeases.this) {
-                ObjectNode now = lease;
+                ObjectNode current = lease;
                 switch (exchange.getRequestMethod()) {
-                    case "GET" -> say(exchange, now == null ? 404 : 200, now == null ? status(404, "none") : now);
+                    case "GET" -> respond(exchange, current == null ? 404 : 200, current == null ? status(404, "none") : current);
                     case "POST" -> {
-                        if (now != null) {
-                            say(exchange, 409, status(409, "there is one"));
+                        if (current != null) {
+                            respond(exchange, 409, status(409, "there is one"));
                             return;
                         }
                         put(new String(body, StandardCharsets.UTF_8));
-                        say(exchange, 201, lease);
+                        respond(exchange, 201, lease);
                     }
                     default -> {
                         JsonNode patch = JSON.readTree(body);
-                        if (now == null
-                                || !now.path("metadata")
+                        if (current == null
+                                || !current.path("metadata")
                                         .path("resourceVersion")
                                         .equals(patch.path("metadata").path("resourceVersion"))) {
-                            say(exchange, 409, status(409, "the object has been modified"));
+                            respond(exchange, 409, status(409, "the object has been modified"));
                             return;
                         }
-                        ObjectNode spec = now.withObject("/spec");
+                        ObjectNode spec = current.withObject("/spec");
                         patch.path("spec").properties().forEach(entry -> spec.set(entry.getKey(), entry.getValue()));
-                        written();
-                        say(exchange, 200, now);
+                        incrementVersion();
+                        respond(exchange, 200, current);
                     }
                 }
             }
@@ -137,7 +140,7 @@ public final class FakeLeases {
             } else {
                 labelled.add(pod);
             }
-            say(
+            respond(
                     exchange,
                     200,
                     JSON.valueToTree(Map.of("apiVersion", "v1", "kind", "Pod", "metadata", Map.of("name", pod))));
@@ -148,7 +151,7 @@ public final class FakeLeases {
                     "apiVersion", "v1", "kind", "Status", "status", "Failure", "code", code, "message", message));
         }
 
-        private static void say(HttpExchange exchange, int code, @Nullable JsonNode answer) throws IOException {
+        private static void respond(HttpExchange exchange, int code, @Nullable JsonNode answer) throws IOException {
             byte[] bytes = String.valueOf(answer).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(code, bytes.length);

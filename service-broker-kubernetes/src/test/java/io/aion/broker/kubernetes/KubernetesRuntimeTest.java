@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** What is asked of Kubernetes where it has not told of everything. */
+/** Tests the runtime against an API server whose lists and watches do not report every object. */
 class KubernetesRuntimeTest {
 
     private static final String JOBS = "/apis/batch/v1/namespaces/prj/jobs";
@@ -58,7 +58,7 @@ class KubernetesRuntimeTest {
     }
 
     @Test
-    void anEarlierRunIsNotTakenForTheNewOne() {
+    void newJobSkipsTheNamesOfUnlistedEarlierRuns() {
         for (int run = 1; run <= 2; run++) {
             kubernetes.put(
                     JOBS,
@@ -79,8 +79,8 @@ class KubernetesRuntimeTest {
     }
 
     @Test
-    void aSecretThatSomebodyDeletedIsMadeAgain() {
-        Pod waits = new PodBuilder()
+    void deletedSecretIsRecreated() {
+        Pod waitingPod = new PodBuilder()
                 .withNewMetadata()
                 .withName("camera-001-1-x")
                 .withLabels(Labels.of(CAMERA))
@@ -96,11 +96,11 @@ class KubernetesRuntimeTest {
                 .endContainerStatus()
                 .endStatus()
                 .build();
-        kubernetes.put(PODS, waits, true);
+        kubernetes.put(PODS, waitingPod, true);
         try (KubernetesRuntime runtime = runtime()) {
-            await().until(() -> isMade(runtime));
+            await().until(() -> reconcileAndCheckSecret(runtime));
             kubernetes.remove(SECRET);
-            await().until(() -> isMade(runtime));
+            await().until(() -> reconcileAndCheckSecret(runtime));
         }
     }
 
@@ -154,7 +154,7 @@ class KubernetesRuntimeTest {
         }
     }
 
-    private boolean isMade(KubernetesRuntime runtime) {
+    private boolean reconcileAndCheckSecret(KubernetesRuntime runtime) {
         runtime.setDesired(Map.of(CAMERA.withoutCopy(), ResolvedLaunch.ready(LAUNCH)));
         return kubernetes.has(SECRET);
     }

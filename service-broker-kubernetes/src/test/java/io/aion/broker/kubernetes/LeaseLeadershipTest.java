@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The library's elector with our lease, over HTTP. */
+/** Tests the Kubernetes client's leader elector with AION's lease, over HTTP. */
 class LeaseLeadershipTest {
 
     private final FakeLeases leases = new FakeLeases();
@@ -31,7 +31,7 @@ class LeaseLeadershipTest {
     }
 
     @Test
-    void oneActsAndAnotherOneAtOnceWhenItLeavesInGoodOrder() throws Exception {
+    void standbyTakesOverAtOnceWhenTheLeaderShutsDown() throws Exception {
         LeaseLeadership first = broker("first", way());
         await().until(() -> first.isLeader() && first.receivesRequests());
         LeaseLeadership second = broker("second", way());
@@ -45,9 +45,9 @@ class LeaseLeadershipTest {
         assertThat(second.term()).isEqualTo(1);
     }
 
-    /** Or its late request would take the label from the next one. */
+    /** Otherwise, its late request would remove the label from the next leader. */
     @Test
-    void whoLeavesKeepsTheLeaseUntilItsRequestForTheLabelHasEnded() throws Exception {
+    void closingLeaderKeepsTheLeaseUntilItsLabelRequestCompletes() throws Exception {
         FakeLeases.Way way = way();
         way.patches.lock();
         LeaseLeadership first = broker("first", way, Duration.ofHours(1));
@@ -61,30 +61,30 @@ class LeaseLeadershipTest {
     }
 
     @Test
-    void whoCanNotRenewStopsBeforeAnotherBeginsAndComesBack() throws Exception {
+    void leaderThatCannotRenewStepsDownBeforeAnotherLeadsAndCanLeadAgain() throws Exception {
         FakeLeases.Way way = way();
         LeaseLeadership first = broker("first", way);
         await().until(first::isLeader);
         LeaseLeadership second = broker("second", way());
         await().until(() -> second.leaderName().equals("first"));
-        AtomicInteger together = new AtomicInteger();
+        AtomicInteger overlaps = new AtomicInteger();
         way.refuse(true);
         await().until(() -> {
-            boolean begun = second.isLeader();
-            together.addAndGet(begun && first.isLeader() ? 1 : 0);
-            return begun;
+            boolean secondLeads = second.isLeader();
+            overlaps.addAndGet(secondLeads && first.isLeader() ? 1 : 0);
+            return secondLeads;
         });
-        assertThat(together).hasValue(0);
+        assertThat(overlaps).hasValue(0);
         way.refuse(false);
         await().until(() -> first.leaderName().equals("second"));
         second.close();
         await().until(first::isLeader);
-        // More than once if the machine was too slow to renew it in time.
+        // The term is higher if the machine was too slow to renew the lease in time.
         assertThat(first.term()).isGreaterThanOrEqualTo(2);
     }
 
     @Test
-    void aContainerThatStartsAgainHasTheLeaseOfItsPodAtOnce() throws Exception {
+    void restartedContainerRegainsTheLeaseOfItsPodAtOnce() throws Exception {
         Duration never = Duration.ofHours(1);
         leases.put("""
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lease","uid":"1"},
@@ -98,7 +98,7 @@ class LeaseLeadershipTest {
     }
 
     @Test
-    void aLeaseThatSomebodyMadeByHandIsTaken() throws Exception {
+    void manuallyCreatedLeaseIsAcquired() throws Exception {
         leases.put("""
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lease","uid":"1"}}""");
         LeaseLeadership only = broker("only", way());
@@ -113,7 +113,7 @@ class LeaseLeadershipTest {
     }
 
     private LeaseLeadership broker(String name, FakeLeases.Way way) {
-        // A busy machine may stand still for a second or two, and must not lose the lease by that.
+        // A busy machine may stall for a second or two, which must not cost the lease.
         return broker(name, way, Duration.ofSeconds(6));
     }
 

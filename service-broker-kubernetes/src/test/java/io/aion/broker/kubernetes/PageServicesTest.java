@@ -31,10 +31,10 @@ class PageServicesTest {
             true);
 
     @Test
-    void aLookThatHasBegunEndsBeforeTheClientIsClosed() throws IOException {
-        CompletableFuture<Thread> looking = new CompletableFuture<>();
-        BooleanSupplier actsOnceClosed = () -> {
-            looking.complete(Thread.currentThread());
+    void closeWaitsForAPollInProgress() throws IOException {
+        CompletableFuture<Thread> pollingThread = new CompletableFuture<>();
+        BooleanSupplier leadsOnceInterrupted = () -> {
+            pollingThread.complete(Thread.currentThread());
             while (!Thread.currentThread().isInterrupted()) {
                 LockSupport.park();
             }
@@ -43,15 +43,15 @@ class PageServicesTest {
         try (FakeKubernetes kubernetes = new FakeKubernetes();
                 KubernetesAccess access = kubernetes.access()) {
             PageServices pages =
-                    PageServices.start(access.client(), new EndpointDescriber("prj", "n"), file, actsOnceClosed);
-            Thread thread = looking.join();
+                    PageServices.start(access.client(), new EndpointDescriber("prj", "n"), file, leadsOnceInterrupted);
+            Thread thread = pollingThread.join();
             pages.close();
             assertThat(thread.isAlive()).isFalse();
         }
     }
 
     @Test
-    void aRefusalIsTroubleUntilKubernetesTakesThePageAndAnOutageChangesNothing() throws IOException {
+    void pageStaysRefusedUntilKubernetesAcceptsItAndAnOutageChangesNothing() throws IOException {
         try (FakeKubernetes kubernetes = new FakeKubernetes();
                 KubernetesAccess access = kubernetes.access();
                 PageServices pages =

@@ -35,7 +35,7 @@ class PodDiscoveryTest {
     static class Bare {}
 
     @Test
-    void tellsEachPodsHealthAlsoWhenTheApiServerHasGone() throws Exception {
+    void reportsTheHealthOfEachPodEvenAfterTheApiServerIsGone() throws Exception {
         HttpServer up = actuator(200, "UP");
         HttpServer down = actuator(503, "DOWN");
         HttpServer gone = actuator(200, "UP");
@@ -100,7 +100,7 @@ class PodDiscoveryTest {
     }
 
     @Test
-    void aStartInAClusterMakesNoBeanThatNeedsTheApiServer() {
+    void startInAClusterCreatesNoBeanThatNeedsTheApiServer() {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Bare.class)
                 .web(WebApplicationType.NONE)
                 .run("--spring.main.cloud-platform=kubernetes", "--KUBERNETES_SERVICE_HOST=127.0.0.1")) {

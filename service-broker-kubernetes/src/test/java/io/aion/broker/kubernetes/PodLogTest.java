@@ -25,7 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-/** The output of a pod, as an API server hands it out. */
+/** Tests reading the output of a pod from a fake API server. */
 class PodLogTest {
 
     private static final String POD = """
@@ -33,10 +33,10 @@ class PodLogTest {
          "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}\
         """;
 
-    private final CountDownLatch rest = new CountDownLatch(1);
+    private final CountDownLatch releaseRemainder = new CountDownLatch(1);
 
     @Test
-    void aLineWithoutAnEndIsFollowedAndTheEndOfThePodIsSeen() throws Exception {
+    void followerShowsAnUnterminatedLineAndDetectsTheEndOfThePod() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             server.setExecutor(threads);
@@ -60,7 +60,7 @@ class PodLogTest {
                         return out.toString(StandardCharsets.UTF_8).equals("one\nthe key is ");
                     });
                     assertThat(follower.hasEnded()).isFalse();
-                    rest.countDown();
+                    releaseRemainder.countDown();
                     await().until(() -> {
                         follower.copyTo(out);
                         return follower.hasEnded();
@@ -73,9 +73,9 @@ class PodLogTest {
         }
     }
 
-    /** Kubernetes counts from whole seconds, and so gives a line again that is known. */
+    /** Kubernetes starts at a whole second, so it repeats a line that was already read. */
     @Test
-    void aReaderGoesOnBehindTheLineThatItHadLast() throws Exception {
+    void readerResumesAfterItsLastLine() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             server.setExecutor(threads);
@@ -128,10 +128,10 @@ class PodLogTest {
                                 + "2026-01-31T10:20:40.123456789Z three\n");
             } else if (request.contains("/log")) {
                 write(exchange, "one\nthe key is tiger");
-                awaitRest();
+                awaitRelease();
                 write(exchange, "-42\n");
             } else if (request.contains("watch=true")) {
-                awaitRest();
+                awaitRelease();
             } else {
                 write(
                         exchange,
@@ -148,9 +148,9 @@ class PodLogTest {
         exchange.getResponseBody().flush();
     }
 
-    private void awaitRest() throws IOException {
+    private void awaitRelease() throws IOException {
         try {
-            rest.await();
+            releaseRemainder.await();
         } catch (InterruptedException e) {
             throw new IOException(e);
         }

@@ -38,7 +38,7 @@ class RefusedNodeClientsTest {
             Clock.fixed(NOW, ZoneOffset.UTC));
 
     @Test
-    void onlyAMicroserviceThatWasRefusedAtItsStartGetsTheScript() {
+    void onlyAMicroserviceRefusedAtItsStartGetsThePreloadScript() {
         pods.add(pod("veteran", runningFor(3_600)));
         pods.add(pod("new", runningFor(30)));
         pods.add(pod(
@@ -60,13 +60,13 @@ class RefusedNodeClientsTest {
     }
 
     @Test
-    void aProgramThatSurvivesTheRefusalGetsTheScriptToo() {
+    void programThatSurvivesTheRefusalAlsoGetsThePreloadScript() {
         pods.add(pod("old", runningFor(30)));
         await().until(() -> clients.needsPreload(service("old", "")));
     }
 
     @Test
-    void theNextServiceBrokerKeepsTheScriptOfAPod() {
+    void restartedServiceBrokerKeepsThePreloadScriptOfAPod() {
         Pod pod = pod("new", runningFor(3_600));
         pod.getMetadata().setAnnotations(Map.of("aion.io/node-preload", "a script"));
         pods.add(pod);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodCausesTest {
 
-    private static final String TABLE = """
+    private static final String RECORDINGS = """
             runs !  !
             runs-on-worker !  !
             image-missing ! image-missing ! no image localhost:5000/nothing:1: the registry has no image
@@ -65,22 +65,22 @@ class PodCausesTest {
             node-offline-new ! node-offline ! its node worker has not responded since
             """;
 
-    /** The bar is that what merely follows from a cause is not named: there is exactly one. */
+    /** Expects at most one cause, because the consequences of a cause must not be reported as further causes. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '!', quoteCharacter = '`', nullValues = "-", textBlock = TABLE)
-    void isRecognised(String recorded, String code, String what) throws IOException {
+    @CsvSource(delimiter = '!', quoteCharacter = '`', nullValues = "-", textBlock = RECORDINGS)
+    void diagnosesEachRecordedFailure(String recorded, String code, String expectedText) throws IOException {
         List<Cause> causes = PodCauses.diagnose(Recorded.facts(recorded));
         assertThat(causes)
                 .extracting(cause -> cause.code().apiName())
                 .isEqualTo(code == null ? List.of() : List.of(code));
         for (Cause cause : causes) {
-            assertThat(cause.problem()).startsWith("camera-001: ").contains(what);
+            assertThat(cause.problem()).startsWith("camera-001: ").contains(expectedText);
             assertThat(cause.advice()).isNotBlank().doesNotContain("null");
         }
     }
 
     @Test
-    void aMissingImageOfTheReadyMadesNamesTheScriptThatBuildsIt() throws IOException {
+    void adviceForAMissingConnectorImageSaysHowToBuildIt() throws IOException {
         PodFacts facts = Recorded.facts("image-missing");
         assertThat(PodCauses.diagnose(facts).getFirst().advice()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
@@ -89,7 +89,7 @@ class PodCausesTest {
 
     @ParameterizedTest
     @CsvSource({"out-of-memory, OUT_OF_MEMORY", "crash-loop, CRASH_LOOP"})
-    void aFailedLivenessProbeOfAnEarlierContainerHidesNothing(String recorded, CauseCode code) throws IOException {
+    void livenessFailureOfAnEarlierContainerDoesNotHideTheCurrentCause(String recorded, CauseCode code) throws IOException {
         PodFacts all = Recorded.facts(recorded);
         Event earlier = new EventBuilder(all.events().getFirst())
                 .withReason("Killing")
@@ -110,16 +110,15 @@ class PodCausesTest {
 
     /** Kubernetes forgets events after an hour. */
     @Test
-    void aNodeThatIsAwayForLongIsRecognisedByThePodAlone() throws IOException {
+    void longOfflineNodeIsDetectedWithoutEvents() throws IOException {
         PodFacts all = Recorded.facts("node-offline-without-nodes");
         PodFacts facts = new PodFacts(
                 all.id(), all.deployment(), all.job(), all.pods(), List.of(), all.nodes(), all.refusal(), all.now());
         assertThat(PodCauses.diagnose(facts)).extracting(Cause::code).containsExactly(CauseCode.NODE_OFFLINE);
     }
 
-    /** Whoever may not read nodes is told so where nodes would tell more, and only there. */
     @Test
-    void whatMayNotBeReadIsSaidWhereItMatters() throws IOException {
+    void missingPermissionToReadNodesIsMentionedOnlyWhereRelevant() throws IOException {
         assertThat(withoutNodes("no-node-target").problem()).contains("it must run on edge-9", "can't read nodes");
         assertThat(withoutNodes("no-node-target").advice()).contains("WITH=nodes");
         assertThat(withoutNodes("image-missing").problem()).doesNotContain("nodes");

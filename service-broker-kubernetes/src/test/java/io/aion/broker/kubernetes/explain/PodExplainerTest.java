@@ -22,30 +22,33 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is said where Kubernetes does not answer, or not us. The rest is asked of a real cluster by the system test. */
+/**
+ * Tests the explanations when the API server is unreachable or denies access. The system test covers the other causes
+ * on a real cluster.
+ */
 class PodExplainerTest {
 
     private static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
 
     @Test
-    void saysThatTheServerDoesNotAnswer() throws IOException {
-        int nobody;
+    void reportsAnUnreachableApiServer() throws IOException {
+        int closedPort;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = socket.getLocalPort();
+            closedPort = socket.getLocalPort();
         }
-        try (KubernetesClient client = at(nobody)) {
+        try (KubernetesClient client = clientFor(closedPort)) {
             PodExplainer explainer = explainer(client);
             for (int i = 0; i < 2; i++) {
                 List<Cause> causes = explainer.causes(CAMERA, Optional.empty());
                 assertThat(causes).extracting(Cause::code).containsExactly(CauseCode.KUBERNETES_UNREACHABLE);
-                assertThat(causes.getFirst().problem()).contains("127.0.0.1:" + nobody);
+                assertThat(causes.getFirst().problem()).contains("127.0.0.1:" + closedPort);
             }
         }
     }
 
-    /** Events belong to a right of their own; what can be told without them is told. */
+    /** Reading events needs a separate permission. Causes that need no events are still reported. */
     @Test
-    void saysThatEventsMayNotBeSeenOnlyWhereTheyAreNeeded() throws IOException {
+    void reportsForbiddenEventsOnlyWhereTheyAreNeeded() throws IOException {
         assertThat(withoutEvents("ContainerCreating")).containsExactly(CauseCode.NO_RIGHT);
         assertThat(withoutEvents("InvalidImageName")).containsExactly(CauseCode.IMAGE_NAME_INVALID);
     }
@@ -81,7 +84,7 @@ class PodExplainerTest {
             }
         });
         server.start();
-        try (KubernetesClient client = at(server.getAddress().getPort())) {
+        try (KubernetesClient client = clientFor(server.getAddress().getPort())) {
             return explainer(client).causes(CAMERA, Optional.empty());
         } finally {
             server.stop(0);
@@ -97,28 +100,28 @@ class PodExplainerTest {
     }
 
     @Test
-    void saysWhichRightIsMissingAndMasksSecrets() throws IOException {
-        AtomicInteger asked = new AtomicInteger();
+    void reportsTheMissingPermissionAndMasksSecrets() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            asked.incrementAndGet();
+            requests.incrementAndGet();
             answer(exchange, 403, """
                     {"kind":"Status","apiVersion":"v1","status":"Failure","code":403,"reason":"Forbidden",
                      "message":"pods is forbidden: User \\"hunter2\\" cannot list resource \\"pods\\" in API group \\"\\""}
                     """);
         });
         server.start();
-        try (KubernetesClient client = at(server.getAddress().getPort())) {
+        try (KubernetesClient client = clientFor(server.getAddress().getPort())) {
             List<Cause> causes = explainer(client).causes(CAMERA, Optional.empty());
             assertThat(causes).extracting(Cause::code).containsExactly(CauseCode.NO_RIGHT);
             assertThat(causes.getFirst().problem()).contains("User \"***\" cannot list resource \"pods\"");
-            assertThat(asked).hasPositiveValue();
+            assertThat(requests).hasPositiveValue();
         } finally {
             server.stop(0);
         }
     }
 
-    private static KubernetesClient at(int port) {
+    private static KubernetesClient clientFor(int port) {
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl("http://127.0.0.1:" + port)
                 .withRequestTimeout(20_000)

@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a real Kubernetes 1.33 told of a cause that had been injected, shortened to what is looked at. {@code explain/shared.yml} holds
- * what the recordings have in common.
+ * Loads objects recorded from a real Kubernetes 1.33 after a failure was injected, reduced to the relevant fields.
+ * {@code explain/shared.yml} holds what the recordings have in common.
  */
 final class Recorded {
 
@@ -36,23 +36,23 @@ final class Recorded {
                 yaml(text("shared").replace("$service", all.path("service").asString())));
         return new PodFacts(
                 InstanceId.firstCopy("camera", 1),
-                all.optional("deployment").map(patch -> recorded.one("deployment", patch, Deployment.class)),
-                all.optional("job").map(patch -> recorded.one("job", patch, Job.class)),
+                all.optional("deployment").map(patch -> recorded.load("deployment", patch, Deployment.class)),
+                all.optional("job").map(patch -> recorded.load("job", patch, Job.class)),
                 recorded.list("pod", all.path("pods"), Pod.class),
                 recorded.list("event", all.path("events"), Event.class),
                 all.optional("nodes")
                         .map(nodes -> nodes.propertyStream()
-                                .map(node -> recorded.one(node.getKey(), node.getValue(), Node.class))
+                                .map(node -> recorded.load(node.getKey(), node.getValue(), Node.class))
                                 .toList()),
                 "",
                 Instant.parse(all.path("at").asString()));
     }
 
     private <T> List<T> list(String kind, JsonNode patches, Class<T> type) {
-        return patches.valueStream().map(patch -> one(kind, patch, type)).toList();
+        return patches.valueStream().map(patch -> load(kind, patch, type)).toList();
     }
 
-    private <T> T one(String kind, JsonNode patch, Class<T> type) {
+    private <T> T load(String kind, JsonNode patch, Class<T> type) {
         return Serialization.unmarshal(patched(shared.path(kind), patch).toString(), type);
     }
 

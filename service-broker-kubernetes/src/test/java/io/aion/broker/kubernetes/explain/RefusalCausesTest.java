@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an API server answers where it takes no Deployment, Job or Service; recorded, or as its source has it. */
+/**
+ * Tests the errors with which an API server rejects a Deployment, Job or Service. The messages are recorded, or taken
+ * from Kubernetes' source.
+ */
 class RefusalCausesTest {
 
     private static final String TABLE = """
@@ -23,19 +26,19 @@ class RefusalCausesTest {
             """;
 
     @Test
-    void noQuotaIsLargeEnoughForAPodThatNamesNoMemory() {
-        String told =
+    void adviceForAMissingMemoryLimitDoesNotSuggestRaisingTheQuota() {
+        String serverMessage =
                 "pods \"camera-001-x\" is forbidden: failed quota: roomy: must specify limits.memory for: camera-001";
-        assertThat(RefusalCauses.diagnose("camera-001", told).toString())
+        assertThat(RefusalCauses.diagnose("camera-001", serverMessage).toString())
                 .contains("LimitRange", "'resources'")
                 .doesNotContain("Raise");
     }
 
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = TABLE)
-    void isRecognised(String code, String what, String told) {
-        Cause cause = RefusalCauses.diagnose("camera-001", told);
+    void diagnosesEachRejection(String code, String expectedText, String serverMessage) {
+        Cause cause = RefusalCauses.diagnose("camera-001", serverMessage);
         assertThat(cause.code().apiName()).isEqualTo(code);
-        assertThat(cause.problem()).startsWith("camera-001: ").contains(what).doesNotContain("Error creating");
+        assertThat(cause.problem()).startsWith("camera-001: ").contains(expectedText).doesNotContain("Error creating");
     }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Words of runc and of its launcher, as they come through Kubernetes. */
+/** Tests error messages of runc and its launcher, as Kubernetes passes them on. */
 class StartErrorsTest {
 
     @Test
-    void aProgramForAnotherProcessorIsTold() {
-        assertThat(format("exec /made/camera: exec format error\n")).contains("/made/camera can't be run");
-        assertThat(format("standard_init_linux.go:228: exec user process caused: exec format error"))
+    void detectsAProgramBuiltForAnotherArchitecture() {
+        assertThat(notExecutableProblem("exec /made/camera: exec format error\n")).contains("/made/camera can't be run");
+        assertThat(notExecutableProblem("standard_init_linux.go:228: exec user process caused: exec format error"))
                 .contains("its program can't be run");
     }
 
     @Test
-    void aScriptWithWindowsLineEndsIsToldByItsInterpreter() {
+    void missingInterpreterSuggestsWindowsLineEndings() {
         for (String message : List.of(
                 "exec /app/run: no such file or directory",
                 "standard_init_linux.go:228: exec user process caused: no such file or directory")) {
@@ -33,14 +33,14 @@ class StartErrorsTest {
         }
     }
 
-    /** What a program prints of programs that it starts itself is its own affair. */
+    /** A program may print such errors about its own child processes. */
     @Test
-    void whatAProgramPrintsItselfIsNoStartError() {
+    void outputOfTheProgramItselfIsNotAStartError() {
         assertThat(StartErrors.diagnoseExecError("camera-001", "exec: \"ffmpeg\": executable file not found in $PATH"))
                 .isEmpty();
     }
 
-    private static String format(String message) {
+    private static String notExecutableProblem(String message) {
         Optional<Cause> cause = StartErrors.diagnoseExecError("camera-001", message);
         assertThat(cause).get().extracting(Cause::code).isEqualTo(CauseCode.COMMAND_NOT_EXECUTABLE);
         return cause.orElseThrow().problem();

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
-/** What the words of a microservice {@code camera} become. */
+/** Compiles the settings of a microservice {@code camera} into Kubernetes objects. */
 final class Compiled {
 
     static final PodSettings SETTINGS = settings(Map.of("10.96.0.7", List.of("rabbitmq")));
@@ -43,7 +43,7 @@ final class Compiled {
                 hosts);
     }
 
-    /** A file with one microservice of that name, whose keys are those of a flow mapping. */
+    /** Returns a file with one microservice. {@code keys} is the content of its YAML flow mapping. */
     static ServicesFile file(String name, String keys) {
         String yaml = "deviceName: cell-7\nmicroservices:\n  " + name + ": {" + keys + "}\n";
         return ServicesParser.parse(yaml.getBytes(StandardCharsets.UTF_8), "services.yml")

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Pods of a changed definition that do not become ready. */
+/** Tests the rollback of a Deployment whose changed pods do not become ready. */
 class DeploymentRollbackTest {
 
     private static final String BEFORE = "always: yes, tag: '1'";
@@ -22,7 +22,7 @@ class DeploymentRollbackTest {
             List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Told.waiting("ErrImagePull", "no such image")));
 
     @Test
-    void itIsDueWhenKubernetesHasWaitedLongEnough() {
+    void rollbackIsDueWhenTheCurrentGenerationExceedsItsProgressDeadline() {
         assertThat(DeploymentRollback.isDue(Told.deployment("d", CHANGED))).isFalse();
         assertThat(DeploymentRollback.isDue(stuck(7, "True"))).isFalse();
         assertThat(DeploymentRollback.isDue(stuck(6, "False")))
@@ -32,9 +32,9 @@ class DeploymentRollbackTest {
     }
 
     @Test
-    void thePodsOfBeforeComeBackAndTheChangedOnesAreNotTriedAgain() {
+    void rollbackRestoresThePreviousPodsAndDoesNotRetryTheChange() {
         Deployment stuck = stuck(7, "False");
-        Deployment back = DeploymentRollback.toPrevious(
+        Deployment rolledBack = DeploymentRollback.toPrevious(
                         stuck,
                         List.of(
                                 replicaSet("d", 1, "always: yes, tag: '0'"),
@@ -43,26 +43,26 @@ class DeploymentRollbackTest {
                                 replicaSet("d", 3, CHANGED)),
                         RunObservation.describeFailure(stuck, PODS, id -> List.of()))
                 .orElseThrow();
-        assertThat(back.getSpec()
+        assertThat(rolledBack.getSpec()
                         .getTemplate()
                         .getSpec()
                         .getContainers()
                         .getFirst()
                         .getImage())
                 .isEqualTo("latonaio/camera:1");
-        assertThat(back.getSpec().getTemplate().getMetadata().getLabels()).doesNotContainKey("pod-template-hash");
-        Run run = RunObservation.of(List.of(told(back)), List.of(), List.of())
+        assertThat(rolledBack.getSpec().getTemplate().getMetadata().getLabels()).doesNotContainKey("pod-template-hash");
+        Run run = RunObservation.of(List.of(asObserved(rolledBack)), List.of(), List.of())
                 .getFirst()
                 .run();
         assertThat(run.fingerprint())
                 .as("so that a plan has nothing to change")
                 .isEqualTo(Compiled.launch(CHANGED).fingerprint());
         assertThat(run.note()).contains("runs with its previous definition", "ErrImagePull, no such image");
-        assertThat(DeploymentRollback.isDue(told(back))).isFalse();
+        assertThat(DeploymentRollback.isDue(asObserved(rolledBack))).isFalse();
     }
 
     @Test
-    void theReasonShowsNoSecretAndThePodsOfBeforeGetThePresentAddresses() {
+    void rollbackMasksSecretsInItsReasonAndKeepsTheCurrentHostAliases() {
         Deployment stuck = new DeploymentBuilder(stuck(7, "False"))
                 .editSpec()
                 .editTemplate()
@@ -74,19 +74,19 @@ class DeploymentRollbackTest {
                 .build();
         List<Pod> pods =
                 List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Told.crashLoop(0, 1, "no way in with tiger-42")));
-        Deployment back = DeploymentRollback.toPrevious(
+        Deployment rolledBack = DeploymentRollback.toPrevious(
                         stuck,
                         List.of(replicaSet("d", 1, BEFORE)),
                         RunObservation.describeFailure(stuck, pods, id -> List.of("tiger-42")))
                 .orElseThrow();
-        assertThat(back.getMetadata().getAnnotations().get(Labels.ROLLBACK_REASON))
+        assertThat(rolledBack.getMetadata().getAnnotations().get(Labels.ROLLBACK_REASON))
                 .contains("no way in with ***");
-        assertThat(back.getSpec().getTemplate().getSpec().getHostAliases())
+        assertThat(rolledBack.getSpec().getTemplate().getSpec().getHostAliases())
                 .containsExactly(new HostAlias(List.of("rabbitmq"), "10.96.0.99"));
     }
 
     @Test
-    void whereNothingWasBeforeThereIsNothingToComeBackTo() {
+    void noRollbackWithoutAPreviousRevision() {
         assertThat(DeploymentRollback.toPrevious(stuck(7, "False"), List.of(replicaSet("d", 1, CHANGED)), ""))
                 .isEmpty();
     }
@@ -107,7 +107,7 @@ class DeploymentRollbackTest {
                 .build();
     }
 
-    private static Deployment told(Deployment applied) {
+    private static Deployment asObserved(Deployment applied) {
         return new DeploymentBuilder(applied)
                 .editMetadata()
                 .withUid("d")

@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What a file that was written for processes becomes on a cluster. */
+/** Tests how a services.yml that was written for local processes is translated for a cluster. */
 class FolderInPodTest {
 
     private static final String PLC = "readyMade: {modbus: {host: plc, read: tags.csv}}";
 
     @Test
-    void onlyAPodThatNeedsTheFolderHasIt() {
+    void servicesFolderIsMountedOnlyWhereNeeded() {
         assertThat(readOnly("command: [./camera/run]")).isEmpty();
         assertThat(readOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
                 .isEmpty();
@@ -42,7 +42,7 @@ class FolderInPodTest {
     }
 
     @Test
-    void aDeviceOfAPluginIsALimit() {
+    void devicePluginResourceBecomesALimit() {
         var resources = Compiled.container(
                         "resources: {requests: {squat.ai/serial: 1, cpu: 1}, limits: {a.b/video_0: 2}}")
                 .getResources();
@@ -52,7 +52,7 @@ class FolderInPodTest {
     }
 
     @Test
-    void whatCannotWorkInAPodIsNamed() {
+    void warnsAboutSettingsThatCannotWorkInAPod() {
         assertThat(warnings(PLC)).isEmpty();
         assertThat(warnings(PLC.replace("plc", "127.0.0.1"))).contains("localhost in 'host'");
         assertThat(warnings("env: {DB: 'mysql://me:hush@localhost:3306/a'}"))
@@ -76,7 +76,7 @@ class FolderInPodTest {
     }
 
     @Test
-    void onlyANodePortOpensTheNodes() {
+    void pageIsExposedOnTheNodesOnlyWithANodePort() {
         List<UserPage> pages =
                 PageResources.pagesWithService(ServicesParser.parse("""
                 microservices: {}
@@ -100,18 +100,18 @@ class FolderInPodTest {
     }
 
     @Test
-    void aPodOnAClaimIsTheSameOnEachNode() {
+    void podWithAVolumeClaimHasTheSameSpecOnEveryNode() {
         PodLaunch launch = onClaim("one");
         assertThat(launch.fingerprint()).isEqualTo(onClaim("two").fingerprint());
         var pod = Compiled.deployment(launch).getSpec().getTemplate();
         assertThat(pod.getSpec().getVolumes()).singleElement().matches(volume -> volume.getHostPath() == null);
-        var together = pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
+        var affinityTerms = pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
         assertThat(pod.getMetadata().getLabels())
-                .containsAllEntriesOf(together.getFirst().getLabelSelector().getMatchLabels());
+                .containsAllEntriesOf(affinityTerms.getFirst().getLabelSelector().getMatchLabels());
     }
 
     @Test
-    void onlyAionsOwnProgramsAreRestrictedUnasked() {
+    void onlyAionsOwnProgramsAreRestrictedByDefault() {
         assertThat(Compiled.container(PLC).getSecurityContext().getRunAsNonRoot())
                 .isTrue();
         for (String keys : List.of("tag: '1'", PLC + ", tag: mine", "command: [./run], fromFolder: yes")) {
@@ -123,14 +123,14 @@ class FolderInPodTest {
     }
 
     @Test
-    void aPodHasNoPriorityForAShortCycle() {
+    void warnsThatAPodHasNoRealTimePriority() {
         assertThat(warnings("cycle: 1ms")).contains("real-time CPU priority", "package");
         assertThat(warnings("cycle: 10ms")).isEmpty();
         assertThat(warnings("command: [chrt, --rr, '10', /run]")).contains("'chrt'");
     }
 
     @Test
-    void theImageOfTheBuildReplacesOnlyTheDefaultOne() {
+    void builtImageReplacesOnlyTheDefaultConnectorImage() {
         String built = "latonaio/aion-ready-made:1-a";
         PodSettings settings =
                 new PodSettings("prj", "", "", "aion", false, false, "latonaio", built, "", "", 10, 300, Map.of());
@@ -152,7 +152,7 @@ class FolderInPodTest {
     }
 
     @Test
-    void anOverlayThatChangesThePrefixMovesTheReadyMades() {
+    void changedImagePrefixAlsoAppliesToConnectors() {
         String built = "latonaio/aion-ready-made:1-a";
         PodSettings settings =
                 new PodSettings("prj", "", "", "aion", false, false, "plant", built, "", "", 10, 300, Map.of());

@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Pods that know {@code rabbitmq} as 10.96.0.7. */
+/** Tests pods whose host alias maps {@code rabbitmq} to 10.96.0.7. */
 class HostAliasCheckTest {
 
     private static final String FINGERPRINT = Compiled.launch("always: yes").fingerprint();
 
     @Test
     void aPodIsReplacedOnlyIfAServiceHasAnotherAddress() {
-        assertThat(after(Map.of("10.96.0.7", List.of("rabbitmq"), "10.96.0.8", List.of("mysql"))))
+        assertThat(fingerprintWithHosts(Map.of("10.96.0.7", List.of("rabbitmq"), "10.96.0.8", List.of("mysql"))))
                 .as("a new one")
                 .isEqualTo(FINGERPRINT);
-        assertThat(after(Map.of())).as("deleted").isEqualTo(FINGERPRINT);
-        assertThat(after(Map.of("10.96.0.9", List.of("rabbitmq"))))
+        assertThat(fingerprintWithHosts(Map.of())).as("deleted").isEqualTo(FINGERPRINT);
+        assertThat(fingerprintWithHosts(Map.of("10.96.0.9", List.of("rabbitmq"))))
                 .as("deleted and created again")
                 .isNotEqualTo(FINGERPRINT);
-        assertThat(after(Map.of("10.96.0.9", List.of("rabbitmq"), "10.96.0.7", List.of("mysql"))))
+        assertThat(fingerprintWithHosts(Map.of("10.96.0.9", List.of("rabbitmq"), "10.96.0.7", List.of("mysql"))))
                 .isNotEqualTo(FINGERPRINT);
     }
 
     @Test
-    void aRunThatHasEndedStaysWhatItWas() {
+    void finishedRunIsNeverMarkedAsOutdated() {
         ObservedRun ended = RunObservation.of(
                         List.of(), List.of(Told.ended(Told.job("j", 1, "startup: yes"), "Complete")), List.of())
                 .getFirst();
@@ -35,7 +35,7 @@ class HostAliasCheckTest {
                 .isEqualTo(ended);
     }
 
-    private static String after(Map<String, List<String>> hosts) {
+    private static String fingerprintWithHosts(Map<String, List<String>> hosts) {
         ContainerStatus running = Told.running(0);
         ObservedRun seen = RunObservation.of(
                         List.of(Told.deployment("d", "always: yes")),

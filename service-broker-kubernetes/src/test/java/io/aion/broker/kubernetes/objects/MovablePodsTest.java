@@ -29,7 +29,7 @@ class MovablePodsTest {
                 "readyMade: {modbus: {host: plc, read: {write: 40001 INT}, units: [{unit: 1}, {unit: 2}]}}",
                 "readyMade: {opcua: {url: 'opc.tcp://plc:4840', read: {state: i=2259}}}"
             })
-    void aReaderStartsBesideTheActiveServiceBroker(String keys) {
+    void readerIsScheduledOnTheNodeOfTheActiveServiceBroker(String keys) {
         PodTemplateSpec pod = pod(keys, true);
         assertThat(isMovable(pod)).isTrue();
         assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
@@ -49,7 +49,7 @@ class MovablePodsTest {
                 READER + ", volumeMountPathList: ['/mnt:/mnt']",
                 "always: yes"
             })
-    void anythingElseWaitsForFencing(String keys) {
+    void otherMicroservicesWaitForFencing(String keys) {
         PodTemplateSpec pod = pod(keys, true);
         assertThat(isMovable(pod)).isFalse();
         assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/claim", "aion"));
@@ -63,7 +63,7 @@ class MovablePodsTest {
                 HOOK + ALARM + "out}]}}",
                 HOOK + ALARM + "text}]}}\n" + COMPUTE
             })
-    void aNotifierMovesAndGuardsItsPod(String services) {
+    void notifierIsMovableAndHasAPodGuard(String services) {
         PodTemplateSpec pod = firstPod(services);
         assertThat(isMovable(pod)).isTrue();
         assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whole objects, as they are handed to Kubernetes; {@code -Daion.update=true} writes the files anew. */
+/** Compares complete Kubernetes objects with golden files. {@code -Daion.update=true} regenerates the files. */
 class ObjectsTest {
 
     private static final String ALL = "tag: '1.2', env: {LEVEL: debug, DB_PASSWORD: hidden}, network: NodePort,"
@@ -22,13 +22,13 @@ class ObjectsTest {
             + " privileged: yes, resources: {limits: {memory: 1Gi}}, runtimeClass: nvidia, gpu: 1";
 
     @Test
-    void whatIsKeptIsADeployment() throws IOException {
-        golden("deployment", Compiled.deployment(Compiled.launch("always: yes, " + ALL)));
+    void alwaysOnMicroserviceBecomesADeployment() throws IOException {
+        assertMatchesGoldenFile("deployment", Compiled.deployment(Compiled.launch("always: yes, " + ALL)));
     }
 
-    /** Else Kubernetes would leave the pods as they are. */
+    /** Otherwise, Kubernetes would not replace the pods. */
     @Test
-    void anotherSecretIsAnotherTemplate() {
+    void changedSecretChangesThePodTemplate() {
         assertThat(Compiled.deployment(Compiled.launch("always: yes, env: {DB_PASSWORD: other}"))
                         .getSpec()
                         .getTemplate())
@@ -55,22 +55,22 @@ class ObjectsTest {
     }
 
     @Test
-    void whatRunsOnceIsAJob() throws IOException {
-        golden("job", Compiled.job(Compiled.launch("command: [watch, --once]"), 42));
+    void oneOffMicroserviceBecomesAJob() throws IOException {
+        assertMatchesGoldenFile("job", Compiled.job(Compiled.launch("command: [watch, --once]"), 42));
     }
 
     @Test
     void portsAreBehindAService() throws IOException {
-        golden("service", Compiled.launch(ALL).kubernetesService().orElseThrow());
+        assertMatchesGoldenFile("service", Compiled.launch(ALL).kubernetesService().orElseThrow());
     }
 
     @Test
     void secretsAreInOneSecret() throws IOException {
-        golden("secret", Workloads.secret(Compiled.launch(ALL).secretData(), "prj"));
+        assertMatchesGoldenFile("secret", Workloads.secret(Compiled.launch(ALL).secretData(), "prj"));
     }
 
     @Test
-    void whatAnObjectBelongsToIsInItsLabels() {
+    void labelsIdentifyTheInstanceOfAnObject() {
         assertThat(Labels.instanceIdOf(Compiled.job(Compiled.launch("scale: 1"), 1)
                         .getMetadata()
                         .getLabels()))
@@ -87,7 +87,7 @@ class ObjectsTest {
     }
 
     @Test
-    void theSameWordsMakeTheSameObjects() {
+    void sameSettingsProduceIdenticalObjects() {
         assertThat(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + ALL))))
                 .isEqualTo(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + ALL))));
     }
@@ -104,7 +104,7 @@ class ObjectsTest {
             eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee       | always: yes, multiple: yes | allows 53
             eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee     | always: yes, ports: [{port: 80}] | allows 55
             """)
-    void whatKubernetesDoesNotTakeIsSaidBefore(String name, String keys, String why) {
+    void namesThatKubernetesWouldRejectAreReportedInAdvance(String name, String keys, String why) {
         assertThat(PodCompiler.findError(
                         Compiled.file(name, keys).microservice(name).orElseThrow()))
                 .hasValueSatisfying(fault -> assertThat(fault).contains(why));
@@ -125,7 +125,7 @@ class ObjectsTest {
                 .isLessThanOrEqualTo(keys.contains("always") ? 253 : 63);
     }
 
-    private static void golden(String name, HasMetadata object) throws IOException {
+    private static void assertMatchesGoldenFile(String name, HasMetadata object) throws IOException {
         Generated.whole(Path.of("src/test/resources/kubernetes", name + ".yml"), Serialization.asYaml(object));
     }
 }

@@ -17,46 +17,46 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Orders that can't be seen yet. */
+/** Tests how requests to Kubernetes are merged into the observed state before their effect is visible. */
 class PendingRequestOverlayTest {
 
     private static final ClockReading NOW = new ClockReading(0, Instant.parse("2026-01-01T12:00:00Z"));
     private static final Duration WITHIN = Duration.ofSeconds(30);
 
     @Test
-    void aStartIsARunBeforeItIsSeen() {
-        PendingRequest order = start("scale: 1", "");
-        Run run = only(overlay(List.of(), order));
+    void pendingStartCountsAsARunBeforeItIsObserved() {
+        PendingRequest request = start("scale: 1", "");
+        Run run = singleRun(overlay(List.of(), request));
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isUp()).isFalse();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(2));
-        assertThat(only(overlay(List.of(), order.withError("Kubernetes can't be reached", Optional.empty())))
+        assertThat(singleRun(overlay(List.of(), request.withError("Kubernetes can't be reached", Optional.empty())))
                         .startingReason())
                 .contains("Kubernetes can't be reached");
     }
 
     @Test
-    void whatIsTakenIsTheSameRunOnceItIsSeen() {
-        PendingRequest taken = start("scale: 1", "").asAccepted("j1", NOW);
+    void acceptedStartCompletesWhenItsRunIsObserved() {
+        PendingRequest accepted = start("scale: 1", "").asAccepted("j1", NOW);
         List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
-        PendingRequestOverlay overlay = overlay(seen, taken);
-        assertThat(overlay.completedRequests()).containsExactly(taken);
-        assertThat(only(overlay).runId()).isEqualTo("j1");
+        PendingRequestOverlay overlay = overlay(seen, accepted);
+        assertThat(overlay.completedRequests()).containsExactly(accepted);
+        assertThat(singleRun(overlay).runId()).isEqualTo("j1");
         List<ObservedRun> before =
                 RunObservation.of(List.of(), List.of(Told.ended(Told.job("j0", 0, "scale: 1"), "Complete")), List.of());
-        assertThat(only(overlay(before, taken)).isAlive())
+        assertThat(singleRun(overlay(before, accepted)).isAlive())
                 .as("an ended run does not stand for the new one")
                 .isTrue();
     }
 
     @Test
-    void whatIsNeverSeenCountsAsGone() {
-        PendingRequest taken = start("scale: 1", "").asAccepted("j1", NOW);
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(taken), later(30), WITHIN)
+    void acceptedStartThatIsNeverObservedExpires() {
+        PendingRequest accepted = start("scale: 1", "").asAccepted("j1", NOW);
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(accepted), later(30), WITHIN)
                         .completedRequests())
                 .isEmpty();
-        PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(taken), later(31), WITHIN);
-        assertThat(late.completedRequests()).containsExactly(taken);
+        PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(accepted), later(31), WITHIN);
+        assertThat(late.completedRequests()).containsExactly(accepted);
         assertThat(late.runs()).isEmpty();
         assertThat(PendingRequestOverlay.of(List.of(), List.of(start("scale: 1", "")), later(999), WITHIN)
                         .completedRequests())
@@ -65,12 +65,12 @@ class PendingRequestOverlayTest {
     }
 
     @Test
-    void whatIsKeptAndHasEndedIsLeftToKubernetes() {
+    void restartOfACrashedAlwaysOnPodIsLeftToKubernetes() {
         ObservedRun crashed = seen("always: yes", Told.crashLoop(0, 1, "no camera"));
         PendingRequest again = start("always: yes", crashed.run().runId()).asAccepted("d", NOW);
         PendingRequestOverlay overlay = overlay(List.of(crashed), again);
-        assertThat(only(overlay).isAlive()).isTrue();
-        assertThat(only(overlay).startingReason().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
+        assertThat(singleRun(overlay).isAlive()).isTrue();
+        assertThat(singleRun(overlay).startingReason().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
         assertThat(overlay.completedRequests()).isEmpty();
         assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
                         .completedRequests())
@@ -78,13 +78,13 @@ class PendingRequestOverlayTest {
                 .isEmpty();
         PendingRequestOverlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
         assertThat(next.completedRequests()).containsExactly(again);
-        assertThat(only(next).isUp()).isTrue();
-        PendingRequestOverlay anew = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
-        assertThat(only(anew).isAlive()).as("its next life has ended").isFalse();
+        assertThat(singleRun(next).isUp()).isTrue();
+        PendingRequestOverlay crashedAgain = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
+        assertThat(singleRun(crashedAgain).isAlive()).as("its next life has ended").isFalse();
     }
 
     @Test
-    void aChangeIsSeenByItsFingerprint() {
+    void changeCompletesWhenItsFingerprintIsObserved() {
         PendingRequest change = PendingRequest.of(
                 PendingRequest.RequestKind.CHANGE,
                 CAMERA,
@@ -94,27 +94,27 @@ class PendingRequestOverlayTest {
                 OptionalInt.empty(),
                 NOW);
         ObservedRun old = seen("always: yes", Told.running(0));
-        assertThat(only(overlay(List.of(old), change)).fingerprint())
+        assertThat(singleRun(overlay(List.of(old), change)).fingerprint())
                 .as("so that it is not ordered twice")
                 .isEqualTo(Compiled.launch("always: yes, tag: '2'").fingerprint());
         assertThat(overlay(List.of(old), change).completedRequests()).isEmpty();
-        PendingRequest taken = change.asAccepted("d", NOW);
-        assertThat(overlay(List.of(seen("always: yes, tag: '2'", Told.running(0))), taken)
+        PendingRequest accepted = change.asAccepted("d", NOW);
+        assertThat(overlay(List.of(seen("always: yes, tag: '2'", Told.running(0))), accepted)
                         .completedRequests())
-                .containsExactly(taken);
+                .containsExactly(accepted);
     }
 
     @Test
-    void anEndIsSeenWhenItGoes() {
+    void stopCompletesWhenTheObjectIsTerminatingOrGone() {
         ObservedRun seen = seen("always: yes", Told.running(0));
         PendingRequest stop = PendingRequest.stop(CAMERA, 1, "p/0", "d", NOW);
-        assertThat(only(overlay(List.of(seen), stop)).isStopping()).isTrue();
-        Deployment going = new DeploymentBuilder(Told.deployment("d", "always: yes"))
+        assertThat(singleRun(overlay(List.of(seen), stop)).isStopping()).isTrue();
+        Deployment terminating = new DeploymentBuilder(Told.deployment("d", "always: yes"))
                 .editMetadata()
                 .withDeletionTimestamp(MADE)
                 .endMetadata()
                 .build();
-        assertThat(overlay(RunObservation.of(List.of(going), List.of(), List.of()), stop)
+        assertThat(overlay(RunObservation.of(List.of(terminating), List.of(), List.of()), stop)
                         .completedRequests())
                 .containsExactly(stop);
         assertThat(overlay(List.of(), stop).completedRequests()).containsExactly(stop);
@@ -128,28 +128,28 @@ class PendingRequestOverlayTest {
     }
 
     @Test
-    void whatIsEndedBeforeItIsSeenLivesUntilItIs() {
+    void runStoppedBeforeItIsObservedCountsAsStopping() {
         PendingRequest stop = start("scale: 1", "").asAccepted("j1", NOW).toStop(2, NOW);
-        assertThat(only(overlay(List.of(), stop)).isStopping()).isTrue();
+        assertThat(singleRun(overlay(List.of(), stop)).isStopping()).isTrue();
         List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
-        assertThat(only(overlay(seen, stop)).runId()).isEqualTo("j1");
-        assertThat(only(overlay(seen, stop)).isStopping()).isTrue();
+        assertThat(singleRun(overlay(seen, stop)).runId()).isEqualTo("j1");
+        assertThat(singleRun(overlay(seen, stop)).isStopping()).isTrue();
         assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), WITHIN)
                         .completedRequests())
                 .containsExactly(stop);
     }
 
     @Test
-    void whatHasEndedAndIsForgottenGoesWithoutBeingForgottenTwice() {
+    void finishedRunWithAPendingDeletionCountsAsStopping() {
         List<ObservedRun> seen =
                 RunObservation.of(List.of(), List.of(Told.ended(Told.job("j1", 1, "scale: 1"), "Complete")), List.of());
-        Run run = only(overlay(seen, PendingRequest.stop(CAMERA, 1, "j1", "j1", NOW)));
+        Run run = singleRun(overlay(seen, PendingRequest.stop(CAMERA, 1, "j1", "j1", NOW)));
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isStopping()).isTrue();
     }
 
     @Test
-    void servicesThatDifferAreAppliedAndThoseOfNobodyGo() {
+    void changedServicesAreAppliedAndUnusedOnesAreDeleted() {
         Service wanted =
                 Compiled.launch("ports: [{port: 80}]").kubernetesService().orElseThrow();
         Service other =
@@ -172,7 +172,7 @@ class PendingRequestOverlayTest {
                 .isTrue();
     }
 
-    /** The wall clock has been set back by an hour meanwhile. */
+    /** Returns a later reading. The wall clock has been set back by an hour in the meantime. */
     private static ClockReading later(int seconds) {
         return new ClockReading(
                 Duration.ofSeconds(seconds).toNanos(), NOW.wallTime().minusSeconds(3600 - seconds));
@@ -191,11 +191,11 @@ class PendingRequestOverlayTest {
                 .getFirst();
     }
 
-    private static PendingRequestOverlay overlay(List<ObservedRun> seen, PendingRequest order) {
-        return PendingRequestOverlay.of(seen, List.of(order), NOW, WITHIN);
+    private static PendingRequestOverlay overlay(List<ObservedRun> seen, PendingRequest request) {
+        return PendingRequestOverlay.of(seen, List.of(request), NOW, WITHIN);
     }
 
-    private static Run only(PendingRequestOverlay overlay) {
+    private static Run singleRun(PendingRequestOverlay overlay) {
         assertThat(overlay.runs()).hasSize(1);
         return overlay.runs().getFirst();
     }

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Each key of the file, in the order of its table. */
+/** Tests how each key of services.yml affects a pod, in the order of the reference table. */
 class PodCompilerTest {
 
     @Test
-    void command() {
+    void commandIsPassedToTheContainer() {
         assertThat(container("always: yes").getCommand()).as("the image's own").isEmpty();
         assertThat(container("command: [python3, '$(AION_HOME)/main.py']").getCommand())
                 .as("Kubernetes fills it in")
@@ -59,7 +59,7 @@ class PodCompilerTest {
     }
 
     @Test
-    void aReadyMadeRequestsSomeCpuUnlessTheFileNamesAny() {
+    void connectorRequestsCpuUnlessTheFileSetsACpuValue() {
         String keys = "readyMade: {folder: {path: inbox}}";
         assertThat(container(keys).getResources().getRequests()).containsEntry("cpu", new Quantity("20m"));
         assertThat(container(keys + ", resources: {requests: {cpu: 0}}")
@@ -79,13 +79,13 @@ class PodCompilerTest {
     }
 
     @Test
-    void alwaysIsKept() {
+    void alwaysMakesThePodAlwaysOn() {
         assertThat(launch("always: yes").alwaysOn()).isTrue();
         assertThat(launch("scale: 1").alwaysOn()).isFalse();
     }
 
     @Test
-    void scaleMakesNumbers() {
+    void scaleCreatesNumberedInstances() {
         ServicesFile file = Compiled.file("camera", "always: yes, scale: 2");
         PodLaunch second = launch(file, 2, Compiled.SETTINGS);
         assertThat(second.template().getSpec().getHostname()).isEqualTo("camera-002");
@@ -98,7 +98,7 @@ class PodCompilerTest {
     }
 
     @Test
-    void copiesOfMultipleAreRunsOfOneName() {
+    void copiesOfMultipleAreJobsWithRunNumbers() {
         PodLaunch launch = launch("multiple: yes");
         assertThat(Compiled.job(launch, 7).getMetadata().getName()).isEqualTo("camera-001-7");
         assertThat(ObjectNames.runNumber("camera-001-7", "camera", 1)).isEqualTo(7);
@@ -138,13 +138,13 @@ class PodCompilerTest {
     }
 
     @Test
-    void nextServiceTouchesNoPod() {
+    void nextServiceDoesNotChangeThePod() {
         assertThat(launch("always: yes, nextService: {alert: []}").fingerprint())
                 .isEqualTo(launch("always: yes").fingerprint());
     }
 
     @Test
-    void portsAreServed() {
+    void portsAreExposedThroughAService() {
         assertThat(launch("always: yes").kubernetesService()).isEmpty();
         PodLaunch launch = launch("ports: [{name: http, port: 8080}, {port: 53, protocol: UDP}]");
         assertThat(launch.template().getSpec().getContainers().getFirst().getPorts())
@@ -160,11 +160,11 @@ class PodCompilerTest {
     }
 
     @Test
-    void networkSaysHowPortsAreReached() {
-        ServiceSpec inside = front("ports: [{port: 3000, nodePort: 30040}]");
+    void networkSetsTheServiceType() {
+        ServiceSpec inside = serviceSpec("ports: [{port: 3000, nodePort: 30040}]");
         assertThat(inside.getType()).isEqualTo("ClusterIP");
         assertThat(inside.getPorts().getFirst().getNodePort()).isNull();
-        ServiceSpec outside = front("network: NodePort, ports: [{port: 3000, nodePort: 30040}]");
+        ServiceSpec outside = serviceSpec("network: NodePort, ports: [{port: 3000, nodePort: 30040}]");
         assertThat(outside.getType()).isEqualTo("NodePort");
         assertThat(outside.getPorts().getFirst().getNodePort()).isEqualTo(30040);
         assertThat(launch("network: NodePort, ports: [{port: 3000}]").fingerprint())
@@ -183,13 +183,13 @@ class PodCompilerTest {
     }
 
     @Test
-    void positionIsOfProcesses() {
+    void positionDoesNotAffectPods() {
         assertThat(launch("position: UI").fingerprint())
                 .isEqualTo(launch("position: Runtime").fingerprint());
     }
 
     @Test
-    void directoryPathIsOfProcesses() {
+    void directoryPathDoesNotAffectPods() {
         assertThat(launch("directoryPath: vision/face").fingerprint())
                 .isEqualTo(launch("scale: 1").fingerprint());
     }
@@ -211,14 +211,14 @@ class PodCompilerTest {
     }
 
     @Test
-    void privileged() {
+    void privilegedSetsTheSecurityContext() {
         assertThat(container("always: yes").getSecurityContext()).isNull();
         assertThat(container("privileged: yes").getSecurityContext().getPrivileged())
                 .isTrue();
     }
 
     @Test
-    void serviceAccount() {
+    void serviceAccountIsSetOnThePod() {
         assertThat(pod("always: yes").getServiceAccountName()).isEqualTo("default");
         assertThat(pod("serviceAccount: controller").getServiceAccountName()).isEqualTo("controller");
     }
@@ -239,7 +239,7 @@ class PodCompilerTest {
     }
 
     @Test
-    void resources() {
+    void resourcesSetRequestsAndLimits() {
         assertThat(container("resources: {requests: {memory: 64Mi, cpu: 100m}, limits: {memory: 128Mi}}")
                         .getResources())
                 .hasFieldOrPropertyWithValue(
@@ -248,13 +248,13 @@ class PodCompilerTest {
     }
 
     @Test
-    void runtimeClass() {
+    void runtimeClassIsSetOnThePod() {
         assertThat(pod("always: yes").getRuntimeClassName()).isNull();
         assertThat(pod("runtimeClass: nvidia").getRuntimeClassName()).isEqualTo("nvidia");
     }
 
     @Test
-    void gpu() {
+    void gpuBecomesAResourceLimit() {
         assertThat(container("gpu: 2, resources: {limits: {memory: 1Gi}}")
                         .getResources()
                         .getLimits())
@@ -263,14 +263,14 @@ class PodCompilerTest {
     }
 
     @Test
-    void oneMoreServiceOfAionIsNoReasonToReplacePods() {
+    void additionalHostAliasDoesNotReplacePods() {
         PodSettings more = Compiled.settings(Map.of("10.96.0.7", List.of("rabbitmq"), "10.96.0.8", List.of("mysql")));
         PodLaunch later = launch(Compiled.file("camera", "always: yes"), 1, more);
         assertThat(later.template().getSpec().getHostAliases()).hasSize(2);
         assertThat(later.fingerprint()).isEqualTo(launch("always: yes").fingerprint());
     }
 
-    private static ServiceSpec front(String keys) {
+    private static ServiceSpec serviceSpec(String keys) {
         return launch(keys).kubernetesService().orElseThrow().getSpec();
     }
 

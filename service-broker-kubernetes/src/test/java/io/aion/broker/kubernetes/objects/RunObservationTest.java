@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** What Kubernetes tells, as runs. */
+/** Tests how Deployments, Jobs and pods are translated into runs. */
 class RunObservationTest {
 
-    private static final Deployment KEPT = Told.deployment("d", "always: yes");
+    private static final Deployment ALWAYS_ON = Told.deployment("d", "always: yes");
 
     @Test
-    void aDeploymentIsARunFromTheFirst() {
-        Run run = kept();
+    void deploymentCountsAsARunBeforeItHasAPod() {
+        Run run = alwaysOnRun();
         assertThat(run.id()).isEqualTo(CAMERA);
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isUp()).isFalse();
@@ -38,20 +38,20 @@ class RunObservationTest {
     }
 
     @Test
-    void itIsUpWhenItsContainerIs() {
-        Run run = kept(Told.running(0));
+    void runIsUpWhenItsContainerIsRunning() {
+        Run run = alwaysOnRun(Told.running(0));
         assertThat(run.isUp()).isTrue();
         assertThat(run.startedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:05Z"));
-        assertThat(kept(Told.waiting("ContainerCreating", "")).startingReason())
+        assertThat(alwaysOnRun(Told.waiting("ContainerCreating", "")).startingReason())
                 .contains("its container is being created");
-        assertThat(kept(Told.waiting("ErrImagePull", "no such image")).startingReason())
+        assertThat(alwaysOnRun(Told.waiting("ErrImagePull", "no such image")).startingReason())
                 .contains("its container is waiting: ErrImagePull, no such image");
     }
 
     @Test
-    void eachLifeOfAKeptContainerIsARun() {
-        Run first = kept(Told.running(0));
-        Run crashed = kept(Told.crashLoop(0, 3, "one\ntwo\nthree\nfour\n"));
+    void eachContainerRestartIsANewRun() {
+        Run first = alwaysOnRun(Told.running(0));
+        Run crashed = alwaysOnRun(Told.crashLoop(0, 3, "one\ntwo\nthree\nfour\n"));
         assertThat(crashed.isAlive()).isFalse();
         assertThat(crashed.runId()).isEqualTo(first.runId());
         assertThat(crashed.startedAt()).as("of that life").isEqualTo(first.startedAt());
@@ -59,7 +59,7 @@ class RunObservationTest {
         assertThat(exit.code()).isEqualTo(OptionalInt.of(3));
         assertThat(exit.lastLines()).isEqualTo("two | three | four");
         assertThat(exit.endedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:09Z"));
-        assertThat(kept(Told.running(1)).runId()).isNotEqualTo(first.runId());
+        assertThat(alwaysOnRun(Told.running(1)).runId()).isNotEqualTo(first.runId());
     }
 
     @Test
@@ -73,33 +73,33 @@ class RunObservationTest {
     }
 
     @Test
-    void whatTookTooMuchMemorySaysSo() {
-        assertThat(kept(Told.terminated(0, 137, "")).exit().orElseThrow().lastLines())
+    void outOfMemoryKillIsReportedInTheExit() {
+        assertThat(alwaysOnRun(Told.terminated(0, 137, "")).exit().orElseThrow().lastLines())
                 .contains("more memory than its limit");
     }
 
     @Test
-    void aPodThatGoesIsNoLongerIt() {
-        Pod going = new PodBuilder(Told.pod("old", "ReplicaSet", "rs", MADE, Told.running(0)))
+    void terminatingPodNoLongerRepresentsTheRun() {
+        Pod terminating = new PodBuilder(Told.pod("old", "ReplicaSet", "rs", MADE, Told.running(0)))
                 .editMetadata()
                 .withDeletionTimestamp("2026-01-01T10:10:00Z")
                 .endMetadata()
                 .build();
-        assertThat(only(List.of(KEPT), List.of(), List.of(going)).startingReason())
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(terminating)).startingReason())
                 .contains("its pod is being created");
         Pod next = Told.pod("new", "ReplicaSet", "rs", "2026-01-01T10:09:00Z", Told.running(0));
-        assertThat(only(List.of(KEPT), List.of(), List.of(next, going)).runId()).isEqualTo("new/0");
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(next, terminating)).runId()).isEqualTo("new/0");
     }
 
     @Test
-    void oneThatIsTakenAwayIsStoppingUntilItIsGone() {
-        Deployment going = new DeploymentBuilder(KEPT)
+    void deletedDeploymentIsStoppingUntilItIsGone() {
+        Deployment terminating = new DeploymentBuilder(ALWAYS_ON)
                 .editMetadata()
                 .withDeletionTimestamp("2026-01-01T10:10:00Z")
                 .endMetadata()
                 .build();
-        Run run = only(
-                List.of(going),
+        Run run = singleRun(
+                List.of(terminating),
                 List.of(),
                 List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Told.terminated(0, 143, ""))));
         assertThat(run.isStopping()).isTrue();
@@ -107,8 +107,8 @@ class RunObservationTest {
     }
 
     @Test
-    void whyThereIsNoPodIsTold() {
-        Deployment refused = new DeploymentBuilder(KEPT)
+    void reportsWhyAPodIsNotCreatedOrScheduled() {
+        Deployment refused = new DeploymentBuilder(ALWAYS_ON)
                 .withNewStatus()
                 .addNewCondition()
                 .withType("ReplicaFailure")
@@ -117,7 +117,7 @@ class RunObservationTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        assertThat(only(List.of(refused), List.of(), List.of()).startingReason())
+        assertThat(singleRun(List.of(refused), List.of(), List.of()).startingReason())
                 .contains("Kubernetes creates no pod for it: exceeded quota");
         Pod unscheduled = new PodBuilder(Told.pod("p", "ReplicaSet", "rs", MADE))
                 .editStatus()
@@ -128,19 +128,19 @@ class RunObservationTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        assertThat(only(List.of(KEPT), List.of(), List.of(unscheduled)).startingReason())
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(unscheduled)).startingReason())
                 .contains("no node accepts it: 0/2 nodes are available");
     }
 
     @Test
     void aJobIsOneRun() {
         Job job = Told.job("j1", 1, "scale: 1");
-        Run run = only(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.running(0))));
+        Run run = singleRun(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.running(0))));
         assertThat(run.runId()).isEqualTo("j1");
         assertThat(run.isUp()).isTrue();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(3));
         assertThat(run.kind()).isEqualTo(Run.Kind.POD);
-        Run ended = only(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
+        Run ended = singleRun(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
         assertThat(ended.exit().orElseThrow().isSuccess())
                 .as("before Kubernetes counts it")
                 .isTrue();
@@ -149,8 +149,8 @@ class RunObservationTest {
     @Test
     void aJobWithoutItsPodHasEndedWhenKubernetesSaysSo() {
         Job job = Told.job("j1", 1, "scale: 1");
-        assertThat(only(List.of(), List.of(job), List.of()).isAlive()).isTrue();
-        Exit exit = only(List.of(), List.of(Told.ended(job, "Failed")), List.of())
+        assertThat(singleRun(List.of(), List.of(job), List.of()).isAlive()).isTrue();
+        Exit exit = singleRun(List.of(), List.of(Told.ended(job, "Failed")), List.of())
                 .exit()
                 .orElseThrow();
         assertThat(exit.code()).isEmpty();
@@ -158,20 +158,20 @@ class RunObservationTest {
     }
 
     @Test
-    void ofSeveralRunsTheLivingOneIsItAndElseTheLast() {
+    void activeRunIsPreferredAndOtherwiseTheLatest() {
         Job first = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
         Job second = Told.ended(Told.job("j2", 2, "scale: 1"), "Failed");
-        assertThat(only(List.of(), List.of(second, first), List.of()).runId()).isEqualTo("j2");
-        assertThat(only(List.of(), List.of(Told.job("j0", 0, "scale: 1"), second, first), List.of())
+        assertThat(singleRun(List.of(), List.of(second, first), List.of()).runId()).isEqualTo("j2");
+        assertThat(singleRun(List.of(), List.of(Told.job("j0", 0, "scale: 1"), second, first), List.of())
                         .runId())
                 .isEqualTo("j0");
-        assertThat(only(List.of(KEPT), List.of(Told.job("j3", 3, "scale: 1")), List.of())
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(Told.job("j3", 3, "scale: 1")), List.of())
                         .kind())
                 .isEqualTo(Run.Kind.KEPT_POD);
     }
 
     @Test
-    void theNextRunHasTheNextNumberAndOldOnesGo() {
+    void runNumbersIncreaseAndOldJobsAreSelectedForDeletion() {
         InstanceNumber key = CAMERA.withoutCopy();
         assertThat(Jobs.nextRunNumber(List.of(), key)).isEqualTo(1);
         Job one = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
@@ -195,7 +195,7 @@ class RunObservationTest {
     }
 
     @Test
-    void aClockThatWasSetBackChangesNoOrderOfRuns() {
+    void settingTheClockBackDoesNotReorderRuns() {
         Job before = Told.ended(Told.job("j7", 7, "scale: 1"), "Complete");
         Job after = new JobBuilder(Told.ended(Told.job("j8", 8, "scale: 1"), "Complete"))
                 .editMetadata()
@@ -205,28 +205,28 @@ class RunObservationTest {
         List<Job> all = List.of(after, before);
         assertThat(Jobs.nextRunNumber(all, CAMERA.withoutCopy())).isEqualTo(9);
         assertThat(Jobs.finishedExceptNewest(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
-        assertThat(only(List.of(), all, List.of()).runId()).isEqualTo("j8");
+        assertThat(singleRun(List.of(), all, List.of()).runId()).isEqualTo("j8");
         assertThat(Jobs.compareRunNumbers(ObjectNames.MAX_RUN_NUMBER, 1))
                 .as("begins again")
                 .isNegative();
     }
 
     @Test
-    void whatNobodyMaySeeIsNotInAReason() {
-        Run run = kept(Told.crashLoop(0, 1, "no way in with hidden-password at amqp://me:pw@host"));
+    void secretsAreMaskedInTheLastLines() {
+        Run run = alwaysOnRun(Told.crashLoop(0, 1, "no way in with hidden-password at amqp://me:pw@host"));
         assertThat(run.exit().orElseThrow().lastLines()).isEqualTo("no way in with *** at amqp://***@host");
-        Run shortened = kept(Told.crashLoop(0, 1, "hidden-password" + "!".repeat(490)));
+        Run shortened = alwaysOnRun(Told.crashLoop(0, 1, "hidden-password" + "!".repeat(490)));
         assertThat(shortened.exit().orElseThrow().lastLines()).startsWith("***!");
     }
 
-    private static Run kept(ContainerStatus... containers) {
+    private static Run alwaysOnRun(ContainerStatus... containers) {
         List<Pod> pods = containers.length == 0
                 ? List.of()
                 : List.of(Told.pod("p", "ReplicaSet", "rs", MADE, Arrays.copyOf(containers, containers.length)));
-        return only(List.of(KEPT), List.of(), pods);
+        return singleRun(List.of(ALWAYS_ON), List.of(), pods);
     }
 
-    private static Run only(List<Deployment> deployments, List<Job> jobs, List<Pod> pods) {
+    private static Run singleRun(List<Deployment> deployments, List<Job> jobs, List<Pod> pods) {
         List<ObservedRun> seen = RunObservation.of(deployments, jobs, pods);
         assertThat(seen).hasSize(1);
         return RunMasker.mask(seen.getFirst().run(), List.of("hidden-password"));

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class SecretPlanTest {
 
-    /** 34 of them are just below 1 MiB. */
-    private static final int VALUE = 30_000;
+    /** 34 values of this size are just below 1 MiB. */
+    private static final int VALUE_BYTES = 30_000;
 
     @Test
-    void whatDoesNotFitIntoTheSecretKeepsNoOtherFromStarting() {
+    void instancesThatOverflowTheSecretDoNotBlockOthers() {
         SecretPlan plan = SecretPlan.of(Map.of(), Set.of(), launches("camera", 40));
-        assertThat(bytes(plan)).isBetween(SecretPlan.MAX_BYTES - VALUE, SecretPlan.MAX_BYTES);
+        assertThat(bytes(plan)).isBetween(SecretPlan.MAX_BYTES - VALUE_BYTES, SecretPlan.MAX_BYTES);
         assertThat(plan.rejected().keySet())
                 .containsExactlyInAnyOrder(IntStream.rangeClosed(35, 40)
                         .mapToObj(number -> new InstanceNumber("camera", number))
@@ -34,7 +34,7 @@ class SecretPlanTest {
     }
 
     @Test
-    void whatStillRunsKeepsItsValuesAndWhatIsGoneDoesNot() {
+    void secretKeepsValuesOnlyForInstancesThatStillRun() {
         Map<String, String> before =
                 SecretPlan.of(Map.of(), Set.of(), launches("camera", 2)).data();
         assertThat(SecretPlan.of(before, Set.of(new InstanceNumber("camera", 2)), List.of())
@@ -45,7 +45,7 @@ class SecretPlanTest {
 
     private static List<PodLaunch> launches(String service, int scale) {
         ServicesFile file =
-                Compiled.file(service, "scale: " + scale + ", env: {DB_PASSWORD: " + "x".repeat(VALUE) + "}");
+                Compiled.file(service, "scale: " + scale + ", env: {DB_PASSWORD: " + "x".repeat(VALUE_BYTES) + "}");
         return IntStream.rangeClosed(1, scale)
                 .mapToObj(number -> Compiled.launch(file, number, Compiled.SETTINGS))
                 .toList();

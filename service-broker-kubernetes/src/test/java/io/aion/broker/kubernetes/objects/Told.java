@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 
-/** Objects as Kubernetes tells of them, from the same compiler that makes them. */
+/** Builds objects as the API server returns them, starting from the output of the real compiler. */
 final class Told {
 
     static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
@@ -54,13 +54,13 @@ final class Told {
                 .build();
     }
 
-    static Pod pod(String uid, String ownerKind, String ownerUid, String made, ContainerStatus... containers) {
+    static Pod pod(String uid, String ownerKind, String ownerUid, String createdAt, ContainerStatus... containers) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withUid(uid)
                 .withName(uid)
                 .withLabels(Labels.of(CAMERA))
-                .withCreationTimestamp(made)
+                .withCreationTimestamp(createdAt)
                 .addNewOwnerReference()
                 .withKind(ownerKind)
                 .withUid(ownerUid)
@@ -84,19 +84,19 @@ final class Told {
     }
 
     static ContainerStatus waiting(String reason, String message) {
-        return container(0, waits(reason, message), new ContainerState());
+        return container(0, waitingState(reason, message), new ContainerState());
     }
 
     static ContainerStatus terminated(int restarts, int code, String message) {
-        return container(restarts, dead(code, message), new ContainerState());
+        return container(restarts, terminatedState(code, message), new ContainerState());
     }
 
-    /** Ended and not yet started again. */
+    /** Returns a container that has exited and is waiting for its restart. */
     static ContainerStatus crashLoop(int restarts, int code, String message) {
-        return container(restarts, waits("CrashLoopBackOff", "back-off 10s"), dead(code, message));
+        return container(restarts, waitingState("CrashLoopBackOff", "back-off 10s"), terminatedState(code, message));
     }
 
-    private static ContainerState waits(String reason, String message) {
+    private static ContainerState waitingState(String reason, String message) {
         return new ContainerStateBuilder()
                 .withNewWaiting()
                 .withReason(reason)
@@ -105,7 +105,7 @@ final class Told {
                 .build();
     }
 
-    private static ContainerState dead(int code, String message) {
+    private static ContainerState terminatedState(int code, String message) {
         return new ContainerStateBuilder()
                 .withNewTerminated()
                 .withExitCode(code)
