@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** The shape that the design promises, held by the build. */
+/** Enforces the architecture's rules on packages, dependencies and documentation. */
 class ArchitectureTest {
 
-    private static final String[] DECIDING = {
+    private static final String[] PURE_PACKAGES = {
         "io.aion.kanban..",
         "io.aion.topology..",
         "io.aion.services..",
@@ -57,18 +57,18 @@ class ArchitectureTest {
         "io.aion.avis.picks.state..",
         "io.aion.avis.signin.access.."
     };
-    /** The package of each. */
+    /** The root package of each service. */
     private static final List<String> SERVICES = AionService.all().stream()
             .map(service -> service.configurationClass()
                     .substring(0, service.configurationClass().lastIndexOf('.')))
             .toList();
 
-    private static final int MOST_FEATURES = 12;
+    private static final int MAX_FEATURES = 12;
 
     private static final String TYPE = "(?m)^public (?:(?:final|sealed|non-sealed|abstract|strictfp) )*"
             + "(?:class|record|interface|enum|@interface) ";
     private static final Pattern PUBLIC_TYPE = Pattern.compile(TYPE);
-    /** The end of a comment, annotations (of any number of lines that don't end one), the type. */
+    /** Matches the end of a comment, any lines of annotations, and then the type declaration. */
     private static final Pattern DOCUMENTED_TYPE =
             Pattern.compile("(?m)^ ?(?:/\\*\\*.*)?\\*/\\R(?:[@ }).\"].*\\R)*" + TYPE.replace("(?m)^", ""));
 
@@ -76,10 +76,10 @@ class ArchitectureTest {
             Pattern.compile("(?i)\\blog\\.(?:info|warn|error)\\(\\s*\"[^\"]*(?<!static )\\b(?:kanban|flow) \\{}");
 
     @Test
-    void packagesThatDecideDoNothing() {
-        holds(noClasses()
+    void decisionPackagesUseNoIoClockOrThreads() {
+        assertRule(noClasses()
                 .that()
-                .resideInAnyPackage(DECIDING)
+                .resideInAnyPackage(PURE_PACKAGES)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -92,9 +92,9 @@ class ArchitectureTest {
                         "java.nio.channels..",
                         "java.sql..")
                 .because("what decides is a pure function over records"));
-        holds(noClasses()
+        assertRule(noClasses()
                 .that()
-                .resideInAnyPackage(DECIDING)
+                .resideInAnyPackage(PURE_PACKAGES)
                 .should()
                 .callMethod(Instant.class, "now")
                 .orShould()
@@ -108,20 +108,20 @@ class ArchitectureTest {
     }
 
     @Test
-    void servicesStandApartAndOnTheCommonModulesOnly() throws IOException {
+    void servicesAreIndependentAndCommonModulesDoNotUseSpring() throws IOException {
         for (String service : SERVICES) {
             String[] others = SERVICES.stream()
                     .filter(other -> !other.equals(service))
                     .map(o -> o + "..")
                     .toArray(String[]::new);
-            holds(noClasses()
+            assertRule(noClasses()
                     .that()
                     .resideInAPackage(service + "..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(others));
         }
-        holds(noClasses()
+        assertRule(noClasses()
                 .that()
                 .resideInAnyPackage(packagesOf("common-kanban"))
                 .or()
@@ -135,18 +135,18 @@ class ArchitectureTest {
     @Test
     void packagesOfAServiceHaveNoCycles() {
         for (String service : SERVICES) {
-            holds(slices().matching(service + ".(*)..").should().beFreeOfCycles());
+            assertRule(slices().matching(service + ".(*)..").should().beFreeOfCycles());
         }
     }
 
-    /** The way of a kanban reads from top to bottom: see docs/internals/architecture.md. */
+    /** Each layer may use only the layers before it. See docs/internals/architecture.md. */
     @Test
     void messagingDependsInOneDirectionOnly() {
         List<String> layers = Stream.of("", ".connection", ".message", ".state", ".sending", ".receiving", ".handling")
                 .map(name -> "io.aion.messaging" + name)
                 .toList();
         for (int i = 0; i < layers.size(); i++) {
-            holds(noClasses()
+            assertRule(noClasses()
                     .that()
                     .resideInAPackage(layers.get(i))
                     .should()
@@ -154,10 +154,10 @@ class ArchitectureTest {
                             .and(resideOutsideOfPackages(
                                     layers.subList(0, i + 1).toArray(String[]::new)))));
         }
-        holds(slices().assignedFrom(new FilesOf("io.aion.messaging")).should().beFreeOfCycles());
+        assertRule(slices().assignedFrom(new FilesOf("io.aion.messaging")).should().beFreeOfCycles());
     }
 
-    /** About six features, beside which stands the package of the HTTP interface. */
+    /** Limits the feature packages of a service. The package of its HTTP API does not count. */
     @Test
     void aServiceHasFewPackages() {
         for (String service : SERVICES) {
@@ -167,22 +167,21 @@ class ArchitectureTest {
                     .map(name -> name.substring(service.length() + 1).split("\\.")[0])
                     .filter(name -> !name.equals("api"))
                     .collect(Collectors.toCollection(TreeSet::new));
-            assertThat(features).as("features of " + service).hasSizeLessThanOrEqualTo(MOST_FEATURES);
+            assertThat(features).as("features of " + service).hasSizeLessThanOrEqualTo(MAX_FEATURES);
         }
     }
 
-    /** A reader who does not know the inside finds on each public type what it is for. */
     @Test
-    void everyPublicTypeSaysWhatItIs() {
-        List<String> silent = mainSources(new File(".."))
+    void everyPublicTypeHasJavadoc() {
+        List<String> undocumented = mainSources(new File(".."))
                 .filter(file -> PUBLIC_TYPE.matcher(text(file)).find())
                 .filter(file -> !DOCUMENTED_TYPE.matcher(text(file)).find())
                 .map(Path::toString)
                 .toList();
-        assertThat(silent).as("public types without Javadoc").isEmpty();
+        assertThat(undocumented).as("public types without Javadoc").isEmpty();
     }
 
-    /** From info upwards; a line that names a kanban in its text has to be searchable by it. */
+    /** A log line at level info or above that mentions a kanban must be searchable by the kanban's ids. */
     @Test
     void aLogLineAboutAKanbanCarriesItsIds() {
         List<String> plain = mainSources(new File(".."))
@@ -205,17 +204,17 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyNamesSpellsAQueue() {
-        List<String> spelled = List.of("\"after.", "\"before.", "\"route.", "\"activate.", "\"kanban.log\"");
+    void onlyTheNamesClassContainsQueueNameLiterals() {
+        List<String> queueNameLiterals = List.of("\"after.", "\"before.", "\"route.", "\"activate.", "\"kanban.log\"");
         List<String> offenders = mainSources(new File(".."))
                 .filter(file -> !file.endsWith("Names.java"))
-                .filter(file -> spelled.stream().anyMatch(text(file)::contains))
+                .filter(file -> queueNameLiterals.stream().anyMatch(text(file)::contains))
                 .map(Path::toString)
                 .toList();
         assertThat(offenders).isEmpty();
     }
 
-    /** Leaves out the folders that the build makes: other tests add and remove files there meanwhile. */
+    /** Skips build output, because other tests add and remove files there concurrently. */
     private static Stream<Path> mainSources(File folder) {
         return Stream.ofNullable(folder.listFiles())
                 .flatMap(Stream::of)
@@ -240,7 +239,7 @@ class ArchitectureTest {
         }
     }
 
-    private static void holds(ArchRule rule) {
+    private static void assertRule(ArchRule rule) {
         rule.check(OwnClasses.ALL);
     }
 

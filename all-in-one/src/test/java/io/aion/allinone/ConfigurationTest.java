@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.json.JsonParserFactory;
 
-/** Every {@code aion.*} property is documented, and only those are taken. */
+/** Checks that every {@code aion.*} property is documented, and that unknown ones are rejected. */
 class ConfigurationTest {
 
     private static final String METADATA = "META-INF/spring-configuration-metadata.json";
@@ -34,7 +34,9 @@ class ConfigurationTest {
     @TempDir
     Path home;
 
-    /** docs/reference/configuration.md says what the records say; {@code -Daion.update=true} writes it anew. */
+    /**
+     * Compares docs/reference/configuration.md with the property records. {@code -Daion.update=true} regenerates it.
+     */
     @Test
     void everyPropertyIsInTheDocs() throws IOException {
         TreeMap<String, String> lines = new TreeMap<>();
@@ -49,7 +51,7 @@ class ConfigurationTest {
                     if (name.startsWith("aion.")) {
                         String meaning = Objects.toString(property.get("description"), "");
                         assertThat(meaning).as(name + " has a description").hasSizeGreaterThan(10);
-                        lines.put(name, "| `%s` | %s | %s |%n".formatted(name, standard(property), markdown(meaning)));
+                        lines.put(name, "| `%s` | %s | %s |%n".formatted(name, defaultValue(property), markdown(meaning)));
                     }
                 }
             }
@@ -74,7 +76,7 @@ class ConfigurationTest {
         assertThat(home).as("nothing was begun").isEmptyDirectory();
     }
 
-    /** All-in-one, and each service by itself. */
+    /** Returns the main classes of all-in-one and of each standalone service. */
     static List<Class<?>> programs() {
         List<Class<?>> programs = OwnClasses.ALL.stream()
                 .filter(type -> type.isAnnotatedWith(SpringBootConfiguration.class))
@@ -84,7 +86,7 @@ class ConfigurationTest {
         return programs;
     }
 
-    private static String standard(Map<?, ?> property) {
+    private static String defaultValue(Map<?, ?> property) {
         Object value = property.get("defaultValue");
         return value == null || value.equals("") ? "" : "`" + value + "`";
     }

@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
-/** AION's classes without its tests, read once for all test classes: that takes seconds. */
+/** Holds AION's production classes. They are imported once for all tests, because that takes seconds. */
 final class OwnClasses {
 
     static final JavaClasses ALL = new ClassFileImporter()

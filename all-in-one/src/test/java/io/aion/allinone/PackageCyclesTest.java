@@ -15,18 +15,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Reads sources, because no module has all others on its class path, and because a constant leaves no trace in a class file. */
+/**
+ * Finds cycles between packages. It reads the sources, because no module has all others on its class path, and because
+ * an inlined constant leaves no trace in a class file.
+ */
 class PackageCyclesTest {
 
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?(io\\.aion[a-z0-9.]*)\\.[A-Z]");
 
-    /** By package: the packages that it imports, each with one file that does so. */
+    /** Maps each package to the packages that it imports, each with one importing file as an example. */
     private final Map<String, Map<String, Path>> imports = new TreeMap<>();
 
     @Test
     void noPackageOfAnyModuleIsPartOfACycle() throws IOException {
-        for (String module : found(MODULE, Path.of("../pom.xml"))) {
+        for (String module : findAll(MODULE, Path.of("../pom.xml"))) {
             Path sources = Path.of("..", module, "src/main/java");
             if (Files.isDirectory(sources)) {
                 read(sources);
@@ -47,7 +50,7 @@ class PackageCyclesTest {
         try (Stream<Path> files = Files.walk(sources)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String from = sources.relativize(file.getParent()).toString().replace('/', '.');
-                for (String to : found(IMPORT, file)) {
+                for (String to : findAll(IMPORT, file)) {
                     imports.computeIfAbsent(from, _ -> new TreeMap<>()).put(to, file);
                 }
             }
@@ -61,7 +64,7 @@ class PackageCyclesTest {
                                 .anyMatch(next -> reaches(next, goal, seen)));
     }
 
-    private static List<String> found(Pattern pattern, Path file) throws IOException {
+    private static List<String> findAll(Pattern pattern, Path file) throws IOException {
         return pattern.matcher(Files.readString(file))
                 .results()
                 .map(match -> match.group(1))

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/ports.md says what the configuration and the controllers say; {@code -Daion.update=true} writes it anew. */
+/**
+ * Compares docs/reference/ports.md with the configuration and the controllers. {@code -Daion.update=true} regenerates
+ * it.
+ */
 class PortsTest {
 
     private static final String WEB = "org.springframework.web.bind.annotation.";
@@ -31,22 +34,22 @@ class PortsTest {
     void everyPortIsInTheDocs() throws IOException {
         StringBuilder table = new StringBuilder("| process | HTTP | Actuator | others |\n|---|---|---|---|\n");
         String all = Files.readString(Path.of("src/main/resources/application.yml"));
-        String further =
-                AionService.all().stream().flatMap(PortsTest::further).sorted().collect(Collectors.joining(", "));
-        row(table, "all-in-one", port(all, "(?m)^server:"), port(all, "(?m)^  server:"), further);
+        String additionalPorts =
+                AionService.all().stream().flatMap(PortsTest::additionalPorts).sorted().collect(Collectors.joining(", "));
+        row(table, "all-in-one", port(all, "(?m)^server:"), port(all, "(?m)^  server:"), additionalPorts);
         for (AionService service : AionService.all()) {
             row(
                     table,
                     service.name(),
                     service.httpPort(),
                     service.actuatorPort(),
-                    further(service).collect(Collectors.joining(", ")));
+                    additionalPorts(service).collect(Collectors.joining(", ")));
         }
         Generated.part(DOC, "ports", table.toString());
     }
 
     @Test
-    void everyCallIsInTheDocs() throws IOException {
+    void everyEndpointIsInTheDocs() throws IOException {
         TreeMap<String, TreeSet<String>> calls = new TreeMap<>();
         for (JavaClass type : OwnClasses.ALL) {
             if (type.isAnnotatedWith(WEB + "RestController")) {
@@ -68,7 +71,9 @@ class PortsTest {
                 .name();
     }
 
-    /** Read from the class files by name: a test dependency on Spring's annotations would take them out of the jar. */
+    /**
+     * Finds the annotations by name, because a test dependency on Spring's annotations would remove them from the jar.
+     */
     private static List<String> calls(JavaClass controller) {
         String base = controller
                 .tryGetAnnotationOfType(WEB + "RequestMapping")
@@ -94,7 +99,7 @@ class PortsTest {
                 .orElse("");
     }
 
-    private static Stream<String> further(AionService service) {
+    private static Stream<String> additionalPorts(AionService service) {
         return service.otherPorts().entrySet().stream()
                 .map(port -> port.getKey() + " " + port.getValue())
                 .sorted();

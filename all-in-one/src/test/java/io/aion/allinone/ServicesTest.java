@@ -12,18 +12,21 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What can't read {@code config/services.txt} says the same; where it does not, these tests say which file lacks what. */
+/**
+ * Checks the files that cannot read {@code config/services.txt} and so repeat its content. A failure names the file and
+ * the missing text.
+ */
 class ServicesTest {
 
     private static final Path PROJECT = Path.of("..");
 
     @Test
-    void everyFileThatNamesServicesNamesThemAll() {
-        List<String> lacking = AionService.all().stream()
-                .flatMap(ServicesTest::lacking)
+    void everyFileThatListsServicesIsComplete() {
+        List<String> missingEntries = AionService.all().stream()
+                .flatMap(ServicesTest::missingEntries)
                 .distinct()
                 .toList();
-        assertThat(lacking)
+        assertThat(missingEntries)
                 .as("docs/internals/new-service.md explains each of them")
                 .isEmpty();
     }
@@ -41,7 +44,7 @@ class ServicesTest {
     }
 
     @Test
-    void noTwoHaveTheSamePort() {
+    void noTwoServicesShareAPort() {
         List<Integer> ports = new ArrayList<>();
         for (AionService service : AionService.all()) {
             ports.add(service.httpPort());
@@ -51,7 +54,7 @@ class ServicesTest {
         assertThat(ports).as("ports in config/services.txt").doesNotHaveDuplicates();
     }
 
-    private static Stream<String> lacking(AionService service) {
+    private static Stream<String> missingEntries(AionService service) {
         String name = service.name();
         String image = service.image();
         String imageModule = name.equals("service-broker") ? "service-broker-kubernetes" : name;
@@ -66,33 +69,33 @@ class ServicesTest {
             properties.add("| `aion.%s.%s.port` | `%d` |".formatted(name, what, port));
         });
         return Stream.of(
-                        lacking("pom.xml", "<module>" + name + "</module>"),
-                        lacking(
+                        missingEntries("pom.xml", "<module>" + name + "</module>"),
+                        missingEntries(
                                 imageModule + "/pom.xml",
                                 "<image.skip>false</image.skip>",
                                 "<image.name>" + image + "</image.name>"),
-                        lacking("all-in-one/pom.xml", "<artifactId>" + name + "</artifactId>"),
-                        lacking(name + "/src/main/java/"
+                        missingEntries("all-in-one/pom.xml", "<artifactId>" + name + "</artifactId>"),
+                        missingEntries(name + "/src/main/java/"
                                 + service.configurationClass().replace('.', '/') + ".java"),
-                        lacking("k8s/base/kustomization.yaml", "  - " + name + "\n"),
-                        lacking(
+                        missingEntries("k8s/base/kustomization.yaml", "  - " + name + "\n"),
+                        missingEntries(
                                 manifests + "/kustomization.yaml",
                                 "app.kubernetes.io/name: " + image + "\n",
                                 "app.kubernetes.io/component: service\n"),
-                        lacking(
+                        missingEntries(
                                 manifests + "/deployment.yaml",
                                 "  name: " + image + "\n",
                                 "image: latonaio/" + image + "\n",
                                 "{name: AION_API_ALLOWED_HOSTS, value: " + image + "}",
                                 "limits: {memory: " + service.memoryLimit() + "}"),
-                        lacking(manifests + "/deployment.yaml", ports.toArray(String[]::new)),
-                        lacking(
+                        missingEntries(manifests + "/deployment.yaml", ports.toArray(String[]::new)),
+                        missingEntries(
                                 manifests + "/service.yaml",
                                 "  name: " + image + "\n",
                                 "{name: http, port: " + service.httpPort() + ", targetPort: http}"),
-                        lacking("k8s/base/network-policies.yaml", open.toArray(String[]::new)),
-                        lacking("docs/reference/configuration.md", properties.toArray(String[]::new)),
-                        lacking(
+                        missingEntries("k8s/base/network-policies.yaml", open.toArray(String[]::new)),
+                        missingEntries("docs/reference/configuration.md", properties.toArray(String[]::new)),
+                        missingEntries(
                                 "docs/operating/containers.md",
                                 "| `" + image + "` |",
                                 service.httpPort() + " HTTP",
@@ -104,7 +107,7 @@ class ServicesTest {
         return "{name: " + name + ", containerPort: " + port + "}";
     }
 
-    private static List<String> lacking(String file, String... texts) {
+    private static List<String> missingEntries(String file, String... texts) {
         Path path = PROJECT.resolve(file);
         if (!Files.exists(path)) {
             return List.of(file + " is not there");

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A master and a worker whose service-broker and send-anything run apart, as on Kubernetes. */
+/** Tests a master and a worker whose service-broker and send-anything run separately, as on Kubernetes. */
 @OnRabbitMq
 class WorkersApartTest {
 
@@ -53,7 +53,7 @@ class WorkersApartTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
 
-    /** One service that runs. */
+    /** A running service. */
     private record Service(Path home, String url) {}
 
     @AfterEach
@@ -66,7 +66,7 @@ class WorkersApartTest {
 
     @Test
     @Tag("more")
-    void aWorkerTakesItsPartOrSaysWhyNot() throws Exception {
+    void workerAppliesItsPartOfTheFileOrReportsWhyNot() throws Exception {
         TestVirtualHost office = host();
         TestVirtualHost press = host();
         Service master = broker("office", office, "1MB");
@@ -84,14 +84,15 @@ class WorkersApartTest {
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"current\"");
         assertThat(call(worker, "GET", "/api/file", "")).contains("NOTE: short");
         await(() -> call(workerLink, "GET", "/api/trust", ""), "\"allowed\":[\"press\"]");
-        // The master has no address of the worker, and sends kanban over the connection that the part makes it open.
+        // The master has no address for the worker. It sends kanban over the connection that the worker opens for its
+        // part of the file.
         await(() -> call(masterLink, "GET", "/api/transfers", ""), "\"state\":\"idle\"");
 
-        // Only the broker stands behind api-url here, so the health says that it is not complete.
+        // Only the broker serves api-url here, so the health report is marked as incomplete.
         await(() -> call(master, "GET", "/api/workers", ""), "\"services\":[{\"name\":\"press\"");
         assertThat(call(master, "GET", "/api/workers", "")).contains("\"complete\":false");
-        aProgramTravelsAlong(master, worker);
-        theMasterCallsItsWorkerWithTheCallersRights(masterLink, workerLink);
+        assertProgramIsDistributedToTheWorker(master, worker);
+        assertMasterForwardsCallsWithTheCallersRights(masterLink, workerLink);
 
         Path copy = folder.resolve("copy");
         Files.createDirectories(copy.resolve("devices"));
@@ -109,7 +110,7 @@ class WorkersApartTest {
 
     @Test
     @Tag("more")
-    void aRemovalReachesAHeldWorkerAndNamesOneThatDoesNotConfirmIt() throws Exception {
+    void deviceRemovalReachesAHeldWorkerAndListsUnconfirmedWorkers() throws Exception {
         TestVirtualHost office = host();
         Service master = broker("office", office, "1MB");
         Service masterLink = sendAnything(master.home(), master, office);
@@ -160,14 +161,14 @@ class WorkersApartTest {
                 .contains("\"manages\":true");
     }
 
-    private void theMasterCallsItsWorkerWithTheCallersRights(Service master, Service worker) throws Exception {
+    private void assertMasterForwardsCallsWithTheCallersRights(Service master, Service worker) throws Exception {
         String file = "/api/workers/press-1/api/file";
         assertThat(call(master, "GET", file, "")).contains("sesame");
         assertThat(asViewer(master, "GET", file).body()).contains("NOTE: short").doesNotContain("sesame");
         assertThat(asViewer(master, "PUT", file).statusCode()).isEqualTo(401);
         assertThat(call(master, "PUT", file + "?dryRun=true", "microservices: {oven: {}}"))
                 .contains("\"name\":\"oven\"");
-        // A busy machine may miss the time limit of a call to all.
+        // On a busy machine, a call to all workers may time out.
         Callable<String> all = () -> call(master, "GET", "/api/workers/*/api/services/press", "");
         await(all, "{\"device\":\"office\",\"status\":404");
         await(all, "{\"device\":\"press-1\",\"status\":200");
@@ -189,7 +190,7 @@ class WorkersApartTest {
                 BodyHandlers.ofString());
     }
 
-    private void aProgramTravelsAlong(Service master, Service worker) throws Exception {
+    private void assertProgramIsDistributedToTheWorker(Service master, Service worker) throws Exception {
         String file = FILE.formatted("short")
                 + "  tool: {targetNode: press-1, command: [./tool/run], startup: yes, withoutKanban: yes}\n";
         Path tool = Files.createDirectories(master.home().resolve("config/tool/lib"))
@@ -201,16 +202,16 @@ class WorkersApartTest {
         Files.write(tool.resolveSibling("model"), model);
         Files.writeString(tool.resolveSibling("lib/empty"), "");
         Path word = Files.writeString(tool.resolveSibling("word"), "one");
-        Path said = Files.writeString(worker.home().resolve("said"), "");
+        Path programOutput = Files.writeString(worker.home().resolve("said"), "");
 
-        // The worker can't write its store. An earlier fetch has left it the beginning of the model.
+        // The worker cannot write to its store. An earlier fetch left the first bytes of the model there.
         Path store = Files.createDirectories(worker.home().resolve("programs/files"));
         Files.write(store.resolve(stored.getFileName() + ".part"), Arrays.copyOf(model, 100_000));
         Path obstacle = Files.createFile(store.resolveSibling("manifests"));
         call(master, "PUT", "/api/file", file);
         await(() -> call(master, "GET", "/api/workers", ""), "could not fetch the folder ./tool");
 
-        // Only a fetch that resumes gets past the model.
+        // The master's copy of the model is now damaged at its start, so only a resumed fetch can complete it.
         damage(stored);
         damage(stored.resolveSibling(ContentHash.of(word)));
         Files.delete(obstacle);
@@ -218,17 +219,17 @@ class WorkersApartTest {
         assertThat(call(worker, "GET", "/api/file", "")).doesNotContain("tool:");
 
         call(master, "PUT", "/api/file", file);
-        await(() -> Files.readString(said), "one");
+        await(() -> Files.readString(programOutput), "one");
         String first = call(master, "GET", "/api/file", "");
 
         Files.writeString(word, "two");
         assertThat(call(master, "PUT", "/api/file", file)).contains("program ./tool");
-        await(() -> Files.readString(said), "two");
+        await(() -> Files.readString(programOutput), "two");
 
-        // The worker has all of the first version.
+        // The worker still has all files of the first version.
         Files.move(master.home().resolve("programs"), master.home().resolve("gone"));
         call(master, "PUT", "/api/file?rollback=true", first);
-        await(() -> Files.readString(said), "one");
+        await(() -> Files.readString(programOutput), "one");
         assertThat(pieceStatus(master, "press-2", first)).isEqualTo(404);
         assertThat(pieceStatus(master, "press-1", first)).isEqualTo(409);
     }
