@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class GzippedBodyTest {
 
     @Test
-    void aPackedReceiptIsReadOnceForAllFollowers() {
+    void compressedReceiptIsParsedOnceForAllFollowers() {
         List<Trail> handled = IntStream.range(0, 50)
                 .mapToObj(i -> new Trail("r" + i, "f", List.of("k" + i), "rule", 1, 9, 7, 8, ""))
                 .toList();
@@ -24,7 +24,7 @@ class GzippedBodyTest {
     }
 
     @Test
-    void aDamagedOrHugeBodyStaysAsItIs() {
+    void damagedOrOversizedBodyIsLeftUnchanged() {
         for (byte[] body : List.of(new byte[] {1, 2, 3}, GzippedBody.compress(new byte[2 << 20]))) {
             assertThat(GzippedBody.decompress(receipt(body)).body()).isEqualTo(body);
         }

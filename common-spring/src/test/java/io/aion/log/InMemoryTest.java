@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A microservice {@code b} whose {@code default} entry goes in memory, and whose {@code alert} does not. */
+/** Tests a microservice {@code b} that sends the key {@code default} in memory, and {@code alert} persistently. */
 @OnRabbitMq
 @Tag("more")
 class InMemoryTest {
@@ -73,7 +73,7 @@ class InMemoryTest {
     }
 
     @Test
-    void theLogHasEachKanbanAsItWasSentInFewMessages() throws Exception {
+    void logRecordsEachKanbanUnchangedInFewBatches() throws Exception {
         bindLog();
         fill(300);
         try (MicroserviceClient client = client()) {
@@ -97,7 +97,7 @@ class InMemoryTest {
     }
 
     @Test
-    void aReaderGoesOnBehindABatchAndOtherKeysStayPersistent() throws Exception {
+    void readerResumesAfterABatchAndOtherKeysStayPersistent() throws Exception {
         bindLog();
         try (MicroserviceClient client = client()) {
             for (int i = 0; i < 50; i++) {
@@ -115,7 +115,7 @@ class InMemoryTest {
         assertThat(drain(51).getLast().getProps().getDeliveryMode()).isEqualTo(2);
     }
 
-    /** So a kill before that leads to a repeated delivery, and the log misses nothing. */
+    /** A kill before that point then causes a redelivery, so the log misses nothing. */
     @Test
     void aKanbanIsAcknowledgedOnlyWhenTheLogHasItsOutput() throws Exception {
         fill(1);
@@ -130,7 +130,7 @@ class InMemoryTest {
     }
 
     @Test
-    void aBrokenBatchStopsNoReader() throws Exception {
+    void malformedBatchDoesNotStopTheReader() throws Exception {
         bindLog();
         for (String body :
                 List.of("", "{}\n{}\n", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}\n")) {

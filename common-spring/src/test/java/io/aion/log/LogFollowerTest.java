@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where reading begins on a real stream, and how it goes on after what may happen. */
+/** Tests where a follower starts on a real stream, and how it resumes after failures. */
 @OnRabbitMq
 class LogFollowerTest {
 
@@ -41,7 +41,7 @@ class LogFollowerTest {
     @BeforeEach
     void open() throws Exception {
         connect();
-        makeLog();
+        declareLog();
     }
 
     @AfterEach
@@ -51,15 +51,15 @@ class LogFollowerTest {
     }
 
     @Test
-    void beginsWithTheOldestWithTheNextOrWithAMoment() throws Exception {
+    void startsAtTheOldestEntryTheNextEntryOrAGivenTime() throws Exception {
         publish(0, 5);
         Instant moment = CLOCK.instant().plusSeconds(2);
-        // The stream's own clock counts in seconds here.
+        // The stream compares times in whole seconds here.
         await().until(() -> CLOCK.instant().isAfter(moment));
         publish(5, 10);
-        try (Noted all = follow(OLDEST);
-                Noted since = follow(new LogStart.Since(moment));
-                Noted now = follow(new LogStart.Now())) {
+        try (RecordingHandler all = follow(OLDEST);
+                RecordingHandler since = follow(new LogStart.Since(moment));
+                RecordingHandler now = follow(new LogStart.Now())) {
             all.awaitIds(0, 10);
             since.awaitIds(5, 10);
             await().atMost(SOON).until(() -> now.follower.state() instanceof LogState.Reading);
@@ -71,47 +71,47 @@ class LogFollowerTest {
     }
 
     @Test
-    void goesOnBehindWhatWasHandledWhenAConnectionIsLost() throws Exception {
+    void resumesAfterTheLastHandledEntryWhenTheConnectionIsLost() throws Exception {
         publish(0, 50);
-        try (Noted noted = follow(OLDEST)) {
-            noted.awaitIds(0, 50);
+        try (RecordingHandler handler = follow(OLDEST)) {
+            handler.awaitIds(0, 50);
             host.closeConnections();
             await().atMost(SOON).ignoreExceptions().until(this::connect);
             publish(50, 100);
-            noted.awaitIds(0, 100);
+            handler.awaitIds(0, 100);
         }
     }
 
     @Test
-    void whatItsHandlerDidNotFinishComesAgain() throws Exception {
+    void redeliversEntriesThatTheHandlerFailedOn() throws Exception {
         publish(0, 3);
-        try (Noted noted = follow(OLDEST)) {
-            noted.awaitIds(0, 3);
-            noted.fault = "the disk is full";
+        try (RecordingHandler handler = follow(OLDEST)) {
+            handler.awaitIds(0, 3);
+            handler.fault = "the disk is full";
             publish(3, 4);
             await().atMost(SOON)
-                    .until(() -> noted.follower.state() instanceof LogState.Waiting waiting
+                    .until(() -> handler.follower.state() instanceof LogState.Waiting waiting
                             && waiting.reason().equals("the disk is full"));
-            noted.fault = "";
+            handler.fault = "";
             publish(4, 6);
-            noted.awaitIds(0, 6);
-            assertThat(noted.interruptions).isNotEmpty();
+            handler.awaitIds(0, 6);
+            assertThat(handler.interruptions).isNotEmpty();
         }
     }
 
     @Test
-    void goesOnAfterItsHandlerHadNoMemory() throws Exception {
-        try (Noted noted = follow(OLDEST)) {
-            noted.fullHeap = true;
+    void resumesAfterTheHandlerRanOutOfMemory() throws Exception {
+        try (RecordingHandler handler = follow(OLDEST)) {
+            handler.fullHeap = true;
             publish(0, 3);
-            noted.awaitIds(0, 3);
-            assertThat(noted.interruptions).hasSize(1);
+            handler.awaitIds(0, 3);
+            assertThat(handler.interruptions).hasSize(1);
         }
     }
 
-    /** 64 of them would not fit into the heap of a service. */
+    /** 64 such kanban would not fit into the heap of a service. */
     @Test
-    void readsNoFurtherWhileLargeKanbanWait() throws Exception {
+    void pausesReadingWhileLargeKanbanArePending() throws Exception {
         int kanban = 60; // fewer than are fetched ahead, so only their size can stop the reader
         int size = 1 << 20;
         publish(0, kanban, new byte[size]);
@@ -131,25 +131,25 @@ class LogFollowerTest {
     }
 
     @Test
-    void aStreamMadeAnewIsReadFromWhereItsHandlerSays() throws Exception {
+    void recreatedStreamIsReadFromTheHandlersStartPoint() throws Exception {
         publish(0, 20);
-        // The new stream is shorter, so only the end of this wait tells that it is new.
-        try (Noted noted = follow(OLDEST, settings(Duration.ofSeconds(2)))) {
-            noted.awaitIds(0, 20);
+        // The new stream is shorter, so only this timeout reveals that it was recreated.
+        try (RecordingHandler handler = follow(OLDEST, settings(Duration.ofSeconds(2)))) {
+            handler.awaitIds(0, 20);
             channel.queueDelete(Names.LOG_STREAM);
-            await().atMost(SOON).until(() -> noted.follower.state() instanceof LogState.Waiting);
-            assertThat(noted.madeAnew).isFalse();
-            makeLog();
+            await().atMost(SOON).until(() -> handler.follower.state() instanceof LogState.Waiting);
+            assertThat(handler.recreated).isFalse();
+            declareLog();
             publish(20, 23);
-            noted.awaitIds(0, 23);
-            assertThat(noted.madeAnew).isTrue();
-            await().atMost(SOON).until(() -> noted.idle);
+            handler.awaitIds(0, 23);
+            assertThat(handler.recreated).isTrue();
+            await().atMost(SOON).until(() -> handler.idle);
         }
     }
 
-    /** Positions that were stored by an earlier release are compared with it. */
+    /** Positions that an earlier release stored are compared with this id. */
     @Test
-    void theIdOfAnEntryWithoutOneStaysWhatItWas() {
+    void derivedIdOfAnEntryIsStableAcrossReleases() {
         LogEntry entry =
                 new LogEntry(42, 1, new AMQP.BasicProperties(), "after.camera", "default.1", new byte[] {1, 2, 3});
         assertThat(entry.id()).isEqualTo("677bd7ad-f2fb-8691-851f-9efe5cd59d11");
@@ -162,7 +162,7 @@ class LogFollowerTest {
         return true;
     }
 
-    private void makeLog() throws IOException {
+    private void declareLog() throws IOException {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
@@ -192,30 +192,30 @@ class LogFollowerTest {
                 Duration.ofMillis(200));
     }
 
-    private Noted follow(LogStart first) {
+    private RecordingHandler follow(LogStart first) {
         return follow(first, SETTINGS);
     }
 
-    private Noted follow(LogStart first, LogReaderSettings settings) {
-        Noted noted = new Noted(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
-        noted.follower.start();
-        return noted;
+    private RecordingHandler follow(LogStart first, LogReaderSettings settings) {
+        RecordingHandler handler = new RecordingHandler(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
+        handler.follower.start();
+        return handler;
     }
 
-    /** Notes what it is given. */
-    private static final class Noted implements LogHandler, AutoCloseable {
+    /** Records the entries and events that it receives. */
+    private static final class RecordingHandler implements LogHandler, AutoCloseable {
 
         final LogFollower follower;
         final List<Instant> interruptions = new CopyOnWriteArrayList<>();
         volatile String fault = "";
-        volatile boolean madeAnew;
+        volatile boolean recreated;
         volatile boolean idle;
         volatile boolean fullHeap;
         private final LogStart first;
         private final List<String> ids = new CopyOnWriteArrayList<>();
         private @Nullable LogPosition last;
 
-        Noted(LogStart first, LogReader reader) {
+        RecordingHandler(LogStart first, LogReader reader) {
             this.first = first;
             follower = new LogFollower(reader, this, CLOCK);
         }
@@ -241,7 +241,7 @@ class LogFollowerTest {
 
         @Override
         public void onRecreated() {
-            madeAnew = true;
+            recreated = true;
         }
 
         @Override
@@ -254,7 +254,7 @@ class LogFollowerTest {
             interruptions.add(CLOCK.instant());
         }
 
-        /** Exactly these, in order. */
+        /** Waits until exactly these ids have arrived, in order. */
         void awaitIds(int from, int to) {
             List<String> expected =
                     IntStream.range(from, to).mapToObj(i -> "k" + i).toList();

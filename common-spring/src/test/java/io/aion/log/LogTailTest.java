@@ -20,7 +20,7 @@ class LogTailTest {
     private final LogTail tail = new LogTail();
 
     @Test
-    void aListenerGetsWhatFollowsItsPositionInItsOwnBatches() throws Exception {
+    void listenerGetsTheEntriesAfterItsPositionInItsOwnBatchSize() throws Exception {
         append(0, 4, 1);
         TailListener listener = join(1);
         append(4, 6, 1);
@@ -63,7 +63,7 @@ class LogTailTest {
     }
 
     @Test
-    void aListenerWithTooManyBytesIsDetachedAndTheOthersGoOn() throws Exception {
+    void listenerWithTooManyBytesIsDetachedAndOthersContinue() throws Exception {
         append(0, 1, 1);
         TailListener slow = join(0);
         TailListener fast = join(0);
@@ -75,7 +75,7 @@ class LogTailTest {
     }
 
     @Test
-    void nobodyReadsAcrossAnInterruption() {
+    void listenerCannotReadAcrossAnInterruption() {
         append(0, 2, 1);
         TailListener listener = join(0);
         tail.onFailure();

@@ -10,13 +10,13 @@ class ResumeResultTest {
     private static final LogPosition STORED = new LogPosition(100, "k100");
 
     @Test
-    void theStoredEntryItselfProvesThatItIsTheSameStream() {
+    void idAtTheStoredOffsetShowsWhetherTheStreamWasRecreated() {
         assertThat(ResumeResult.classify(STORED, entry(100, "k100"))).isEqualTo(new ResumeResult.Continuous());
         assertThat(ResumeResult.classify(STORED, entry(100, "other"))).isEqualTo(new ResumeResult.Recreated());
     }
 
     @Test
-    void aLaterEntrySaysHowManyAreMissing() {
+    void laterOffsetGivesTheNumberOfTrimmedEntries() {
         assertThat(ResumeResult.classify(STORED, entry(101, "k101"))).isEqualTo(new ResumeResult.Trimmed(0));
         assertThat(ResumeResult.classify(STORED, entry(150, "k150"))).isEqualTo(new ResumeResult.Trimmed(49));
     }

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two followers on a real stream. Whatever happens, each gets every entry once and in order, and then they share again. */
+/**
+ * Tests two followers that share one consumer of a real stream. After any failure, each follower must get every entry
+ * once and in order, and both must return to the shared consumer.
+ */
 @OnRabbitMq
 @Tag("more")
 class SharedLogTest {
@@ -42,8 +45,8 @@ class SharedLogTest {
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final SharedLog shared = new SharedLog(new BrokerAddress(host.amqp()), CLOCK);
-    private final Collecting first = new Collecting("first");
-    private final Collecting second = new Collecting("second");
+    private final CollectingHandler first = new CollectingHandler("first");
+    private final CollectingHandler second = new CollectingHandler("second");
     private Connection connection;
     private Channel channel;
     private int published;
@@ -51,7 +54,7 @@ class SharedLogTest {
     @BeforeEach
     void catchUpFromDifferentPositions() throws Exception {
         connect();
-        makeLog();
+        declareLog();
         publish(20, 1);
         shared.start();
         first.follower.start();
@@ -70,7 +73,7 @@ class SharedLogTest {
     }
 
     @Test
-    void aBlockedFollowerHoldsUpNobodyAndMissesNothing() throws Exception {
+    void blockedFollowerDelaysNoOtherFollowerAndMissesNothing() throws Exception {
         int opened = second.opened;
         second.running.acquire();
         publish((int) (LogTail.MAX_BACKLOG_BYTES >> 20) + 4, 1 << 20);
@@ -93,7 +96,7 @@ class SharedLogTest {
     }
 
     @Test
-    void aFollowerResumesAndJoinsBehindABatch() throws Exception {
+    void followerResumesAndRejoinsAfterABatch() throws Exception {
         publishBatch();
         second.awaitAll();
         second.failing = true;
@@ -113,7 +116,7 @@ class SharedLogTest {
         awaitSharing();
     }
 
-    /** The board and the data-sweeper ask for the depth of queues over it. */
+    /** The live status and the data-sweeper use this connection to query queue depths. */
     @Test
     void aFollowerReopensItsOwnConnection() throws Exception {
         first.reader.connection().orElseThrow().abort();
@@ -122,19 +125,20 @@ class SharedLogTest {
     }
 
     @Test
-    void followersNoticeAStreamThatWasMadeAnew() throws Exception {
+    void followersDetectARecreatedStream() throws Exception {
         channel.queueDelete(Names.LOG_STREAM);
         soon().until(() -> first.follower.state() instanceof LogState.Waiting
                 && second.follower.state() instanceof LogState.Waiting);
-        makeLog();
-        // Longer than the old stream, so another entry is at their position and they need not wait for one.
+        declareLog();
+        // The new stream is longer than the old one, so the followers find another entry at their position without
+        // waiting.
         publish(2 * published, 1);
         awaitSharing();
-        assertThat(List.of(first.madeAnew, second.madeAnew)).containsOnly(true);
+        assertThat(List.of(first.recreated, second.recreated)).containsOnly(true);
     }
 
     @Test
-    void followersGoOnAloneWhenTheSharedConsumerEnds() throws Exception {
+    void followersContinueIndependentlyWhenTheSharedConsumerCloses() throws Exception {
         shared.close();
         publish(5, 1);
         first.awaitAll();
@@ -145,7 +149,7 @@ class SharedLogTest {
         awaitSharing(() -> publish(1, 1));
     }
 
-    /** Publishes until both get the same object, which only one consumer can have made. */
+    /** Publishes until both followers get the same object, which proves that they share one consumer. */
     private void awaitSharing(Publishing more) {
         soon().until(() -> {
             more.publish();
@@ -166,7 +170,7 @@ class SharedLogTest {
         return true;
     }
 
-    private void makeLog() throws IOException {
+    private void declareLog() throws IOException {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
@@ -180,7 +184,7 @@ class SharedLogTest {
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 
-    /** With more kanban than a follower wants at a time. */
+    /** Publishes a batch with more kanban than a follower reads at a time. */
     private void publishBatch() throws Exception {
         List<LogBatch.KanbanCopy> copies = IntStream.range(0, SETTINGS.batchKanban() + 50)
                 .mapToObj(_ -> new LogBatch.KanbanCopy(
@@ -199,7 +203,7 @@ class SharedLogTest {
         void publish() throws Exception;
     }
 
-    private final class Collecting implements LogHandler {
+    private final class CollectingHandler implements LogHandler {
 
         final LogReader reader;
         final LogFollower follower;
@@ -208,10 +212,10 @@ class SharedLogTest {
         final Semaphore running = new Semaphore(1);
 
         volatile boolean failing;
-        volatile boolean madeAnew;
+        volatile boolean recreated;
         volatile int opened;
 
-        Collecting(String name) {
+        CollectingHandler(String name) {
             reader = shared.createReader(name, SETTINGS);
             follower = new LogFollower(reader, this, CLOCK);
         }
@@ -229,7 +233,7 @@ class SharedLogTest {
 
         @Override
         public void onRecreated() {
-            madeAnew = true;
+            recreated = true;
         }
 
         @Override

@@ -26,7 +26,7 @@ class AionMeterTest {
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
-    /** docs/reference/metrics.md says what this class says; {@code -Daion.update=true} writes it anew. */
+    /** Compares docs/reference/metrics.md with {@link AionMeter}. {@code -Daion.update=true} regenerates it. */
     @Test
     void everyMeterIsInTheDocs() throws IOException {
         PrometheusNamingConvention naming = new PrometheusNamingConvention();
@@ -52,7 +52,7 @@ class AionMeterTest {
         Generated.part(Path.of("../docs/reference/metrics.md"), "meters", table.toString());
     }
 
-    /** The test above holds the table of the docs against the code. */
+    /** Relies on the test above, which checks the table in the docs against the code. */
     @Test
     void alertsAndDashboardUseOnlyMetersThatExist() throws IOException {
         String table = Files.readString(Path.of("../docs/reference/metrics.md"));
@@ -68,19 +68,19 @@ class AionMeterTest {
     }
 
     @Test
-    void namesAreToldApart() {
+    void namesAreUniqueAndStartWithAion() {
         assertThat(AionMeter.values()).extracting(AionMeter::meterName).doesNotHaveDuplicates();
         assertThat(AionMeter.values()).allMatch(meter -> meter.meterName().startsWith("aion."));
     }
 
     @Test
-    void aMeterIsMadeAsItIsDeclared() {
+    void meterRejectsOtherTagsOrKindThanDeclared() {
         assertThatThrownBy(() -> AionMeter.IN.counter(registry, "a")).hasMessageContaining("aion.kanban.in");
         assertThatThrownBy(() -> AionMeter.LOST.counter(registry)).hasMessageContaining("GAUGE");
     }
 
     @Test
-    void instancesComeAndGoAndAreNeverTooMany() {
+    void boundedMetersFollowTheInstancesUpToTheLimit() {
         BoundedMeters<Instance> meters = new BoundedMeters<>(
                 registry,
                 "test",
@@ -89,7 +89,7 @@ class AionMeterTest {
         meters.update(instances(1, 2));
         assertThat(numbers()).containsExactly("1", "2");
         meters.update(instances(0, 1, 2, 3, 4));
-        // Those that were there stay, so that a curve does not end because others came.
+        // Existing meters stay, so that new instances do not interrupt a time series.
         assertThat(numbers()).containsExactly("0", "1", "2");
         assertThat(registry.get("aion.meters.hidden").gauge().value()).isEqualTo(2);
         meters.update(instances(2, 3));

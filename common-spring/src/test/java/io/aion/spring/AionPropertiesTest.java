@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 class AionPropertiesTest {
 
     @Test
-    void aPasswordWithEncodedCharactersReachesRabbitMqAsItIs() {
+    void encodedPasswordReachesRabbitMqUnchanged() {
         assertThat(managementUrl("http://aion:a%40b%25c@rabbit:15672"))
                 .isEqualTo(URI.create("http://aion:a%40b%25c@rabbit:15672"));
         assertThat(managementUrl("http://aion:a^b%c@rabbit:15672"))
@@ -22,13 +22,13 @@ class AionPropertiesTest {
     }
 
     @Test
-    void anEmptyUrlIsTheDefault() {
+    void blankUrlFallsBackToTheDefault() {
         assertThat(managementUrl("")).isEqualTo(URI.create("http://guest:guest@localhost:15672"));
         assertThat(managementUrl(" ")).isEqualTo(URI.create("http://guest:guest@localhost:15672"));
     }
 
     @Test
-    void aWrongUrlIsRefusedWithoutItsPassword() {
+    void invalidUrlIsRejectedWithoutShowingItsPassword() {
         assertThatThrownBy(() -> managementUrl("aion hunter2"))
                 .rootCause()
                 .hasMessageContaining("aion.rabbitmq.management-url is not a URL")

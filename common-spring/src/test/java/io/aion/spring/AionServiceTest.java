@@ -13,7 +13,7 @@ class AionServiceTest {
             "a-b aion-ab 11083 11093 device:11011,logs:24224 320Mi io.aion.ab.AbConfiguration";
 
     @Test
-    void aLineIsAService() {
+    void parsesALineIntoAService() {
         assertThat(AionService.parseLine(LINE))
                 .isEqualTo(new AionService(
                         "a-b",
@@ -29,7 +29,7 @@ class AionServiceTest {
     }
 
     @Test
-    void aWrongLineIsShown() {
+    void errorNamesTheInvalidLineOrUnknownService() {
         for (String wrong : List.of("a-b aion-ab 11083", LINE.replace("11093", "here"), LINE + " more")) {
             assertThatThrownBy(() -> AionService.parseLine(wrong))
                     .hasMessageContaining("config/services.txt")

@@ -32,54 +32,54 @@ class ApiGuardTest {
     }
 
     @Test
-    void anyoneOnThisHostMayRead() throws Exception {
-        assertThat(answer(request("GET", "localhost"))).isEqualTo(200);
-        assertThat(answer(request("GET", "device.example"))).isEqualTo(200);
-        assertThat(answer(request("GET", "edge-1.example"))).isEqualTo(200);
+    void readingNeedsNoTokenForAnAllowedHost() throws Exception {
+        assertThat(responseStatus(request("GET", "localhost"))).isEqualTo(200);
+        assertThat(responseStatus(request("GET", "device.example"))).isEqualTo(200);
+        assertThat(responseStatus(request("GET", "edge-1.example"))).isEqualTo(200);
     }
 
     @Test
     void aForeignHostOrOriginIsRefused() throws Exception {
-        assertThat(answer(request("GET", "rebound.example"))).isEqualTo(421);
+        assertThat(responseStatus(request("GET", "rebound.example"))).isEqualTo(421);
 
         MockHttpServletRequest fromPage = request("GET", "localhost");
         fromPage.addHeader("Origin", "https://elsewhere.example");
-        assertThat(answer(fromPage)).isEqualTo(403);
+        assertThat(responseStatus(fromPage)).isEqualTo(403);
         MockHttpServletRequest opaque = request("GET", "localhost");
         opaque.addHeader("Origin", "null");
-        assertThat(answer(opaque)).isEqualTo(403);
+        assertThat(responseStatus(opaque)).isEqualTo(403);
     }
 
     @Test
-    void changingNeedsTheTokenOfTheHome() throws Exception {
-        assertThat(answer(request("PUT", "localhost"))).isEqualTo(401);
+    void writingNeedsTheTokenFromTheHomeFolder() throws Exception {
+        assertThat(responseStatus(request("PUT", "localhost"))).isEqualTo(401);
 
         MockHttpServletRequest wrong = request("PUT", "localhost");
         wrong.addHeader("Authorization", "Bearer guessed");
-        assertThat(answer(wrong)).isEqualTo(401);
-        assertThat(answer(withToken())).isEqualTo(200);
+        assertThat(responseStatus(wrong)).isEqualTo(401);
+        assertThat(responseStatus(withToken())).isEqualTo(200);
     }
 
     @Test
-    void anOpenPathNeedsNoTokenButTheRest() throws Exception {
-        assertThat(answer(at("/open/topic", "localhost"))).isEqualTo(200);
-        assertThat(answer(at("/opened", "localhost"))).isEqualTo(401);
-        assertThat(answer(at("/api/open/topic", "localhost"))).isEqualTo(401);
-        assertThat(answer(at("/api/one", "localhost"))).isEqualTo(200);
-        assertThat(answer(at("/api/one/more", "localhost"))).isEqualTo(401);
-        assertThat(answer(at("/api/ones", "localhost"))).isEqualTo(401);
+    void openPathNeedsNoTokenButOtherChecksStillApply() throws Exception {
+        assertThat(responseStatus(postTo("/open/topic", "localhost"))).isEqualTo(200);
+        assertThat(responseStatus(postTo("/opened", "localhost"))).isEqualTo(401);
+        assertThat(responseStatus(postTo("/api/open/topic", "localhost"))).isEqualTo(401);
+        assertThat(responseStatus(postTo("/api/one", "localhost"))).isEqualTo(200);
+        assertThat(responseStatus(postTo("/api/one/more", "localhost"))).isEqualTo(401);
+        assertThat(responseStatus(postTo("/api/ones", "localhost"))).isEqualTo(401);
 
-        assertThat(answer(at("/open/topic", "rebound.example"))).isEqualTo(421);
-        MockHttpServletRequest fromPage = at("/open/topic", "localhost");
+        assertThat(responseStatus(postTo("/open/topic", "rebound.example"))).isEqualTo(421);
+        MockHttpServletRequest fromPage = postTo("/open/topic", "localhost");
         fromPage.addHeader("Origin", "https://elsewhere.example");
-        assertThat(answer(fromPage)).isEqualTo(403);
-        MockHttpServletRequest large = at("/open/topic", "localhost");
+        assertThat(responseStatus(fromPage)).isEqualTo(403);
+        MockHttpServletRequest large = postTo("/open/topic", "localhost");
         large.setContent("eleven byte".getBytes(StandardCharsets.UTF_8));
-        assertThat(answer(large)).isEqualTo(413);
+        assertThat(responseStatus(large)).isEqualTo(413);
     }
 
     @Test
-    void noWayLeadsOutOfAnOpenPath() throws Exception {
+    void pathTraversalCannotEscapeAnOpenPath() throws Exception {
         for (String path : List.of(
                 "/open/../api/services",
                 "/open/%2e%2E/api/services",
@@ -89,14 +89,14 @@ class ApiGuardTest {
                 "/open/%2e%2e%2fapi/services",
                 "/open/..%5Capi/services",
                 "/open/.")) {
-            assertThat(answer(at(path, "localhost"))).as(path).isEqualTo(401);
+            assertThat(responseStatus(postTo(path, "localhost"))).as(path).isEqualTo(401);
         }
     }
 
     @Test
-    void aTopicMayHaveDotsAndSigns() throws Exception {
+    void topicMayContainDotsAndEncodedCharacters() throws Exception {
         for (String path : List.of("/open/a.b", "/open/..a..b", "/open/...", "/open/a%20b", "/open/%E6%B8%A9")) {
-            assertThat(answer(at(path, "localhost"))).as(path).isEqualTo(200);
+            assertThat(responseStatus(postTo(path, "localhost"))).as(path).isEqualTo(200);
         }
     }
 
@@ -104,15 +104,15 @@ class ApiGuardTest {
     void aBodyOverTheLimitOrOfUnknownLengthIsRefused() throws Exception {
         MockHttpServletRequest large = withToken();
         large.setContent("eleven byte".getBytes(StandardCharsets.UTF_8));
-        assertThat(answer(large)).isEqualTo(413);
+        assertThat(responseStatus(large)).isEqualTo(413);
 
         MockHttpServletRequest chunked = withToken();
         chunked.addHeader("Transfer-Encoding", "chunked");
-        assertThat(answer(chunked)).isEqualTo(411);
+        assertThat(responseStatus(chunked)).isEqualTo(411);
     }
 
     @Test
-    void theTokenIsForItsOwnerOnlyAndStays() throws Exception {
+    void tokenFileIsOwnerOnlyAndIsReused() throws Exception {
         String first = Files.readString(home.tokenFile());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.tokenFile())))
                 .isEqualTo("rw-------");
@@ -120,7 +120,7 @@ class ApiGuardTest {
         assertThat(Files.readString(home.tokenFile())).isEqualTo(first);
     }
 
-    private static MockHttpServletRequest at(String path, String host) {
+    private static MockHttpServletRequest postTo(String path, String host) {
         MockHttpServletRequest request = request("POST", host);
         request.setRequestURI(path);
         return request;
@@ -139,7 +139,7 @@ class ApiGuardTest {
         return request;
     }
 
-    private int answer(MockHttpServletRequest request) throws Exception {
+    private int responseStatus(MockHttpServletRequest request) throws Exception {
         MockHttpServletResponse response = new MockHttpServletResponse();
         guard.doFilter(request, response, new MockFilterChain());
         return response.getStatus();

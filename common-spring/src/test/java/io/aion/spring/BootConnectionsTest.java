@@ -18,7 +18,7 @@ class BootConnectionsTest {
     static class EmptyProgram {}
 
     @Test
-    void singlePropertiesBecomeUrls() {
+    void individualSpringPropertiesAreCombinedIntoUrls() {
         AionProperties aion = startedWith(
                 "AION_RABBITMQ_URL=",
                 "SPRING_RABBITMQ_HOST=mq",
@@ -43,7 +43,7 @@ class BootConnectionsTest {
     }
 
     @Test
-    void wholeAddressesAreTakenAsTheyAre() {
+    void completeAddressesAreUsedUnchanged() {
         AionProperties aion = startedWith(
                 "SPRING_RABBITMQ_ADDRESSES=amqps://u:p%2F@mq/hall",
                 "SPRING_DATA_REDIS_URL=redis://cache:1/3", "SPRING_MONGODB_URI=mongodb://a,b/log");
@@ -66,7 +66,7 @@ class BootConnectionsTest {
     }
 
     @Test
-    void aionsOwnPropertiesWin() {
+    void aionPropertiesOverrideSpringProperties() {
         AionProperties aion = startedWith(
                 "SPRING_RABBITMQ_ADDRESSES=mq:1",
                 "AION_RABBITMQ_MANAGEMENT_URL=http://own",
@@ -78,7 +78,7 @@ class BootConnectionsTest {
     }
 
     @Test
-    void whatAUrlCannotExpressStopsTheStart() {
+    void settingsThatAUrlCannotExpressFailTheStart() {
         assertThatThrownBy(() -> startedWith("SPRING_RABBITMQ_SSL_BUNDLE=plant"))
                 .hasMessageContaining("spring.rabbitmq.ssl.bundle");
         assertThatThrownBy(() -> startedWith("SPRING_RABBITMQ_ADDRESSES=a,b")).hasMessageContaining("only one");

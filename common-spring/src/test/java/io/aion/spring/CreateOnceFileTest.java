@@ -21,36 +21,36 @@ class CreateOnceFileTest {
     private Path folder;
 
     @Test
-    void allThatWantItAtOnceGetTheSame() throws Exception {
-        int many = 8;
-        try (ExecutorService threads = Executors.newFixedThreadPool(many)) {
+    void concurrentCallersAllGetTheSameContent() throws Exception {
+        int threadCount = 8;
+        try (ExecutorService threads = Executors.newFixedThreadPool(threadCount)) {
             for (int round = 0; round < 50; round++) {
                 Path file = folder.resolve("secret-" + round);
-                CyclicBarrier together = new CyclicBarrier(many);
-                List<Future<String>> got = new ArrayList<>();
-                for (int i = 0; i < many; i++) {
+                CyclicBarrier barrier = new CyclicBarrier(threadCount);
+                List<Future<String>> results = new ArrayList<>();
+                for (int i = 0; i < threadCount; i++) {
                     byte[] own = ("from " + i).getBytes(StandardCharsets.UTF_8);
-                    got.add(threads.submit(() -> {
-                        together.await();
+                    results.add(threads.submit(() -> {
+                        barrier.await();
                         return new String(CreateOnceFile.readOrCreate(file, own), StandardCharsets.UTF_8);
                     }));
                 }
-                String first = Files.readString(wait(got, file));
-                for (Future<String> one : got) {
-                    assertThat(one.get()).isEqualTo(first).startsWith("from ");
+                String first = Files.readString(wait(results, file));
+                for (Future<String> result : results) {
+                    assertThat(result.get()).isEqualTo(first).startsWith("from ");
                 }
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                         .isEqualTo("rw-------");
             }
-            try (var left = Files.list(folder)) {
-                assertThat(left).hasSize(50);
+            try (var files = Files.list(folder)) {
+                assertThat(files).hasSize(50);
             }
         }
     }
 
-    private static Path wait(List<Future<String>> got, Path file) throws Exception {
-        for (Future<String> one : got) {
-            one.get();
+    private static Path wait(List<Future<String>> results, Path file) throws Exception {
+        for (Future<String> result : results) {
+            result.get();
         }
         return file;
     }

@@ -20,7 +20,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 class EventSubscribersTest {
 
     @Test
-    void oneTooManyIsRefusedAndAllEndWithTheService() throws Exception {
+    void rejectsSubscribersOverTheLimitAndEndsAllOnShutdown() throws Exception {
         try (ExecutorService pages = Executors.newVirtualThreadPerTaskExecutor();
                 GenericApplicationContext service = new GenericApplicationContext()) {
             service.refresh();
@@ -38,7 +38,7 @@ class EventSubscribersTest {
                 }));
             }
             watching.await();
-            // Only a fault would serve it; then the limit of this test can interrupt the sleep.
+            // Only a bug would serve this subscriber. The test's timeout can then interrupt the sleep.
             assertThatThrownBy(() -> watchers.serve(new MockHttpServletResponse(), events -> Thread.sleep(1)))
                     .isInstanceOf(ProblemException.class)
                     .hasMessageContaining("32 browser tabs are already showing picks");
@@ -51,7 +51,7 @@ class EventSubscribersTest {
     }
 
     @Test
-    void onlyWhatIsAnotherValueIsSent() throws Exception {
+    void sendsOnlyChangedValues() throws Exception {
         try (GenericApplicationContext service = new GenericApplicationContext()) {
             service.refresh();
             MockHttpServletResponse response = new MockHttpServletResponse();

@@ -14,7 +14,7 @@ import org.springframework.core.env.StandardEnvironment;
 class KnownPropertiesTest {
 
     @Test
-    void aMisspeltPropertyStopsTheStartAndNamesTheRightOne() {
+    void misspeltPropertyFailsTheStartAndSuggestsTheCorrectName() {
         assertThatThrownBy(() -> check("application.properties", Map.of("aion.rabbitmq.ulr", "amqp://x")))
                 .isInstanceOf(UnknownPropertiesException.class)
                 .hasMessageContaining("aion.rabbitmq.ulr")
@@ -23,7 +23,7 @@ class KnownPropertiesTest {
     }
 
     @Test
-    void rightPropertiesInEverySpellingPass() {
+    void validPropertiesPassInEverySpelling() {
         assertThatCode(() -> check(
                         "commandLineArgs",
                         Map.of(
@@ -34,7 +34,7 @@ class KnownPropertiesTest {
     }
 
     @Test
-    void ofTheEnvironmentOnlyNamesOfAnOwnServiceCount() {
+    void onlyVariablesWithThePrefixOfARunningServiceAreChecked() {
         Set<String> known = Set.of("aion.home", "aion.status-kanban.grpc.port", "aion.status-kanban.file-every");
         Set<String> variables = Set.of(
                 "AION_STATUS_KANBAN_GRPC_PORT",
@@ -49,7 +49,7 @@ class KnownPropertiesTest {
     }
 
     @Test
-    void theEnvironmentIsLeftOut() {
+    void environmentIsExcludedFromThePropertyCheck() {
         assertThatCode(() -> check(
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
                         Map.of("aion.statuskanban.port", "tcp://10.0.0.1")))

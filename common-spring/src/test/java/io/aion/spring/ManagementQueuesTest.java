@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Answers as RabbitMQ gives them; the tests of the services that use it ask a real one. */
+/** Uses canned responses in RabbitMQ's format. The tests of the services that use this class query a real RabbitMQ. */
 class ManagementQueuesTest {
 
     private static Map<String, QueueStats> read(String answer) throws IOException {
@@ -50,7 +50,7 @@ class ManagementQueuesTest {
     }
 
     @Test
-    void refusesWhatIsNoAnswer() {
+    void rejectsAResponseThatIsNotJson() {
         assertThatIOException()
                 .isThrownBy(() -> read("<html>"))
                 .withMessageContaining("unexpected response from RabbitMQ's management");

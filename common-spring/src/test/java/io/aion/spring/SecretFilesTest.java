@@ -20,7 +20,7 @@ class SecretFilesTest {
     private Path folder;
 
     @Test
-    void aSecretIsTheSameAsAnyEditorSavesIt() throws IOException {
+    void secretIsReadInAnyEncodingWithOrWithoutBomAndLineBreak() throws IOException {
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
             for (String text : List.of("pässword", "\uFEFFpässword", "\uFEFFpässword\r\n")) {
                 Files.writeString(folder.resolve("db"), text, charset);
@@ -30,7 +30,7 @@ class SecretFilesTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreRefused() throws IOException {
+    void binaryContentIsRejected() throws IOException {
         for (byte[] content : List.of(new byte[] {'a', 'b', (byte) 0xFF}, new byte[] {'a', 'b', 0, 'c'})) {
             Files.write(folder.resolve("db"), content);
             assertThatIOException()

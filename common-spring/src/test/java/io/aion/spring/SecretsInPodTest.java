@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecretsInPodTest {
 
     @Test
-    void aMountedSecretGoesFirstAndAMissingOneNamesItsPlace(@TempDir Path folder, @TempDir Path mount)
+    void mountedSecretTakesPrecedenceAndErrorSaysWhereToAddAMissingOne(@TempDir Path folder, @TempDir Path mount)
             throws IOException {
         Files.writeString(folder.resolve("plc"), "of the node");
         Files.writeString(folder.resolve("mail"), "of the node");

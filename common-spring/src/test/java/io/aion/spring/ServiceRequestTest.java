@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceRequestTest {
 
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(1);
 
     private final AtomicInteger calls = new AtomicInteger();
     private HttpServer server;
@@ -37,44 +37,44 @@ class ServiceRequestTest {
     }
 
     @Test
-    void aRefusalHasItsReason() throws IOException {
+    void errorResponseThrowsWithItsReason() throws IOException {
         String url = serve(exchange -> answer(exchange, calls.get() == 1 ? 409 : 401, "{\"detail\":\"not now\"}"));
 
         for (String reason : List.of("not now", "AION_HOME/token")) {
             try (ServiceResponse answer =
-                    new ServiceRequest("PUT", url, PATIENT).json(List.of(1)).send()) {
+                    new ServiceRequest("PUT", url, LONG_TIMEOUT).json(List.of(1)).send()) {
                 assertThatThrownBy(answer::orThrow).hasMessageEndingWith(reason);
             }
         }
     }
 
     @Test
-    void theTokenFollowsNoRedirect() throws IOException {
+    void redirectIsNotFollowedWithTheToken() throws IOException {
         String url = serve(exchange -> {
             exchange.getResponseHeaders().set("Location", "/elsewhere");
             answer(exchange, 302, "moved");
         });
 
-        try (ServiceResponse answer = new ServiceRequest("GET", url, PATIENT).send()) {
+        try (ServiceResponse answer = new ServiceRequest("GET", url, LONG_TIMEOUT).send()) {
             assertThat(answer.header("location")).contains("/elsewhere");
         }
         assertThat(calls).hasValue(1);
     }
 
     @Test
-    void aChangeWhoseAnswerIsLostIsNotRepeated() {
+    void writeRequestIsNotRetriedWhenItsResponseIsLost() {
         String url = serve(_ -> {
             throw new IOException("ends the connection");
         });
 
         for (String method : List.of("POST", "PUT", "DELETE")) {
-            assertThatThrownBy(new ServiceRequest(method, url, PATIENT)::send).isInstanceOf(IOException.class);
+            assertThatThrownBy(new ServiceRequest(method, url, LONG_TIMEOUT)::send).isInstanceOf(IOException.class);
         }
         assertThat(calls).hasValue(3);
     }
 
     @Test
-    void aLongSilenceIsNoLongWaitForTheAnswer() {
+    void longReadTimeoutDoesNotExtendTheWaitForTheResponse() {
         ServiceRequest request = new ServiceRequest("GET", serve(_ -> {}), Duration.ofMillis(200));
 
         assertThatThrownBy(request.readTimeout(Duration.ofHours(1))::send).isInstanceOf(SocketTimeoutException.class);

@@ -16,7 +16,7 @@ class ServicesViewRenamesTest {
     private int revisionCount;
 
     @Test
-    void formerNamesOutliveTheKeyARestartAndARollback() throws IOException {
+    void formerNamesSurviveRemovalOfRenamedFromARestartAndARollback() throws IOException {
         ServicesView view = new ServicesView(folder.resolve("services.yml"));
         apply(view, "a: {}");
         apply(view, "b: {renamedFrom: a}");

@@ -23,7 +23,7 @@ class AuditLogTest {
     Path home;
 
     @Test
-    void keepsAYearAlsoAfterAWrongClock() throws IOException {
+    void keepsAYearOfEntriesEvenAfterAWrongClock() throws IOException {
         for (int month = 0; month < 24; month++) {
             add(MARCH.atZone(ZoneOffset.UTC).plusMonths(month).toInstant(), "month " + month);
         }
@@ -36,7 +36,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aTornLineTakesNoOtherEntryAlong() throws IOException {
+    void truncatedLineDoesNotDamageOtherEntries() throws IOException {
         add(MARCH, "佐藤");
         Files.writeString(home.resolve("audit/2026-03.jsonl"), "{\"at\":\"2026-\0\0", StandardOpenOption.APPEND);
         add(MARCH.plusSeconds(1), "a\n{\"at\":1}");
@@ -46,7 +46,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aProgramInALoopCrowdsOutNoPerson() throws IOException {
+    void floodFromAProgramDoesNotDisplaceEntriesOfPeople() throws IOException {
         AuditLog log = new AuditLog(new AionHome(home), Clock.fixed(MARCH, ZoneOffset.UTC));
         for (int i = 0; i < 2 * AuditLog.MAX_PER_DAY; i++) {
             log.add("send", "", "api", "", "sent");

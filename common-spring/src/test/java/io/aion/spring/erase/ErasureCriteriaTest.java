@@ -10,33 +10,33 @@ import org.junit.jupiter.api.Test;
 
 class ErasureCriteriaTest {
 
-    private static final Instant ASKED = Instant.parse("2026-12-21T10:00:00Z");
+    private static final Instant REQUESTED_AT = Instant.parse("2026-12-21T10:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
-    private static final ErasureCriteria WANTED =
-            new ErasureCriteria(Person.of("key", "4711", List.of("id")), null, ASKED, List.of(), false);
+    private static final ErasureCriteria CRITERIA =
+            new ErasureCriteria(Person.of("key", "4711", List.of("id")), null, REQUESTED_AT, List.of(), false);
 
-    private static boolean goes(ErasureCriteria wanted, Instant at) {
-        ErasureCriteria.ItemMatcher choice = wanted.new ItemMatcher();
-        boolean kanban = choice.matchesKanban(Map.of("id", "4711"), "camera", at);
-        assertThat(choice.matchesLine("saw 4711", "camera", at)).isEqualTo(kanban);
-        assertThat(choice.matchesKanban(Map.of("id", "4712"), "camera", at)).isFalse();
+    private static boolean isErased(ErasureCriteria criteria, Instant at) {
+        ErasureCriteria.ItemMatcher matcher = criteria.new ItemMatcher();
+        boolean kanban = matcher.matchesKanban(Map.of("id", "4711"), "camera", at);
+        assertThat(matcher.matchesLine("saw 4711", "camera", at)).isEqualTo(kanban);
+        assertThat(matcher.matchesKanban(Map.of("id", "4712"), "camera", at)).isFalse();
         return kanban;
     }
 
-    /** What is dated ahead was made before the clock was set back. */
+    /** An item with a future date was created before the clock was set back. */
     @Test
-    void aPersonGoesFromBeforeTheErasureWhateverTheClockWas() {
-        ErasureCriteria wanted = WANTED.includingFuture(ASKED.plusSeconds(1)).asDryRun();
-        assertThat(goes(wanted, ASKED.minusSeconds(1))).isTrue();
-        assertThat(goes(wanted, ASKED.plusSeconds(1))).isFalse();
-        assertThat(goes(wanted, ASKED.plus(HOUR).plusSeconds(2))).isTrue();
+    void erasureCoversEarlierItemsAndItemsDatedInTheFuture() {
+        ErasureCriteria criteria = CRITERIA.includingFuture(REQUESTED_AT.plusSeconds(1)).asDryRun();
+        assertThat(isErased(criteria, REQUESTED_AT.minusSeconds(1))).isTrue();
+        assertThat(isErased(criteria, REQUESTED_AT.plusSeconds(1))).isFalse();
+        assertThat(isErased(criteria, REQUESTED_AT.plus(HOUR).plusSeconds(2))).isTrue();
     }
 
-    /** Else a clock that is set back then would have the present erased. */
+    /** Otherwise, setting the clock back later would erase current items. */
     @Test
-    void laterNothingCountsAsDatedAhead() {
-        ErasureCriteria wanted = WANTED.includingFuture(ASKED.plus(HOUR));
-        assertThat(goes(wanted, ASKED.minusSeconds(1))).isTrue();
-        assertThat(goes(wanted, ASKED.plus(HOUR.multipliedBy(24)))).isFalse();
+    void laterRunDoesNotEraseItemsDatedInTheFuture() {
+        ErasureCriteria criteria = CRITERIA.includingFuture(REQUESTED_AT.plus(HOUR));
+        assertThat(isErased(criteria, REQUESTED_AT.minusSeconds(1))).isTrue();
+        assertThat(isErased(criteria, REQUESTED_AT.plus(HOUR.multipliedBy(24)))).isFalse();
     }
 }

@@ -15,12 +15,12 @@ class PersonTest {
     }
 
     @Test
-    void findsAnIdWhateverIsInIt() {
+    void findsAnIdWithSpecialCharacters() {
         List.of("4711", "Jane \"JJ\" O'Neil", "$where", "*", "a.b|c\\d", "李小龙", "x\ny")
-                .forEach(PersonTest::finds);
+                .forEach(PersonTest::assertFound);
     }
 
-    private static void finds(String id) {
+    private static void assertFound(String id) {
         Person.Search search = search(id, "person.id");
         assertThat(search.isFoundIn(Map.of("person", Map.of("id", id)))).isTrue();
         assertThat(search.isFoundIn(Map.of("person", Map.of("id", id + "x")))).isFalse();
@@ -31,7 +31,7 @@ class PersonTest {
     }
 
     @Test
-    void findsItAsAWordOnlyInTheListedTextsOfAion() {
+    void matchesAWordInsideTextOnlyInListedAionTextFields() {
         Person.Search search = search("4711", "badge", Person.HEALTH_ALERT_REASON);
 
         assertThat(search.isFoundIn(Map.of("trouble", Map.of("reason", "400: unknown badge 4711"))))
@@ -44,7 +44,7 @@ class PersonTest {
     }
 
     @Test
-    void aLongerWordIsAnotherOne() {
+    void idDoesNotMatchPartOfALongerWord() {
         assertThat(search("4711").isFoundIn("id=4711;")).isTrue();
         assertThat(search("4711").isFoundIn("id=47110 14711 4711a")).isFalse();
     }
@@ -58,7 +58,7 @@ class PersonTest {
     }
 
     @Test
-    void findsItInListsAndAsANumber() {
+    void findsAnIdInListsAndAsANumber() {
         Map<String, Object> metadata = new HashMap<>(Map.of("faces", Arrays.asList(null, Map.of("id", 4711L))));
         metadata.put("a.b", "4711");
         metadata.put("none", null);
@@ -68,7 +68,7 @@ class PersonTest {
     }
 
     @Test
-    void findsItBelowAListedFieldButNotAsAWindowsCount() {
+    void findsAnIdNestedInAListedFieldButNotInAWindowCount() {
         for (Object value :
                 List.of(Map.of("last", "7"), Map.of("list", List.of(7L)), Map.of("seconds", Map.of("7", 1.5)))) {
             assertThat(search("7", "badge").isFoundIn(Map.of("badge", value)))
@@ -91,7 +91,7 @@ class PersonTest {
     }
 
     @Test
-    void findsAnIdBehindJsonEscapes() {
+    void findsAJsonEscapedId() {
         assertThat(List.of("{\"a\":\"G-M\\u00fc7\"}", "refused:\\nG-Mü7", "\\\\tG-M\\\\u00FC7", "C:\\G-Mü7\\u12"))
                 .allMatch(text -> Person.matchesRawOrUnescaped(text, search("G-Mü7")::isFoundIn));
         assertThat(Person.matchesRawOrUnescaped("\\u0041G-Mü7", search("G-Mü7")::isFoundIn))
@@ -99,7 +99,7 @@ class PersonTest {
     }
 
     @Test
-    void nobodyFindsItWithAnotherKey() {
+    void idIsHiddenAndCannotBeFoundWithAnotherKey() {
         Person person = Person.of("key", "4711", List.of("id"));
         assertThat(person.toString()).doesNotContain(person.hash()).doesNotContain("4711");
         assertThat(new Person("other", person.hash(), 4, List.of("id")).new Search().isFoundIn("4711"))

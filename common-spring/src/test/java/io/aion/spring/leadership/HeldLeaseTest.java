@@ -6,69 +6,69 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Who may act, by the clocks. */
+/** Tests when the holder of a lease may act, given readings of the monotonic clock and the wall clock. */
 class HeldLeaseTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final ClockReading START = moment(0, 0);
+    private static final ClockReading START = reading(0, 0);
 
-    private static ClockReading moment(long steadySeconds, long watchSeconds) {
+    private static ClockReading reading(long monotonicSeconds, long wallSeconds) {
         return new ClockReading(
-                Duration.ofSeconds(steadySeconds).toNanos(), Instant.ofEpochSecond(1_000_000 + watchSeconds));
+                Duration.ofSeconds(monotonicSeconds).toNanos(), Instant.ofEpochSecond(1_000_000 + wallSeconds));
     }
 
-    private static ClockReading moment(long seconds) {
-        return moment(seconds, seconds);
+    private static ClockReading reading(long seconds) {
+        return reading(seconds, seconds);
     }
 
-    private static long termAt(HeldLease tenure, ClockReading now) {
-        return tenure.termAt(now, DEADLINE);
+    private static long termAt(HeldLease lease, ClockReading now) {
+        return lease.termAt(now, DEADLINE);
     }
 
     @Test
-    void actsFromARenewalUntilTheDeadlineAfterItWasAskedFor() {
+    void termLastsFromARenewalUntilTheDeadlineCountedFromItsRequest() {
         HeldLease none = HeldLease.initial(START);
         assertThat(termAt(none, START)).isEqualTo(Leadership.NO_TERM);
-        HeldLease held = none.afterRenewal(moment(1), moment(4), DEADLINE);
-        assertThat(termAt(held, moment(4))).isEqualTo(1);
-        assertThat(termAt(held, moment(10))).isEqualTo(1);
-        assertThat(termAt(held, moment(11))).isEqualTo(Leadership.NO_TERM);
-        assertThat(termAt(held.afterLoss(), moment(5))).isEqualTo(Leadership.NO_TERM);
+        HeldLease held = none.afterRenewal(reading(1), reading(4), DEADLINE);
+        assertThat(termAt(held, reading(4))).isEqualTo(1);
+        assertThat(termAt(held, reading(10))).isEqualTo(1);
+        assertThat(termAt(held, reading(11))).isEqualTo(Leadership.NO_TERM);
+        assertThat(termAt(held.afterLoss(), reading(5))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test
-    void anAnswerThatCameTooLateBeginsNothing() {
-        HeldLease late = HeldLease.initial(START).afterRenewal(moment(1), moment(12), DEADLINE);
-        assertThat(termAt(late, moment(12))).isEqualTo(Leadership.NO_TERM);
+    void renewalConfirmedAfterTheDeadlineStartsNoTerm() {
+        HeldLease late = HeldLease.initial(START).afterRenewal(reading(1), reading(12), DEADLINE);
+        assertThat(termAt(late, reading(12))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test
-    void aRenewalGoesOnWithTheTermOnlyIfThatHasNotEndedMeanwhile() {
-        HeldLease held = HeldLease.initial(START).afterRenewal(moment(0), moment(0), DEADLINE);
-        assertThat(termAt(held.afterRenewal(moment(9), moment(9), DEADLINE), moment(18)))
+    void renewalContinuesTheTermOnlyIfItHasNotEnded() {
+        HeldLease held = HeldLease.initial(START).afterRenewal(reading(0), reading(0), DEADLINE);
+        assertThat(termAt(held.afterRenewal(reading(9), reading(9), DEADLINE), reading(18)))
                 .isEqualTo(1);
-        assertThat(termAt(held.afterRenewal(moment(9), moment(11), DEADLINE), moment(11)))
+        assertThat(termAt(held.afterRenewal(reading(9), reading(11), DEADLINE), reading(11)))
                 .isEqualTo(2);
-        assertThat(termAt(held.afterLoss().afterRenewal(moment(2), moment(2), DEADLINE), moment(2)))
+        assertThat(termAt(held.afterLoss().afterRenewal(reading(2), reading(2), DEADLINE), reading(2)))
                 .isEqualTo(2);
     }
 
     @Test
-    void theClockThatHasGoneFurtherCounts() {
-        HeldLease held = HeldLease.initial(START).afterRenewal(moment(0), moment(0), DEADLINE);
-        // The machine slept: its steady clock stood still.
-        assertThat(termAt(held, moment(1, 60))).isEqualTo(Leadership.NO_TERM);
-        // The watch was set back: that lengthens no term.
-        assertThat(termAt(held, moment(9, -3600))).isEqualTo(1);
-        assertThat(termAt(held, moment(10, -3600))).isEqualTo(Leadership.NO_TERM);
+    void termExpiresByWhicheverClockAdvancedMore() {
+        HeldLease held = HeldLease.initial(START).afterRenewal(reading(0), reading(0), DEADLINE);
+        // The machine was suspended, so its monotonic clock stopped.
+        assertThat(termAt(held, reading(1, 60))).isEqualTo(Leadership.NO_TERM);
+        // Setting the wall clock back does not extend the term.
+        assertThat(termAt(held, reading(9, -3600))).isEqualTo(1);
+        assertThat(termAt(held, reading(10, -3600))).isEqualTo(Leadership.NO_TERM);
     }
 
     @Test
-    void aLeaseIsAsOldAsItWasSeenByTheSteadyClock() {
-        ObservedLease first = new ObservedLease("a", moment(0));
-        assertThat(first.observe("a", moment(5)).age(moment(20))).isEqualTo(Duration.ofSeconds(20));
-        assertThat(first.observe("b", moment(5)).age(moment(20))).isEqualTo(Duration.ofSeconds(15));
-        // A watch that is set makes nothing look abandoned.
-        assertThat(first.age(moment(3, 3600))).isEqualTo(Duration.ofSeconds(3));
+    void ageOfAnObservedLeaseUsesTheMonotonicClock() {
+        ObservedLease first = new ObservedLease("a", reading(0));
+        assertThat(first.observe("a", reading(5)).age(reading(20))).isEqualTo(Duration.ofSeconds(20));
+        assertThat(first.observe("b", reading(5)).age(reading(20))).isEqualTo(Duration.ofSeconds(15));
+        // Setting the wall clock forward does not make a lease look abandoned.
+        assertThat(first.age(reading(3, 3600))).isEqualTo(Duration.ofSeconds(3));
     }
 }

@@ -11,8 +11,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three brokers with one lease, in a world where requests are slow or lost on the way there or back, processes pause, machines
- * sleep and clocks are set. Its time is in milliseconds; each step of a request is an event of its own.
+ * Simulates three brokers that compete for one lease. Requests and responses are delayed or lost, processes pause,
+ * machines sleep and clocks are set. Time is in milliseconds, and each step of a request is a separate event.
  */
 class OnlyOneActsPropertyTest {
 
@@ -22,34 +22,34 @@ class OnlyOneActsPropertyTest {
     private static final long END = 600_000;
 
     @Test
-    void neverTwoAndWhenAllIsWellOne() {
+    void atMostOneBrokerLeadsAndExactlyOneAfterFaultsEnd() {
         long seed = Long.getLong("aion.seed", System.nanoTime());
-        int begun = 0;
+        int termsStarted = 0;
         for (int i = 0; i < WORLDS; i++) {
             World world = new World(new Random(seed + i), DEADLINE);
             world.run();
-            assertThat(world.together).as("two acted, -Daion.seed=%d", seed + i).isZero();
+            assertThat(world.overlaps).as("two acted, -Daion.seed=%d", seed + i).isZero();
             assertThat(world.acting())
                     .as("nobody acts after a calm, -Daion.seed=%d", seed + i)
                     .isEqualTo(1);
-            begun += world.begun();
+            termsStarted += world.termsStarted();
         }
-        assertThat(begun).as("terms, -Daion.seed=%d", seed).isGreaterThan(WORLDS * 2);
+        assertThat(termsStarted).as("terms, -Daion.seed=%d", seed).isGreaterThan(WORLDS * 2);
     }
 
-    /** Such a test must be able to fail. */
+    /** Proves that the simulation can detect two leaders. */
     @Test
-    void aDeadlineLongerThanTheLeaseIsFound() {
-        int together = 0;
+    void simulationDetectsADeadlineLongerThanTheLease() {
+        int overlaps = 0;
         for (int i = 0; i < WORLDS; i++) {
             World world = new World(new Random(i), Duration.ofSeconds(40));
             world.run();
-            together += world.together;
+            overlaps += world.overlaps;
         }
-        assertThat(together).isPositive();
+        assertThat(overlaps).isPositive();
     }
 
-    private record Event(long at, long order, Runnable what) {}
+    private record Event(long at, long order, Runnable action) {}
 
     private static final class World {
         private final Random random;
@@ -59,13 +59,13 @@ class OnlyOneActsPropertyTest {
         private final List<Broker> brokers = new ArrayList<>();
         private long now;
         private long order;
-        private int together;
-        /** The lease: whose, and how often it was written. */
+        private int overlaps;
+        /** The lease consists of its holder and a version that counts the writes. */
         private String holder = "";
 
         private int version;
 
-        /** Either machines sleep, or clocks are set: of a clock that is set while the other one stands still nothing is left. */
+        /** A run either suspends machines or sets clocks. With both at once, neither clock would be reliable. */
         private final boolean sleeps;
 
         World(Random random, Duration deadline) {
@@ -78,131 +78,131 @@ class OnlyOneActsPropertyTest {
         }
 
         void run() {
-            brokers.forEach(broker -> later(random.nextInt(2_000), broker::look));
-            brokers.forEach(broker -> later(random.nextInt(20_000), () -> mishap(broker)));
+            brokers.forEach(broker -> schedule(random.nextInt(2_000), broker::poll));
+            brokers.forEach(broker -> schedule(random.nextInt(20_000), () -> injectFault(broker)));
             for (Event next = events.poll(); next != null && next.at <= END; next = events.poll()) {
                 now = next.at;
-                together += acting() > 1 ? 1 : 0;
-                next.what.run();
-                together += acting() > 1 ? 1 : 0;
+                overlaps += acting() > 1 ? 1 : 0;
+                next.action.run();
+                overlaps += acting() > 1 ? 1 : 0;
             }
             now = END;
         }
 
-        /** The last minute is calm. */
-        private boolean calm() {
+        /** No faults occur in the last minute. */
+        private boolean isFaultFree() {
             return now > END - 60_000;
         }
 
-        private void mishap(Broker broker) {
-            if (!calm()) {
+        private void injectFault(Broker broker) {
+            if (!isFaultFree()) {
                 int pause = random.nextInt(40_000);
                 switch (random.nextInt(3)) {
                     case 0 -> {
                         if (!sleeps) {
-                            broker.watch += random.nextInt(120_000) - 60_000;
+                            broker.wallOffset += random.nextInt(120_000) - 60_000;
                         }
                     }
                     case 1 -> {
-                        // The watch of a machine that sleeps goes on alone.
-                        broker.steady -= sleeps ? Math.max(0, now + pause - Math.max(now, broker.pausedUntil)) : 0;
+                        // While a machine sleeps, only its wall clock advances.
+                        broker.monotonicOffset -= sleeps ? Math.max(0, now + pause - Math.max(now, broker.pausedUntil)) : 0;
                         broker.pausedUntil = Math.max(broker.pausedUntil, now + pause);
                     }
-                    default -> broker.cutUntil = now + random.nextInt(60_000);
+                    default -> broker.disconnectedUntil = now + random.nextInt(60_000);
                 }
             }
-            later(random.nextInt(40_000), () -> mishap(broker));
+            schedule(random.nextInt(40_000), () -> injectFault(broker));
         }
 
-        private void later(long pause, Runnable what) {
-            events.add(new Event(now + pause, order++, what));
+        private void schedule(long pause, Runnable action) {
+            events.add(new Event(now + pause, order++, action));
         }
 
-        /** At every event somebody may be about to act, those too that were paused until just now. */
+        /** Counts the brokers that could act now, including those whose pause has just ended. */
         private int acting() {
             return (int) brokers.stream().filter(Broker::acts).count();
         }
 
-        private int begun() {
+        private int termsStarted() {
             return brokers.stream()
-                    .mapToInt(broker -> (int) broker.tenure.term())
+                    .mapToInt(broker -> (int) broker.heldLease.term())
                     .sum();
         }
 
         private final class Broker {
             private final String name;
-            private long watch;
-            private long steady;
+            private long wallOffset;
+            private long monotonicOffset;
             private long pausedUntil;
-            private long cutUntil;
-            private HeldLease tenure;
-            private ObservedLease sighting;
+            private long disconnectedUntil;
+            private HeldLease heldLease;
+            private ObservedLease observedLease;
 
             Broker(String name) {
                 this.name = name;
-                this.tenure = HeldLease.initial(moment());
-                this.sighting = new ObservedLease("", moment());
+                this.heldLease = HeldLease.initial(moment());
+                this.observedLease = new ObservedLease("", moment());
             }
 
             private ClockReading moment() {
-                // A sleep is taken off at its beginning, when nothing of the broker happens until its end.
+                // A sleep is subtracted when it starts. That is safe, because the broker does nothing until it ends.
                 return new ClockReading(
-                        Duration.ofMillis(now + steady).toNanos(), Instant.EPOCH.plusMillis(now + watch));
+                        Duration.ofMillis(now + monotonicOffset).toNanos(), Instant.EPOCH.plusMillis(now + wallOffset));
             }
 
             private boolean acts() {
-                return now >= pausedUntil && tenure.termAt(moment(), deadline) != Leadership.NO_TERM;
+                return now >= pausedUntil && heldLease.termAt(moment(), deadline) != Leadership.NO_TERM;
             }
 
-            /** After some time on the way, if it gets there, and if the broker is not paused then. */
-            private void way(Runnable arrives) {
-                boolean lost = now < cutUntil || (!calm() && random.nextInt(20) == 0);
+            /** Runs the action after a network delay. If the message is lost, the broker polls again instead. */
+            private void transmit(Runnable arrives) {
+                boolean lost = now < disconnectedUntil || (!isFaultFree() && random.nextInt(20) == 0);
                 if (lost) {
-                    later(3_000, this::look);
+                    schedule(3_000, this::poll);
                 } else {
-                    later(random.nextInt(calm() ? 50 : 2_000), arrives);
+                    schedule(random.nextInt(isFaultFree() ? 50 : 2_000), arrives);
                 }
             }
 
-            private void awake(Runnable what) {
+            private void whenAwake(Runnable action) {
                 if (now < pausedUntil) {
-                    later(pausedUntil - now, () -> awake(what));
+                    schedule(pausedUntil - now, () -> whenAwake(action));
                 } else {
-                    what.run();
+                    action.run();
                 }
             }
 
-            private void look() {
-                awake(() -> way(() -> {
+            private void poll() {
+                whenAwake(() -> transmit(() -> {
                     String seenHolder = holder;
                     int seenVersion = version;
-                    way(() -> awake(() -> decide(seenHolder, seenVersion)));
+                    transmit(() -> whenAwake(() -> decide(seenHolder, seenVersion)));
                 }));
             }
 
             private void decide(String seenHolder, int seenVersion) {
-                sighting = sighting.observe(seenVersion, moment());
+                observedLease = observedLease.observe(seenVersion, moment());
                 boolean ours = seenHolder.equals(name);
                 if (!ours) {
-                    tenure = tenure.afterLoss();
+                    heldLease = heldLease.afterLoss();
                 }
-                boolean free = seenHolder.isEmpty() || sighting.age(moment()).compareTo(DURATION) > 0;
+                boolean free = seenHolder.isEmpty() || observedLease.age(moment()).compareTo(DURATION) > 0;
                 if (!ours && !free) {
-                    later(800 + random.nextInt(1_000), this::look);
+                    schedule(800 + random.nextInt(1_000), this::poll);
                     return;
                 }
                 ClockReading asked = moment();
-                way(() -> {
+                transmit(() -> {
                     boolean taken = version == seenVersion;
                     if (taken) {
                         holder = name;
                         version++;
                     }
-                    way(() -> awake(() -> {
+                    transmit(() -> whenAwake(() -> {
                         if (taken) {
-                            tenure = tenure.afterRenewal(asked, moment(), deadline);
+                            heldLease = heldLease.afterRenewal(asked, moment(), deadline);
                         }
-                        later(2_000, this::look);
+                        schedule(2_000, this::poll);
                     }));
                 });
             }
