@@ -31,21 +31,21 @@ class DamagedFileTest {
     Path folder;
 
     @Test
-    void aFileThatCanNotBeOpenedIsMovedAsideAndAnEmptyOneBegins() throws IOException {
+    void fileThatCannotBeOpenedIsMovedAsideAndTheStoreStartsEmpty() throws IOException {
         byte[] cutOff = Arrays.copyOf(fill(), 5_000);
         for (byte[] damaged :
                 List.of(new byte[20_000], "no data at all".repeat(1_000).getBytes(UTF_8), cutOff)) {
             Files.write(file(), damaged);
-            assertBeginsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
-            assertThat(aside()).hasBinaryContent(damaged);
+            assertStartsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
+            assertThat(damagedCopy()).hasBinaryContent(damaged);
         }
     }
 
     @Test
     @Timeout(60)
-    void damageThatAQueryFindsEndsInAWorkingStore() throws Exception {
+    void storeRecoversFromDamageThatAQueryFinds() throws Exception {
         byte[] bytes = fill();
-        // The middle of the file is documents, which opening does not read.
+        // The middle of the file holds documents, which are not read when the store opens.
         Arrays.fill(bytes, bytes.length / 2, bytes.length / 2 + 100_000, (byte) 0);
         Files.write(file(), bytes);
         Throwable failure;
@@ -55,23 +55,23 @@ class DamagedFileTest {
                     .isInstanceOf(MongoException.class);
             failure = store.awaitFailure();
         }
-        assertBeginsEmpty(EmbeddedStore.reopen(StoreOptions.inFolder(folder), failure));
-        assertThat(aside()).exists();
+        assertStartsEmpty(EmbeddedStore.reopen(StoreOptions.inFolder(folder), failure));
+        assertThat(damagedCopy()).exists();
     }
 
     @Test
-    void aFileThatReadsWholeStaysWhateverTheFailureSaid() throws Exception {
+    void intactFileIsKeptEvenIfAFailureReportedCorruption() throws Exception {
         fill();
         Throwable once = DataUtils.newMVStoreException(DataUtils.ERROR_FILE_CORRUPT, "once");
         assertHasAll(EmbeddedStore.reopen(StoreOptions.inFolder(folder), once));
-        assertThat(aside()).doesNotExist();
+        assertThat(damagedCopy()).doesNotExist();
     }
 
     @Test
     void aCopyOfTheStoppedStoreReplacesADamagedFile() throws IOException {
         byte[] backup = fill();
         Files.write(file(), new byte[20_000]);
-        assertBeginsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
+        assertStartsEmpty(EmbeddedStore.open(StoreOptions.inFolder(folder)));
         Files.write(file(), backup);
         assertHasAll(EmbeddedStore.open(StoreOptions.inFolder(folder)));
     }
@@ -105,7 +105,7 @@ class DamagedFileTest {
         }
     }
 
-    private static void assertBeginsEmpty(EmbeddedStore opened) {
+    private static void assertStartsEmpty(EmbeddedStore opened) {
         try (EmbeddedStore store = opened;
                 MongoClient client = MongoClients.create(store.url())) {
             kanban(client).insertOne(new Document("_id", -1));
@@ -121,7 +121,7 @@ class DamagedFileTest {
         return folder.resolve("store.mv");
     }
 
-    private Path aside() {
+    private Path damagedCopy() {
         return folder.resolve("store.mv.damaged");
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DurabilityTest {
 
-    /** Twenty in the long form. */
+    /** The long form of this test uses 20 kills. */
     private static final int KILLS = Integer.getInteger("aion.kills", 4);
 
     private static final int BATCH = 40;
@@ -38,16 +38,16 @@ class DurabilityTest {
     Path folder;
 
     /**
-     * A writer stores batches and after each an offset, as the replicator does, and the store is killed at any moment.
-     * Whatever offset is found afterwards, every document before it is there, and every index agrees.
+     * Writes batches and an offset after each, as the replicator does, and kills the store at a random time. After the
+     * restart, every document before the stored offset must exist, and all indexes must agree.
      */
     @Test
     @Tag("more")
-    void aKillLosesNothingThatWasAcknowledgedAndNoOffsetOutlivesItsBatch() {
-        Seeds.once(this::aKillLosesNothing);
+    void killLosesNoAcknowledgedWriteAndNoOffsetIsAheadOfItsBatch() {
+        Seeds.once(this::killRepeatedlyAndCheck);
     }
 
-    private void aKillLosesNothing(Random random) throws Exception {
+    private void killRepeatedlyAndCheck(Random random) throws Exception {
         int written = 0;
         for (int kill = 0; kill < KILLS; kill++) {
             Path ready = folder.resolve("ready" + kill);
@@ -95,8 +95,8 @@ class DurabilityTest {
     }
 
     /**
-     * Returns the last offset that was acknowledged. After some batches, so that there are some however slow the machine is,
-     * the store is killed at any moment of what comes then.
+     * Returns the last acknowledged offset. The kill comes a random time after some batches, so that even a slow
+     * machine has written something.
      */
     private static int writeUntilKilled(MongoDatabase database, int from, Process process, Random random) {
         MongoCollection<Document> kanban = database.getCollection("kanban");
@@ -105,7 +105,7 @@ class DurabilityTest {
         kanban.deleteMany(new Document("_id", new Document("$gte", from)));
         MongoCollection<Document> offset = database.getCollection("offset").withWriteConcern(WriteConcern.JOURNALED);
         int batches = 2 + random.nextInt(100);
-        long moment = random.nextLong(Duration.ofMillis(50).toNanos());
+        long killDelayNanos = random.nextLong(Duration.ofMillis(50).toNanos());
         int acknowledged = from;
         try {
             while (true) {
@@ -124,12 +124,12 @@ class DurabilityTest {
                         new ReplaceOptions().upsert(true));
                 acknowledged += BATCH;
                 if (acknowledged == from + batches * BATCH) {
-                    CompletableFuture.delayedExecutor(moment, TimeUnit.NANOSECONDS)
+                    CompletableFuture.delayedExecutor(killDelayNanos, TimeUnit.NANOSECONDS)
                             .execute(process::destroyForcibly);
                 }
             }
         } catch (MongoException killed) {
-            // Any other reason would be a failure of its own: then the process would still be there.
+            // If the exception had another cause than the kill, the process would still be alive.
             await().atMost(Duration.ofSeconds(30)).until(() -> !process.isAlive());
         }
         return acknowledged;
@@ -164,14 +164,14 @@ class DurabilityTest {
     }
 
     @Test
-    void whatIsNotAskedToBeDurableIsSoAfterAMoment() throws Exception {
+    void unjournaledWriteBecomesDurableShortlyAfterwards() throws Exception {
         Path ready = folder.resolve("ready");
         Process process = start(ready);
         Path file = folder.resolve("data").resolve("store.mv");
         try (MongoClient client = MongoClients.create("mongodb://127.0.0.1:" + port(process, ready))) {
             MongoCollection<Document> collection = client.getDatabase("d").getCollection("c");
             collection.insertOne(new Document("_id", 1));
-            // The file's time changes when a commit begins, so only its content tells that one is complete.
+            // The modification time changes when a commit starts, so only the content shows that it is complete.
             await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> documentsInCopyOf(file) == 1);
         } finally {
             process.destroyForcibly().waitFor();
@@ -193,7 +193,7 @@ class DurabilityTest {
     }
 
     @Test
-    void largeDocumentsAreWrittenOnceAndCountedRightOverARestart() {
+    void largeDocumentsAreWrittenOnceAndCountedCorrectlyAfterARestart() {
         Random random = new Random(1);
         for (int start = 1; start <= 2; start++) {
             try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
@@ -224,7 +224,7 @@ class DurabilityTest {
     }
 
     @Test
-    void theFileStaysInBoundsWhileDocumentsComeAndGo() throws Exception {
+    void fileSizeStaysBoundedWhileDocumentsAreInsertedAndDeleted() throws Exception {
         long written = 0;
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
@@ -232,7 +232,7 @@ class DurabilityTest {
                     client.getDatabase("d").getCollection("c").withWriteConcern(WriteConcern.JOURNALED);
             Random random = new Random(1);
             long start = System.nanoTime();
-            // Longer than replaced pieces are kept; what is written meanwhile is many times what lives (2 MB).
+            // Runs for longer than replaced chunks are retained, and writes many times the live data (2 MB).
             for (int round = 0;
                     System.nanoTime() - start < Duration.ofSeconds(10).toNanos();
                     round++) {

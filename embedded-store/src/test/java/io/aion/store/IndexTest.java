@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An index changes how long a query takes, never what it answers. */
+/** Checks that an index changes only the speed of a query, never its result. */
 class IndexTest {
 
     private EmbeddedStore store;
@@ -46,14 +46,14 @@ class IndexTest {
     }
 
     @Test
-    void answersAsAScanDoes() {
+    void indexedQueriesMatchAFullScan() {
         Seeds.forEach(3, random -> {
-            answersAsAScanDoes(random);
+            indexedQueriesMatchAFullScan(random);
             client.getDatabase("test").drop();
         });
     }
 
-    private void answersAsAScanDoes(Random random) {
+    private void indexedQueriesMatchAFullScan(Random random) {
         MongoCollection<Document> indexed = collection("indexed");
         MongoCollection<Document> plain = collection("plain");
         indexed.createIndex(Indexes.ascending("a"));
@@ -83,9 +83,9 @@ class IndexTest {
             }
             Document query = query(random);
             Document sort = sort(random);
-            assertThat(found(indexed, query, sort))
+            assertThat(queryResult(indexed, query, sort))
                     .as("round %d: %s sorted by %s", round, query, sort)
-                    .isEqualTo(found(plain, query, sort));
+                    .isEqualTo(queryResult(plain, query, sort));
             assertThat(indexed.countDocuments(query))
                     .as("round %d: %s", round, query)
                     .isEqualTo(plain.countDocuments(query));
@@ -93,7 +93,7 @@ class IndexTest {
     }
 
     /** Documents with equal sort values may come in any order, so those are compared as a set. */
-    private static Object found(MongoCollection<Document> collection, Document query, Document sort) {
+    private static Object queryResult(MongoCollection<Document> collection, Document query, Document sort) {
         List<Document> documents = collection.find(query).sort(sort).into(new ArrayList<>());
         List<Object> order = new ArrayList<>();
         sort.keySet().forEach(key -> documents.forEach(document -> order.add(comparable(document.get(key)))));
@@ -102,7 +102,7 @@ class IndexTest {
         return List.of(order, contents);
     }
 
-    /** 2 and 2.0 are the same in an order. */
+    /** Normalizes numbers, because 2 and 2.0 sort as equal. */
     private static String comparable(@Nullable Object value) {
         return value instanceof Number number ? String.valueOf(number.doubleValue()) : String.valueOf(value);
     }
@@ -149,7 +149,7 @@ class IndexTest {
     }
 
     @Test
-    void theIndexWithTheFewestEntriesIsTaken() {
+    void queryUsesTheMostSelectiveIndex() {
         StoreFile file = StoreFile.open(StoreOptions.inMemory(), failure -> {});
         StoreBackend backend = new StoreBackend(file);
         var collection = (StoreCollection) backend.resolveDatabase("test")
@@ -206,7 +206,7 @@ class IndexTest {
     }
 
     @Test
-    void whatHasNoKeyIsRefusedAsAWhole() {
+    void documentThatCannotBeIndexedIsRejectedWithoutAPartialWrite() {
         MongoCollection<Document> collection = collection("parallel");
         collection.createIndex(Indexes.ascending("a", "b"));
         Document arrays = new Document("_id", 1).append("a", List.of(1, 2)).append("b", List.of(3, 4));
@@ -222,7 +222,7 @@ class IndexTest {
     }
 
     @Test
-    void aLargeResultIsRefusedAndAWindowOfItIsNot() {
+    void oversizedResultIsRejectedButALimitedOneIsReturned() {
         MongoCollection<Document> collection = collection("large");
         collection.createIndex(Indexes.ascending("n"));
         String text = "x".repeat(1 << 20);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class KeyBytesTest {
 
     @Test
-    void bytesHaveTheOrderOfTheValues() {
+    void bytesSortInTheOrderOfTheirValues() {
         Seeds.forEach(20_000, random -> {
             Object one = value(random);
             Object other = value(random);
@@ -35,7 +35,7 @@ class KeyBytesTest {
     }
 
     @Test
-    void longsThatShareADoubleStayApart() {
+    void longsThatRoundToTheSameDoubleStayDistinct() {
         assertThat(Arrays.compareUnsigned(bytes(9_007_199_254_740_993L), bytes(9_007_199_254_740_992L)))
                 .isPositive();
         assertThat(bytes(7)).isEqualTo(bytes(7.0)).isEqualTo(bytes(7L));

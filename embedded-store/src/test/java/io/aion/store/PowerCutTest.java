@@ -18,10 +18,10 @@ import org.h2.mvstore.MVMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A power cut keeps all that was synced, and any subset of the blocks that were written since. */
+/** Simulates power cuts. A cut keeps all synced data, and any subset of the blocks written since the last sync. */
 class PowerCutTest {
 
-    /** Documents that live at any time. The space of older ones is reused. */
+    /** The number of live documents. The space of older ones is reused. */
     private static final int KEPT = 10;
 
     private static final int ROUNDS = 40;
@@ -38,7 +38,7 @@ class PowerCutTest {
     private volatile long acknowledged;
 
     @Test
-    void aCutAtAnyMomentLeavesEveryAcknowledgedWrite() {
+    void powerCutAtAnyMomentKeepsEveryAcknowledgedWrite() {
         Seeds.once(random -> {
             writeAndClose(random);
             assertThat(snapshots).hasSizeGreaterThanOrEqualTo(ROUNDS);
@@ -79,7 +79,7 @@ class PowerCutTest {
         }
     }
 
-    /** Of the changed blocks, often nearly all arrive: that is hardest to notice. */
+    /** Returns the disk's content after a cut. Often nearly all changed blocks survive, which is hardest to detect. */
     private static byte[] cut(byte[] synced, byte[] written, Random random) {
         byte[] disk = Arrays.copyOf(synced, Math.max(synced.length, written.length));
         int oneIn = random.nextBoolean() ? 2 : 8;
@@ -110,7 +110,7 @@ class PowerCutTest {
                     .as("document %d after %d writes", key, atLeast)
                     .isTrue());
         } catch (StoreUnavailableException e) {
-            // Without a header, EmbeddedStore begins a new file. Nothing was acknowledged yet.
+            // Without a header, EmbeddedStore creates a new file. Nothing was acknowledged yet.
             assertThat(atLeast == 0 && DamagedFile.isCauseOf(e)).as("%s", e).isTrue();
         }
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("more")
 class StoreFileTest {
 
-    /** Documents that live at any time. */
+    /** The number of live documents. */
     private static final int KEPT = 10;
 
     private static final int BYTES = 100_000;
@@ -38,7 +38,7 @@ class StoreFileTest {
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     @Test
-    void aSlowCopyOfAHeldFileIsWhole() throws IOException {
+    void slowCopyOfAnAppendOnlyFileIsConsistent() throws IOException {
         Path copy = Files.createDirectory(folder.resolve("copy"));
         try (StoreFile file = open();
                 InputStream in = Files.newInputStream(folder.resolve(StoreFile.FILE_NAME));
@@ -60,8 +60,8 @@ class StoreFileTest {
     }
 
     @Test
-    void theFileStaysInBoundsWhenTheClockWasSetBack() {
-        haveDataFromYearsAhead();
+    void fileSizeStaysBoundedAfterTheClockWasSetBack() {
+        writeDataDatedYearsAhead();
         try (StoreFile file = open()) {
             MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
@@ -94,7 +94,7 @@ class StoreFileTest {
         }
     }
 
-    /** With assertions on, H2 fails a close for a version that it still takes to be in use. */
+    /** With assertions enabled, H2 fails to close if it still considers a version to be in use. */
     @Test
     void closesAfterAReadThatEndedDuringTheLastCommit() {
         CompletableFuture<Void> reading = new CompletableFuture<>();
@@ -128,9 +128,9 @@ class StoreFileTest {
         }
     }
 
-    /** A sync takes tens of milliseconds on a busy disk, and whoever stops the store waits only 20 s. */
+    /** A sync takes tens of milliseconds on a busy disk, and a shutdown has only 20 s. */
     @Test
-    void aCloseNeedsOnlyAFewSyncsHoweverScatteredTheFileIs() {
+    void closeNeedsFewSyncsEvenIfTheFileIsFragmented() {
         AtomicInteger syncs = new AtomicInteger();
         OrderedFileStore disk = new OrderedFileStore(1) {
             @Override
@@ -147,7 +147,7 @@ class StoreFileTest {
                 long key = id;
                 file.write(true, () -> documents.put(key, bytes));
             }
-            // As the log drops its oldest kanban.
+            // Deletes the oldest documents, as the kanban log does.
             LongStream.range(0, 1_500).forEach(id -> file.write(id % 10 == 0, () -> documents.remove(id)));
             syncs.set(0);
         }
@@ -155,7 +155,7 @@ class StoreFileTest {
     }
 
     @Test
-    void smallCommitsAreJoinedAndThatAtMostDoublesTheWrites() {
+    void mergingSmallCommitsAtMostDoublesTheBytesWritten() {
         OrderedFileStore disk = new OrderedFileStore(1) {
             @Override
             public void sync() {}
@@ -187,8 +187,8 @@ class StoreFileTest {
                         && frame.getMethodName().equals("commit"));
     }
 
-    /** H2 dates what it writes by the age of the file: this one was old, and then is new. */
-    private void haveDataFromYearsAhead() {
+    /** H2 dates its writes by the age of the file. This writes to a file that looks old, then makes it look new. */
+    private void writeDataDatedYearsAhead() {
         String name = folder.resolve("store.mv").toString();
         Instant now = Instant.now();
         try (MVStore store = MVStore.open(name)) {
