@@ -21,7 +21,7 @@ class CacheTest {
     private final String key = TestRedis.get().newPrefix() + "ü";
 
     @Test
-    void aValueIsKeptUntilItsEndOrUntilItIsDeleted() {
+    void valueIsKeptUntilItExpiresOrIsDeleted() {
         try (Cache cache = Cache.at(PayloadsTest.at(TestRedis.get()));
                 RedisClient redis = RedisClient.create(TestRedis.get().url())) {
             assertThat(cache.get(key)).isEmpty();
@@ -40,8 +40,8 @@ class CacheTest {
     }
 
     @Test
-    void whatBreaksALimitIsRefusedBeforeRedisIsAsked() {
-        // There is none: whoever asks it fails in another way.
+    void invalidKeysSizesAndLifetimesAreRejectedBeforeRedisIsCalled() {
+        // No Redis is configured, so a call that passes validation throws CacheUnavailable.
         try (Cache cache = Cache.at(CacheSettings.NONE)) {
             for (String wrong : new String[] {"", "x".repeat(513), "ü".repeat(257), "aion:payload:camera_1:x"}) {
                 assertThatIllegalArgumentException().isThrownBy(() -> cache.get(wrong));
@@ -66,7 +66,7 @@ class CacheTest {
     }
 
     @Test
-    void aCacheThatIsNotThereIsNamed() {
+    void errorNamesTheAddressOfAnUnreachableCache() {
         try (Cache cache = Cache.at(new CacheSettings("127.0.0.1", 1, 0, Duration.ofHours(1)))) {
             assertThatExceptionOfType(CacheUnavailable.class)
                     .isThrownBy(() -> cache.get(key))
@@ -76,7 +76,7 @@ class CacheTest {
     }
 
     @Test
-    void afterARestartItIsUsedAgain() {
+    void cacheReconnectsAfterRedisRestarts() {
         try (TestRedis own = TestRedis.own();
                 Cache cache = Cache.at(PayloadsTest.at(own))) {
             cache.put(key, BYTES);
@@ -90,7 +90,7 @@ class CacheTest {
     }
 
     @Test
-    void aFullOneSaysSoAndAfterwardsTakesAgain() {
+    void fullCacheRejectsWritesUntilMemoryIsAvailable() {
         try (TestRedis own = TestRedis.own();
                 Jedis admin = new Jedis(own.url());
                 Cache cache = Cache.at(PayloadsTest.at(own))) {

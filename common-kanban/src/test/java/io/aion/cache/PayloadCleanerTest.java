@@ -13,57 +13,57 @@ class PayloadCleanerTest {
     private final MovingClock clock = new MovingClock();
 
     @Test
-    void whatFailsOrDoesNotFitStopsNothing() throws Exception {
+    void cleanerSurvivesAFailedTaskAndDropsTasksBeyondItsCapacity() throws Exception {
         AtomicInteger done = new AtomicInteger();
-        CountDownLatch held = new CountDownLatch(1);
-        CountDownLatch holding = new CountDownLatch(1);
-        try (PayloadCleaner freeing = new PayloadCleaner("a_1", clock)) {
-            freeing.submit("hold", () -> {
-                holding.countDown();
-                held.await();
+        CountDownLatch release = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
+        try (PayloadCleaner cleaner = new PayloadCleaner("a_1", clock)) {
+            cleaner.submit("hold", () -> {
+                started.countDown();
+                release.await();
                 throw new IOException("not today");
             });
-            holding.await();
+            started.await();
             for (int i = 0; i < 1_100; i++) {
-                freeing.submit("count", done::incrementAndGet);
+                cleaner.submit("count", done::incrementAndGet);
             }
-            held.countDown();
+            release.countDown();
         }
         assertThat(done).hasValue(1_000);
     }
 
     @Test
-    void atTheEndWhatWaitsIsDoneButNotForEver() throws Exception {
+    void closeWaitsALimitedTimeForPendingTasks() throws Exception {
         AtomicInteger done = new AtomicInteger();
         CountDownLatch never = new CountDownLatch(1);
-        CountDownLatch holding = new CountDownLatch(1);
-        PayloadCleaner freeing = new PayloadCleaner("a_1", clock);
-        freeing.submit("count", done::incrementAndGet);
-        freeing.submit("hold", () -> {
-            holding.countDown();
+        CountDownLatch started = new CountDownLatch(1);
+        PayloadCleaner cleaner = new PayloadCleaner("a_1", clock);
+        cleaner.submit("count", done::incrementAndGet);
+        cleaner.submit("hold", () -> {
+            started.countDown();
             never.await();
         });
-        freeing.submit("count", done::incrementAndGet);
-        holding.await();
+        cleaner.submit("count", done::incrementAndGet);
+        started.await();
         long before = System.nanoTime();
-        freeing.close();
+        cleaner.close();
         assertThat(Duration.ofNanos(System.nanoTime() - before))
                 .isBetween(Duration.ofMillis(1_900), Duration.ofSeconds(30));
-        freeing.submit("count", done::incrementAndGet);
+        cleaner.submit("count", done::incrementAndGet);
         assertThat(done).hasValue(1);
     }
 
     @Test
-    void oneLineAMinute() {
-        PayloadCleaner.LogThrottle told = new PayloadCleaner.LogThrottle(clock);
-        assertThat(told.shouldLog()).isTrue();
-        assertThat(told.shouldLog()).isFalse();
+    void throttleAllowsOneLogLinePerMinute() {
+        PayloadCleaner.LogThrottle throttle = new PayloadCleaner.LogThrottle(clock);
+        assertThat(throttle.shouldLog()).isTrue();
+        assertThat(throttle.shouldLog()).isFalse();
         clock.now = clock.now.plusSeconds(59);
-        assertThat(told.shouldLog()).isFalse();
+        assertThat(throttle.shouldLog()).isFalse();
         clock.now = clock.now.plusSeconds(1);
-        assertThat(told.shouldLog()).isTrue();
-        assertThat(told.shouldLog()).isFalse();
+        assertThat(throttle.shouldLog()).isTrue();
+        assertThat(throttle.shouldLog()).isFalse();
         clock.now = clock.now.minusSeconds(3600);
-        assertThat(told.shouldLog()).as("after the clock was set back").isTrue();
+        assertThat(throttle.shouldLog()).as("after the clock was set back").isTrue();
     }
 }

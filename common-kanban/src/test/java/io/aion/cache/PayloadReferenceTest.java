@@ -22,37 +22,37 @@ class PayloadReferenceTest {
     private static final PayloadReference GOOD = new PayloadReference(Place.CACHE, "camera_1", KEY, 9, 2);
 
     @Test
-    void isReadAsItWasWritten() {
+    void referenceSurvivesAJsonRoundTrip() {
         for (Place place : Place.values()) {
-            PayloadReference one = GOOD.withPlace(place);
-            Kanban sent = PayloadMetadata.withReferences(Kanban.of(Map.of("n", 1)), Map.of("image", one));
-            Kanban came = KanbanCodec.fromJson(KanbanCodec.toJson(sent));
-            assertThat(came.metadata()).containsEntry("n", 1L);
-            assertThat(PayloadMetadata.get(came, "image")).isEqualTo(one);
-            assertThat(PayloadMetadata.allReferences(came)).isEqualTo(Map.of("image", one));
+            PayloadReference reference = GOOD.withPlace(place);
+            Kanban sent = PayloadMetadata.withReferences(Kanban.of(Map.of("n", 1)), Map.of("image", reference));
+            Kanban decoded = KanbanCodec.fromJson(KanbanCodec.toJson(sent));
+            assertThat(decoded.metadata()).containsEntry("n", 1L);
+            assertThat(PayloadMetadata.get(decoded, "image")).isEqualTo(reference);
+            assertThat(PayloadMetadata.allReferences(decoded)).isEqualTo(Map.of("image", reference));
         }
-        Map<String, Object> forOne = new HashMap<>(GOOD.toMetadata());
-        forOne.remove("readers");
-        assertThat(PayloadReference.fromMetadata(forOne).readers()).isEqualTo(1);
+        Map<String, Object> withoutReaders = new HashMap<>(GOOD.toMetadata());
+        withoutReaders.remove("readers");
+        assertThat(PayloadReference.fromMetadata(withoutReaders).readers()).isEqualTo(1);
         assertThat(GOOD.cacheKey()).isEqualTo("aion:payload:camera_1:" + KEY);
-        assertThat(PayloadReference.fromMetadata(with("bytes", 9.0)).bytes()).isEqualTo(9);
-        assertThat(PayloadReference.fromMetadata(with("of", "x".repeat(255))).of())
+        assertThat(PayloadReference.fromMetadata(metadataWith("bytes", 9.0)).bytes()).isEqualTo(9);
+        assertThat(PayloadReference.fromMetadata(metadataWith("of", "x".repeat(255))).of())
                 .hasSize(255);
-        assertThat(PayloadReference.fromMetadata(with("of", "..a")).of()).isEqualTo("..a");
+        assertThat(PayloadReference.fromMetadata(metadataWith("of", "..a")).of()).isEqualTo("..a");
     }
 
     @Test
-    void whatBreaksTheTableIsBad() {
-        bad("it is not an object", "text");
-        bad("it is not an object", null);
+    void referenceWithAnInvalidFieldIsRejected() {
+        assertRejected("it is not an object", "text");
+        assertRejected("it is not an object", null);
         for (Object in : new Object[] {"", "CACHE", "disk", 1L}) {
-            bad("the field 'in' must be 'cache' or 'file'", with("in", in));
+            assertRejected("the field 'in' must be 'cache' or 'file'", metadataWith("in", in));
         }
         for (String of :
                 List.of("", ".", "..", "a/b", "../camera_1", "/etc", "a\0b", "x".repeat(256), "ü".repeat(128))) {
-            bad("'of' is not an instance name", with("of", of));
+            assertRejected("'of' is not an instance name", metadataWith("of", of));
         }
-        bad("'of' is not text", with("of", 1L));
+        assertRejected("'of' is not text", metadataWith("of", 1L));
         for (String key : List.of(
                 "",
                 "x",
@@ -64,23 +64,23 @@ class PayloadReferenceTest {
                 "../../../../etc/passwd",
                 KEY + "/..",
                 KEY + "\n")) {
-            bad("'key' is not a UUIDv7", with("key", key));
+            assertRejected("'key' is not a UUIDv7", metadataWith("key", key));
         }
         for (Object bytes : new Object[] {-1L, Payload.MAX_BYTES + 1L, 1.5, "9", true, Long.MAX_VALUE, 1e300}) {
-            bad("'bytes' is", with("bytes", bytes));
+            assertRejected("'bytes' is", metadataWith("bytes", bytes));
         }
         for (Object readers : new Object[] {0L, -1L, 1_001L, 1.5, "1", Long.MIN_VALUE, (1L << 32) + 1}) {
-            bad("'readers' is", with("readers", readers));
+            assertRejected("'readers' is", metadataWith("readers", readers));
         }
         for (String name : List.of("in", "of", "key", "bytes")) {
             Map<String, Object> without = new HashMap<>(GOOD.toMetadata());
             without.remove(name);
-            bad("the field '" + name + "'", without);
+            assertRejected("the field '" + name + "'", without);
         }
     }
 
     @Test
-    void aBadOneIsNamedAndTheOthersAreOfUse() {
+    void badReferenceIsNamedAndTheOthersRemainUsable() {
         Kanban kanban = kanban(Map.of("image", GOOD.toMetadata(), "b d", GOOD.toMetadata(), "bad", Map.of()));
         assertThat(PayloadMetadata.get(kanban, "image")).isEqualTo(GOOD);
         assertThatExceptionOfType(BadReference.class)
@@ -106,7 +106,7 @@ class PayloadReferenceTest {
     }
 
     @Test
-    void aHundredAreTakenAndOneMoreIsNot() {
+    void kanbanMayHaveAtMostAHundredPayloads() {
         Map<String, Object> hundred = new LinkedHashMap<>();
         for (int i = 0; i < 100; i++) {
             hundred.put("p" + i, GOOD.toMetadata());
@@ -123,7 +123,7 @@ class PayloadReferenceTest {
     }
 
     @Test
-    void whatAnOutputNamesIsPassedOn() {
+    void payloadReferencedByAnOutputCountsAsForwarded() {
         PayloadReference other = new PayloadReference(Place.CACHE, "camera_2", KEY, 9, 2);
         Map<String, Object> received = new LinkedHashMap<>();
         received.put("image", GOOD.toMetadata());
@@ -137,7 +137,7 @@ class PayloadReferenceTest {
     }
 
     @Test
-    void attachedOnesComeBeforeThoseInTheMetadata() {
+    void attachedPayloadsOverrideThoseInTheMetadata() {
         PayloadReference other = new PayloadReference(Place.FILE, "camera_2", KEY, 1, 1);
         Kanban kanban = kanban(Map.of("image", GOOD.toMetadata(), "more", GOOD.toMetadata()));
         Attachment attachment = attach(kanban, Map.of("image", other, "own", Payload.of(new byte[3])));
@@ -158,7 +158,7 @@ class PayloadReferenceTest {
     }
 
     @Test
-    void sizeAndWishDecideThePlace() {
+    void requestedPlaceOrElseTheSizeDecidesWhereAPayloadIsStored() {
         assertThat(Attachment.choosePlace(null, 100, 100)).isEqualTo(Place.CACHE);
         assertThat(Attachment.choosePlace(null, 101, 100)).isEqualTo(Place.FILE);
         assertThat(Attachment.choosePlace(null, 0, 0)).isEqualTo(Place.FILE);
@@ -167,7 +167,7 @@ class PayloadReferenceTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void attachmentRejectsInvalidNamesSizesAndReaderCounts() {
         for (String name : List.of("", "a b", "a/b", "ü", "x".repeat(65))) {
             assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> attach(Kanban.empty(), Map.of(name, Payload.of(new byte[0]))))
@@ -176,7 +176,7 @@ class PayloadReferenceTest {
         byte[] large = new byte[CacheSettings.MAX_VALUE + 1];
         assertThat(PayloadMetadata.allReferences(
                         attach(Kanban.empty(), Map.of("a", Payload.of(large))).kanban()))
-                .hasEntrySatisfying("a", one -> assertThat(one.place()).isEqualTo(Place.FILE));
+                .hasEntrySatisfying("a", reference -> assertThat(reference.place()).isEqualTo(Place.FILE));
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() ->
                         attach(Kanban.empty(), Map.of("a", Payload.of(large).in(Place.CACHE))))
@@ -197,13 +197,13 @@ class PayloadReferenceTest {
         return Kanban.of(Map.of(PayloadMetadata.METADATA_KEY, payloads));
     }
 
-    private static Map<String, Object> with(String name, Object value) {
+    private static Map<String, Object> metadataWith(String name, Object value) {
         Map<String, Object> members = new HashMap<>(GOOD.toMetadata());
         members.put(name, value);
         return members;
     }
 
-    private static void bad(String reason, @Nullable Object value) {
+    private static void assertRejected(String reason, @Nullable Object value) {
         assertThatExceptionOfType(BadReference.class)
                 .as("%s", value)
                 .isThrownBy(() -> PayloadReference.fromMetadata(value))

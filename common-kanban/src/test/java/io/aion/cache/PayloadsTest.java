@@ -52,7 +52,7 @@ class PayloadsTest {
 
     @BeforeEach
     void open() {
-        payloads = of(camera);
+        payloads = payloadsOf(camera);
     }
 
     @AfterEach
@@ -63,14 +63,14 @@ class PayloadsTest {
     }
 
     @Test
-    void aSmallOneGoesThroughTheCache() {
+    void smallPayloadIsStoredInTheCache() {
         Kanban kanban = send(Payload.of(BYTES));
         PayloadReference reference = reference(kanban);
         assertThat(reference).isEqualTo(new PayloadReference(Place.CACHE, camera, reference.key(), 3, 1));
         assertThat(redis.get(bytes(reference.cacheKey()))).isEqualTo(BYTES);
         assertThat(redis.ttl(reference.cacheKey())).isBetween(86_000L, 86_400L);
         assertThat(home).isEmptyDirectory();
-        Payloads reader = of("watch_1");
+        Payloads reader = payloadsOf("watch_1");
         assertThat(reader.read(kanban, "image")).isEqualTo(BYTES);
         assertThat(reader.read(kanban, "image")).isEqualTo(BYTES);
         reader.free(List.of(reference));
@@ -84,7 +84,7 @@ class PayloadsTest {
     }
 
     @Test
-    void aLargeOneGoesThroughAFile() throws Exception {
+    void largePayloadIsStoredInAFile() throws Exception {
         byte[] large = new byte[3 * 1024 * 1024 + 1];
         large[large.length - 1] = 7;
         Kanban kanban = send(Payload.of(large));
@@ -93,7 +93,7 @@ class PayloadsTest {
         assertThat(reference.place()).isEqualTo(Place.FILE);
         assertThat(Files.readAllBytes(file)).isEqualTo(large);
         assertThat(names(file.resolveSibling("."))).containsExactly(reference.key());
-        Payloads reader = of("watch_1");
+        Payloads reader = payloadsOf("watch_1");
         assertThat(reader.read(kanban, "image")).isEqualTo(large);
         Files.write(file, BYTES);
         assertThatExceptionOfType(PayloadGone.class)
@@ -109,7 +109,7 @@ class PayloadsTest {
     }
 
     @Test
-    void whatIsNoFileIsGone() throws Exception {
+    void payloadReplacedByASymbolicLinkIsReportedAsGone() throws Exception {
         PayloadReference reference = reference(send(Payload.of(BYTES).in(Place.FILE)));
         Path file = new PayloadFiles(home.resolve("Data")).file(reference);
         Path secret = Files.write(home.resolve("secret"), BYTES);
@@ -119,7 +119,7 @@ class PayloadsTest {
     }
 
     @Test
-    void ofAnotherSizeItIsGone() {
+    void payloadWithTheWrongSizeIsReportedAsGone() {
         Kanban kanban = send(Payload.of(BYTES));
         redis.set(reference(kanban).cacheKey(), "longer");
         assertThatExceptionOfType(PayloadGone.class)
@@ -129,54 +129,54 @@ class PayloadsTest {
     }
 
     @Test
-    void theLastOfSeveralReadersDeletesItFromTheCache() {
+    void lastOfSeveralReadersDeletesTheCacheEntry() {
         PayloadReference reference = reference(send(Payload.of(BYTES).forReaders(2)));
         String readers = reference.cacheKey() + ":readers";
         redis.pexpire(reference.cacheKey(), 50_000);
-        freed("watch_1", reference);
+        freeAs("watch_1", reference);
         assertThat(redis.smembers(readers)).containsExactly("watch_1");
         assertThat(redis.pttl(readers)).isBetween(1L, 50_000L);
-        freed("watch_1", reference);
+        freeAs("watch_1", reference);
         assertThat(redis.exists(reference.cacheKey())).isTrue();
-        freed("watch_2", reference);
+        freeAs("watch_2", reference);
         assertThat(redis.exists(reference.cacheKey(), readers)).isZero();
-        freed("watch_3", reference);
+        freeAs("watch_3", reference);
         assertThat(redis.exists(reference.cacheKey(), readers)).isZero();
     }
 
     @Test
-    void theLastOfSeveralReadersDeletesItsFile() throws Exception {
+    void lastOfSeveralReadersDeletesTheFile() throws Exception {
         PayloadReference reference =
                 reference(send(Payload.of(BYTES).in(Place.FILE).forReaders(2)));
         PayloadReference other = reference(send(Payload.of(BYTES).in(Place.FILE).forReaders(2)));
         Path folder = home.resolve("Data").resolve(camera).resolve("payload");
-        freed("watch_1", reference);
-        freed("watch_1", reference);
+        freeAs("watch_1", reference);
+        freeAs("watch_1", reference);
         assertThat(names(folder)).containsExactlyInAnyOrder(reference.key(), reference.key() + ".watch_1", other.key());
-        freed("watch_2", reference);
+        freeAs("watch_2", reference);
         assertThat(names(folder)).containsExactly(other.key());
-        freed("watch_3", reference);
+        freeAs("watch_3", reference);
         assertThat(names(folder)).containsExactly(other.key());
     }
 
     @Test
-    void whatTheCacheRefusesGoesIntoAFileUnlessItHasToBeThere() {
-        try (Cache nowhere = Cache.at(CacheSettings.NONE);
-                Payloads without = new Payloads(camera, home, nowhere, settings, Clock.systemUTC())) {
-            Kanban kanban = without.write(without.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES))))
+    void payloadFallsBackToAFileUnlessTheCacheWasRequested() {
+        try (Cache noCache = Cache.at(CacheSettings.NONE);
+                Payloads withoutCache = new Payloads(camera, home, noCache, settings, Clock.systemUTC())) {
+            Kanban kanban = withoutCache.write(withoutCache.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES))))
                     .kanban();
             assertThat(reference(kanban).place()).isEqualTo(Place.FILE);
-            assertThat(without.read(kanban, "image")).isEqualTo(BYTES);
-            Attachment asked = without.attach(
+            assertThat(withoutCache.read(kanban, "image")).isEqualTo(BYTES);
+            Attachment cacheOnly = withoutCache.attach(
                     Kanban.empty(), Map.of("image", Payload.of(BYTES).in(Place.CACHE)));
             assertThatExceptionOfType(CacheUnavailable.class)
-                    .isThrownBy(() -> without.write(asked))
+                    .isThrownBy(() -> withoutCache.write(cacheOnly))
                     .withMessageContaining("REDIS_HOST is not set");
         }
     }
 
     @Test
-    void whatWasWrittenBeforeAFailureIsDeleted() throws Exception {
+    void failedOrDiscardedWriteDeletesItsPayloads() throws Exception {
         Path folder = home.resolve("Data").resolve(camera);
         Files.createDirectories(folder.getParent());
         Files.createFile(folder);
@@ -196,7 +196,7 @@ class PayloadsTest {
     }
 
     @Test
-    void oldFilesOfItsOwnFolderAreDeletedOnceAnHour() throws Exception {
+    void instanceDeletesItsOwnExpiredFilesOnceAnHour() throws Exception {
         MovingClock clock = new MovingClock();
         try (Payloads moving = new Payloads(camera, home, cache, settings, clock)) {
             Path folder =
@@ -226,7 +226,7 @@ class PayloadsTest {
     }
 
     @Test
-    void aClockThatIsAheadOfTheDateThatAionBelievesDeletesNothing() throws Exception {
+    void clockAheadOfTheTrustedTimeDoesNotExpireFiles() throws Exception {
         MovingClock clock = new MovingClock();
         Instant real = clock.now;
         Path date = home.resolve("Data/.sweeper/date");
@@ -250,7 +250,7 @@ class PayloadsTest {
     }
 
     @Test
-    void aThreadIsThereFromTheFirstPayloadThatIsFreed() {
+    void cleanerThreadStartsWhenTheFirstPayloadIsFreed() {
         payloads.free(List.of());
         assertThat(threads()).noneMatch(name -> name.startsWith("payloads of " + camera));
         payloads.free(List.of(reference(send(Payload.of(BYTES)))));
@@ -261,9 +261,9 @@ class PayloadsTest {
         return Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList();
     }
 
-    private void freed(String reader, PayloadReference reference) {
-        try (Payloads one = of(reader)) {
-            one.free(List.of(reference));
+    private void freeAs(String reader, PayloadReference reference) {
+        try (Payloads readerPayloads = payloadsOf(reader)) {
+            readerPayloads.free(List.of(reference));
         }
     }
 
@@ -276,7 +276,7 @@ class PayloadsTest {
         to.write(to.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES).in(Place.FILE))));
     }
 
-    private Payloads of(String instance) {
+    private Payloads payloadsOf(String instance) {
         return new Payloads(instance, home, cache, settings, Clock.systemUTC());
     }
 
@@ -293,7 +293,7 @@ class PayloadsTest {
         return Files.setLastModifiedTime(file, FileTime.from(modified));
     }
 
-    /** Without that which notes when the folder was cleaned. */
+    /** Returns the file names, except the marker that records when the folder was last cleaned. */
     private static List<String> names(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())

@@ -45,7 +45,7 @@ class HandlingTest {
     }
 
     @Test
-    void tellsWhatAHandlerFinished() {
+    void handlingReportsOutputsAndProgress() {
         Handling handling = Handling.of(LOADED).withInstance(2, 3).by(work -> {
             work.progress(0.5, "half");
             work.finish(work.kanban().withConnectionKey("alert"));
@@ -73,7 +73,7 @@ class HandlingTest {
     }
 
     @Test
-    void tellsWhyAKanbanIsGivenUp() {
+    void handlingReportsWhyTheHandlerGaveUp() {
         Handling given = Handling.of(LOADED).by(_ -> {
             throw new GiveUp("no such machine");
         });
@@ -82,7 +82,7 @@ class HandlingTest {
     }
 
     @Test
-    void payloadsAreGivenAndWhatIsAttachedIsSeen() {
+    void handlingSuppliesPayloadsAndRecordsAttachedOnes() {
         byte[] photo = {1, 2, 3};
         Handling handling = Handling.of(LOADED).withPayload("photo", photo).by(work -> {
             byte[] seen = work.payload("photo");
@@ -106,7 +106,7 @@ class HandlingTest {
     }
 
     @Test
-    void aPayloadThatIsNotThereIsToldAsOnTheDevice() {
+    void missingOrInvalidPayloadFailsAsOnADevice() {
         assertThat(Handling.of(LOADED).by(work -> work.payload("photo")).failure())
                 .isInstanceOf(IllegalArgumentException.class);
         Kanban bad = Kanban.of(Map.of("aion-payloads", Map.of("photo", Map.of("in", "nowhere"))));
@@ -136,7 +136,7 @@ class HandlingTest {
     }
 
     @Test
-    void whatWouldBeRefusedIsRefused() {
+    void handlingRejectsTheOutputsThatADeviceWouldReject() {
         assertThat(refusal(LOADED.withProcessNumber(2))).contains("processNumber 2");
         assertThat(refusal(LOADED.withConnectionKey("k".repeat(300)))).contains("255");
         assertThat(refusal(Kanban.of(Map.of("load", Double.NaN)))).contains("NaN");

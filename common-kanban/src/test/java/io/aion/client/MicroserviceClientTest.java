@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class MicroserviceClientTest {
 
     @Test
-    void fromTheFirstServiceToTheLast() throws Exception {
+    void kanbanFlowsThroughTwoServicesToQueuesAndAnotherDevice() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 var connection = host.connect();
                 Channel channel = connection.createChannel()) {
@@ -63,7 +63,7 @@ class MicroserviceClientTest {
     }
 
     @Test
-    void inAShortCycleKanbanShareReceiptsAndNoThreadHandsThemOn() throws Exception {
+    void shortCycleBatchesReceiptsAndSkipsTheHandlerThread() throws Exception {
         int count = 40;
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 var connection = host.connect();
@@ -83,7 +83,7 @@ class MicroserviceClientTest {
                 soon().until(() -> second.received().orElseThrow().handled() == count);
             }
             assertThat(threads).hasSize(count).allMatch(name -> !name.startsWith("kanban-"));
-            for (int told = 0; told < count; ) {
+            for (int reported = 0; reported < count; ) {
                 GetResponse message = channel.basicGet("done", true);
                 List<Trail> handled = Receipt.read(message.getProps(), message.getBody());
                 long waited = Long.parseLong(
@@ -92,13 +92,13 @@ class MicroserviceClientTest {
                 assertThat(handled.size() >= 16 || waited >= 10_000)
                         .as("a receipt of %d kanban after %d us", handled.size(), waited)
                         .isTrue();
-                told += handled.size();
+                reported += handled.size();
             }
         }
     }
 
     @Test
-    void theFirstKanbanIsThatOfTheOriginal() {
+    void firstKanbanMatchesThatOfTheOriginalAion() {
         Clock clock = Clock.fixed(Instant.parse("2022-01-02T06:04:05.678Z"), ZoneOffset.UTC);
         InstanceEnvironment environment = InstanceEnvironment.of(Map.of(
                 "AION_AMQP_URL", "amqp://127.0.0.1:1", "SERVICE_NAME", "a", "MS_NUMBER", "2", "AION_HOME", "/aion"));
@@ -119,14 +119,14 @@ class MicroserviceClientTest {
     }
 
     @Test
-    void theEnvironmentHasDefaultsAndItsFaultsAreNamed() {
-        InstanceEnvironment few =
+    void environmentHasDefaultsAndErrorsNameTheVariable() {
+        InstanceEnvironment minimal =
                 InstanceEnvironment.of(Map.of("AION_AMQP_URL", "amqp://h", "SERVICE_NAME", "a.b", "MSNUMBER", "3"));
-        assertThat(few.queue()).isEqualTo("before.a%2Eb.003");
-        assertThat(few.exchange()).isEqualTo("after.a%2Eb");
-        assertThat(few.home()).hasToString("/var/lib/aion");
-        assertThat(few.scale()).isZero();
-        InstanceEnvironment all = InstanceEnvironment.of(Map.of(
+        assertThat(minimal.queue()).isEqualTo("before.a%2Eb.003");
+        assertThat(minimal.exchange()).isEqualTo("after.a%2Eb");
+        assertThat(minimal.home()).hasToString("/var/lib/aion");
+        assertThat(minimal.scale()).isZero();
+        InstanceEnvironment complete = InstanceEnvironment.of(Map.of(
                 "AION_AMQP_URL",
                 "amqp://h",
                 "SERVICE_NAME",
@@ -141,7 +141,7 @@ class MicroserviceClientTest {
                 "4",
                 "DEVICE_NAME",
                 "d"));
-        assertThat(all).matches(e -> e.queue().equals("q") && e.exchange().equals("x") && e.scale() == 4);
+        assertThat(complete).matches(e -> e.queue().equals("q") && e.exchange().equals("x") && e.scale() == 4);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> InstanceEnvironment.of(Map.of("AION_AMQP_URL", "amqp://h")))
                 .withMessageContaining("SERVICE_NAME is not set");

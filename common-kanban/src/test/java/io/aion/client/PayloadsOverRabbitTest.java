@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
-/** What becomes of payloads on their way from one microservice to the next: a camera sends, a watch handles. */
+/** Tests the lifetime of payloads between two microservices: {@code camera} sends and {@code watch} handles. */
 @OnRabbitMq
 class PayloadsOverRabbitTest {
 
@@ -54,7 +54,7 @@ class PayloadsOverRabbitTest {
     Path home;
 
     @BeforeEach
-    void topology() throws Exception {
+    void declareTopology() throws Exception {
         connection = host.connect();
         channel = Objects.requireNonNull(connection.createChannel());
         channel.queueDeclare(
@@ -80,7 +80,7 @@ class PayloadsOverRabbitTest {
     }
 
     @Test
-    void aHandledOneIsFreedAndOneThatIsPassedOnIsNot() throws Exception {
+    void handledPayloadIsFreedUnlessItIsForwarded() throws Exception {
         try (MicroserviceClient sending = connect(camera);
                 MicroserviceClient receiving = connect(watch)) {
             receiving.receive(work -> {
@@ -99,10 +99,10 @@ class PayloadsOverRabbitTest {
                                     "file",
                                     Payload.of(BYTES).in(Place.FILE)))
                     .get(60, TimeUnit.SECONDS);
-            Kanban first = KanbanCodec.fromJson(out("out").getBody());
+            Kanban first = KanbanCodec.fromJson(awaitMessage("out").getBody());
             assertThat(first.metadata()).containsEntry("bytes", 3L);
             PayloadReference kept = Payloads.of(first, "renamed");
-            Kanban second = KanbanCodec.fromJson(out("out").getBody());
+            Kanban second = KanbanCodec.fromJson(awaitMessage("out").getBody());
             PayloadReference own = Payloads.of(second, "own");
             assertThat(own.of()).isEqualTo(watch + "_1");
             assertThat(home.resolve("Data").resolve(own.of()).resolve("payload").resolve(own.key()))
@@ -117,7 +117,7 @@ class PayloadsOverRabbitTest {
     }
 
     @Test
-    void withoutAnOutputItIsFreedToo() throws Exception {
+    void payloadIsFreedWhenTheHandlerHasNoOutput() throws Exception {
         try (MicroserviceClient sending = connect(camera);
                 MicroserviceClient receiving = connect(watch)) {
             sending.send(Kanban.empty(), Map.of("image", Payload.of(BYTES))).get(60, TimeUnit.SECONDS);
@@ -130,7 +130,7 @@ class PayloadsOverRabbitTest {
     }
 
     @Test
-    void aFailedAttemptLeavesNoneAndAGivenUpOneKeepsItsOwn() throws Exception {
+    void failedAttemptLeavesNoPayloadAndADeadLetterKeepsItsPayload() throws Exception {
         try (MicroserviceClient sending = connect(camera);
                 MicroserviceClient receiving = connect(watch)) {
             receiving.receive(work -> {
@@ -143,13 +143,13 @@ class PayloadsOverRabbitTest {
                 }
             });
             sending.send(Kanban.empty(), Map.of("image", Payload.of(BYTES))).get(60, TimeUnit.SECONDS);
-            GetResponse dead = out("dead");
+            GetResponse dead = awaitMessage("dead");
             assertThat(String.valueOf(
                             Objects.requireNonNull(dead.getProps().getHeaders()).get("aion-dead-reason")))
                     .isEqualTo("no");
             PayloadReference image = Payloads.of(KanbanCodec.fromJson(dead.getBody()), "image");
-            put(Kanban.empty());
-            Kanban output = KanbanCodec.fromJson(out("out").getBody());
+            publishToWatch(Kanban.empty());
+            Kanban output = KanbanCodec.fromJson(awaitMessage("out").getBody());
             String own =
                     "aion:payload:" + watch + "_1:" + Payloads.of(output, "own").key();
             assertThat(redis.keys("aion:payload:" + watch + "*")).containsExactly(own);
@@ -160,21 +160,21 @@ class PayloadsOverRabbitTest {
     }
 
     @Test
-    void whatIsGoneGivesItsKanbanUpAtOnce() throws Exception {
+    void missingPayloadDeadLettersItsKanbanImmediately() throws Exception {
         try (MicroserviceClient sending = connect(camera);
                 MicroserviceClient receiving = connect(watch)) {
             sending.send(Kanban.empty(), Map.of("image", Payload.of(BYTES))).get(60, TimeUnit.SECONDS);
             redis.keys("aion:payload:" + camera + "*").forEach(redis::del);
             receiving.receive(work -> work.payload("image"));
             assertThat(String.valueOf(
-                            Objects.requireNonNull(out("dead").getProps().getHeaders())
+                            Objects.requireNonNull(awaitMessage("dead").getProps().getHeaders())
                                     .get("aion-dead-reason")))
                     .startsWith(
                             "its payload 'image' is gone: the Redis cache has no key aion:payload:" + camera + "_1:");
         }
     }
 
-    private void put(Kanban kanban) throws Exception {
+    private void publishToWatch(Kanban kanban) throws Exception {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(UUID.randomUUID().toString())
@@ -183,7 +183,7 @@ class PayloadsOverRabbitTest {
         channel.basicPublish("", queue, properties, KanbanCodec.toJson(kanban));
     }
 
-    private GetResponse out(String from) {
+    private GetResponse awaitMessage(String from) {
         return await().atMost(SOON).until(() -> channel.basicGet(from, true), Objects::nonNull);
     }
 

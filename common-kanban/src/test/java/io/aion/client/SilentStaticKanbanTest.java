@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A connection over which nothing comes any more, as after a router has lost it. */
+/** Tests a connection that stays open but delivers no more data, as when a router has dropped it. */
 class SilentStaticKanbanTest {
 
     @Test
@@ -30,14 +30,14 @@ class SilentStaticKanbanTest {
         });
         server.start();
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        List<StaticKanban.Kept> came = new ArrayList<>();
+        List<StaticKanban.Kept> received = new ArrayList<>();
         try (StaticKanban kept = new StaticKanban(address, Duration.ofSeconds(5))) {
             assertThatIOException()
-                    .isThrownBy(() -> kept.follow("limits", came::add))
+                    .isThrownBy(() -> kept.follow("limits", received::add))
                     .withMessage("status-kanban at " + address + " sent no data for 5 s");
         } finally {
             server.stop(0);
         }
-        assertThat(came).containsExactly(new StaticKanban.Kept("1-0", Kanban.empty()));
+        assertThat(received).containsExactly(new StaticKanban.Kept("1-0", Kanban.empty()));
     }
 }

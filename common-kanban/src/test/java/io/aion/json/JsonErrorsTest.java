@@ -45,7 +45,7 @@ class JsonErrorsTest {
     }
 
     @Test
-    void theFaultAndItsPlaceRemain() {
+    void errorKeepsItsCauseAndPosition() {
         assertThat(error("{\n\"a\": NaN}")).startsWith("Non-standard token 'NaN' (line 2, column ");
     }
 

@@ -27,7 +27,7 @@ class KanbanCodecTest {
             "dataPath":"/var/lib/aion/Data/a_2","fileList":["x.csv","ü/y.csv"],\
             "metadata":{"n":1,"d":1.5,"t":"ä\\n","b":true,"z":null,"l":[1,[]],"m":{"k":{}}}}""";
 
-    /** What {@code protoc --encode=kanbanpb.StatusKanban} 34.2 writes for the sample with the metadata {@code n: 1}. */
+    /** The output of {@code protoc --encode=kanbanpb.StatusKanban} 34.2 for the sample with metadata {@code n: 1}. */
     private static final String PROTOBUF = "0a1d323032322d30312d30325431353a30343a30352e3030302b30393a3030"
             + "121d323032322d30312d30325431353a30343a30362e3030302b30393a30301a06656467652d322205616c657274280230"
             + "013a162f7661722f6c69622f61696f6e2f446174612f615f324205782e63737642" + "08c3bc2f792e637376" + "4a100a0e"
@@ -52,7 +52,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void jsonIsTheseBytes() {
+    void jsonEncodingMatchesTheReferenceBytes() {
         assertThat(new String(KanbanCodec.toJson(sample()), StandardCharsets.UTF_8))
                 .isEqualTo(JSON);
         assertThat(KanbanCodec.fromJson(JSON.getBytes(StandardCharsets.UTF_8))).isEqualTo(sample());
@@ -68,7 +68,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void protobufIsTheseBytes() {
+    void protobufEncodingMatchesTheReferenceBytes() {
         Kanban kanban = sample().withMetadata(Map.of("n", 1));
         byte[] bytes = KanbanCodec.toProto(kanban).toByteArray();
         assertThat(HexFormat.of().formatHex(bytes)).isEqualTo(PROTOBUF);
@@ -77,14 +77,14 @@ class KanbanCodecTest {
     }
 
     @Test
-    void bothFormsSayTheSame() {
+    void jsonAndProtobufDecodeToTheSameKanban() {
         assertThat(KanbanCodec.fromProto(KanbanCodec.toProto(sample()))).isEqualTo(sample());
         assertThat(KanbanCodec.fromProto(StatusKanban.getDefaultInstance())).isEqualTo(Kanban.empty());
         assertThat(KanbanCodec.fromJson("{}".getBytes(StandardCharsets.UTF_8))).isEqualTo(Kanban.empty());
     }
 
     @Test
-    void membersThatAreNamedLikeFieldsAreKept() {
+    void unknownTopLevelMembersAreKeptAsMetadata() {
         assertThat(decode("{\"id\":7,\"startAt\":\"06:00\",\"metadata\":{\"a\":1}}")
                         .kanban())
                 .isEqualTo(
@@ -93,7 +93,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void absentAndNullAreEmpty() {
+    void absentAndNullFieldsDecodeAsEmpty() {
         Kanban read = decode("{\"metadata\":null,\"fileList\":null,\"dataPath\":null,\"connectionKey\":\"k\"}")
                 .kanban();
         assertThat(read).isEqualTo(Kanban.empty().withConnectionKey("k"));
@@ -112,7 +112,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void whatSaysJsonAndIsNotIsBadAndNeverQuoted() {
+    void invalidJsonIsRejectedWithoutQuotingTheBody() {
         for (String body :
                 List.of("{\"a\":", "", "{\"a\":secret}", "{} {}", "{\"a\":1e999}", "{'a':1}", "{\"a\":1,}")) {
             assertThatExceptionOfType(BadKanban.class)
@@ -124,7 +124,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void whatSaysProtobufAndIsNotIsBad() {
+    void invalidProtobufIsRejected() {
         byte[] bytes = KanbanCodec.toProto(sample()).toByteArray();
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", Arrays.copyOf(bytes, bytes.length - 3)))
@@ -135,7 +135,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void anotherBodyIsForeignAndPresentedAsMetadata() {
+    void bodyThatIsNotAKanbanIsPresentedAsMetadata() {
         assertThat(decode("{\"camera\":3,\"path\":\"a.jpg\"}"))
                 .isEqualTo(foreign(Map.of("camera", 3, "path", "a.jpg")));
         assertThat(decode("[1,2]")).isEqualTo(foreign(Map.of("body", List.of(1, 2))));
@@ -146,7 +146,7 @@ class KanbanCodecTest {
     }
 
     @Test
-    void aBodyWithoutContentTypeIsTakenForWhatItLooksLike() {
+    void formatIsDetectedWhenTheContentTypeIsMissing() {
         byte[] json = JSON.getBytes(StandardCharsets.UTF_8);
         assertThat(KanbanCodec.decode(null, json)).isEqualTo(new KanbanCodec.DecodedBody(sample(), false));
         assertThat(KanbanCodec.decode(null, "{not json".getBytes(StandardCharsets.UTF_8)))
@@ -176,16 +176,16 @@ class KanbanCodecTest {
         assertThat(KanbanCodec.decode("application/json", KanbanCodec.toJson(fits, limits), limits)
                         .kanban())
                 .isEqualTo(fits);
-        assertOver(Kanban.of(Map.of("a", List.of(1, 2, 3))), limits, "more than 3 values");
-        assertOver(Kanban.of(Map.of("a", "x".repeat(11))), limits, "longer than 10 characters");
-        assertOver(Kanban.of(Map.of("a".repeat(9), 1)), limits, "longer than 8 characters");
-        assertOver(Kanban.empty().withFiles("", List.of("a", "b", "c")), limits, "more than 2 entries");
-        assertOver(Kanban.empty().withFiles("123456789", List.of()), limits, "dataPath is longer than 8");
+        assertOverLimit(Kanban.of(Map.of("a", List.of(1, 2, 3))), limits, "more than 3 values");
+        assertOverLimit(Kanban.of(Map.of("a", "x".repeat(11))), limits, "longer than 10 characters");
+        assertOverLimit(Kanban.of(Map.of("a".repeat(9), 1)), limits, "longer than 8 characters");
+        assertOverLimit(Kanban.empty().withFiles("", List.of("a", "b", "c")), limits, "more than 2 entries");
+        assertOverLimit(Kanban.empty().withFiles("123456789", List.of()), limits, "dataPath is longer than 8");
         KanbanLimits small = new KanbanLimits(30, 10, 2, 3, 10, 8);
-        assertOver(Kanban.of(Map.of("a", "x".repeat(9))).withTimes("12345678", "12345678"), small, "the limit is 30");
+        assertOverLimit(Kanban.of(Map.of("a", "x".repeat(9))).withTimes("12345678", "12345678"), small, "the limit is 30");
     }
 
-    /** Without the look at the bytes beforehand, a mebibyte of these becomes half a million objects. */
+    /** Without a scan of the bytes before parsing, a mebibyte of these values becomes half a million objects. */
     @Test
     void aMebibyteOfEmptyProtobufValuesIsRefusedBeforeItIsBuilt() throws IOException {
         byte[] values = new byte[1_000_000];
@@ -203,9 +203,9 @@ class KanbanCodecTest {
     }
 
     @Test
-    void whatNoJsonCanSayIsRefused() {
-        assertOver(Kanban.of(Map.of("a", Double.NaN)), KanbanLimits.STANDARD, "finite");
-        assertOver(Kanban.of(Map.of("a", new Date(0))), KanbanLimits.STANDARD, "java.util.Date");
+    void valuesThatJsonCannotRepresentAreRejected() {
+        assertOverLimit(Kanban.of(Map.of("a", Double.NaN)), KanbanLimits.STANDARD, "finite");
+        assertOverLimit(Kanban.of(Map.of("a", new Date(0))), KanbanLimits.STANDARD, "java.util.Date");
         StatusKanban infinite = StatusKanban.newBuilder()
                 .setMetadata(Struct.newBuilder()
                         .putFields(
@@ -219,9 +219,9 @@ class KanbanCodecTest {
 
     @Test
     void metadataIsCopiedOnceAndCannotBeChanged() {
-        Map<String, Object> mine = new LinkedHashMap<>(Map.of("a", 1));
-        Kanban kanban = Kanban.of(mine);
-        mine.put("b", 2);
+        Map<String, Object> original = new LinkedHashMap<>(Map.of("a", 1));
+        Kanban kanban = Kanban.of(original);
+        original.put("b", 2);
         assertThat(kanban.metadata()).isEqualTo(Map.of("a", 1L));
         assertThat(kanban.withProcessNumber(3).metadata()).isSameAs(kanban.metadata());
         assertThatExceptionOfType(UnsupportedOperationException.class)
@@ -267,8 +267,8 @@ class KanbanCodecTest {
                 .withMessageContaining(reason);
     }
 
-    /** What the writer refuses the readers refuse too. */
-    private static void assertOver(Kanban kanban, KanbanLimits limits, String reason) {
+    /** Asserts that the encoder rejects the kanban and, for custom limits, that both decoders do too. */
+    private static void assertOverLimit(Kanban kanban, KanbanLimits limits, String reason) {
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.toJson(kanban, limits))
                 .withMessageContaining(reason);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What of a kanban a microservice on gRPC can read. */
+/** Tests the checks for kanban that a gRPC microservice could not read correctly. */
 class KanbanForGrpcTest {
 
     @Test
-    void whatTheParsersOfGrpcTakeIsKnown() throws Exception {
+    void nestingDeeperThanGrpcParsersAcceptIsRejected() throws Exception {
         Kanban deepest = Kanban.of(levels(33));
         KanbanCodec.checkGrpcNesting(deepest);
         Request passedOn =
@@ -57,7 +57,7 @@ class KanbanForGrpcTest {
         return KanbanCodec.fromJson(("{\"metadata\": {\"id\": " + id + "}}").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Metadata of so many objects in one another. */
+    /** Returns metadata with {@code count} nested objects. */
     private static Map<String, Object> levels(int count) {
         Map<String, Object> metadata = Map.of("n", 1);
         for (int level = 1; level < count; level++) {

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A kanban whose files lie elsewhere now. */
+/** Tests rewriting the paths in an encoded kanban after its files have moved. */
 class KanbanPathsTest {
 
     private static final Map<String, Object> PAYLOADS =
             Map.of("aion-payloads", Map.of("image", Map.of("in", "file", "of", "recorder_1")));
 
     @Test
-    void jsonKeepsAllElse() {
+    void rewritingJsonPathsKeepsAllOtherMembers() {
         String json = """
                 {"connectionKey":"a","own":{"n":12345678901234567890,"f":1.50},"dataPath":"/a/b","fileList":["x"],\
                 "metadata":{"aion-payloads":{"image":{"in":"cache","of":"camera_1"}},"list":[1,{"metadata":{}}]}}""";
@@ -44,7 +44,7 @@ class KanbanPathsTest {
     }
 
     @Test
-    void protobufToo() throws Exception {
+    void rewritingProtobufPathsKeepsAllOtherFields() throws Exception {
         Kanban kanban = Kanban.of(Map.of("n", 1, "aion-payloads", Map.of())).withFiles("/a/b", List.of("x", "y"));
         byte[] body = KanbanCodec.toProto(kanban).toByteArray();
         byte[] replaced =

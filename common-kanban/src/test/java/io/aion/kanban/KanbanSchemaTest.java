@@ -18,11 +18,11 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The schema that ships says the same as the code. */
+/** Checks that the published JSON schema and the codec accept the same kanban. */
 class KanbanSchemaTest {
 
     private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(text());
+            .getSchema(schemaText());
 
     /** Values of all types, and those at the limits. */
     private static final List<String> VALUES = List.of(
@@ -57,24 +57,24 @@ class KanbanSchemaTest {
             "metadata");
 
     @Test
-    void acceptsWhatTheCodeAcceptsAndNothingElse() {
-        AtomicInteger right = new AtomicInteger();
-        AtomicInteger wrong = new AtomicInteger();
+    void schemaAcceptsExactlyTheKanbanThatTheCodecAccepts() {
+        AtomicInteger valid = new AtomicInteger();
+        AtomicInteger invalid = new AtomicInteger();
         Seeds.forEach(3_000, random -> {
-            String json = random(random);
+            String json = randomKanbanJson(random);
             boolean accepted = accepted(json);
             assertThat(SCHEMA.validate(json, InputFormat.JSON).isEmpty())
                     .as(() -> json)
                     .isEqualTo(accepted);
-            (accepted ? right : wrong).incrementAndGet();
+            (accepted ? valid : invalid).incrementAndGet();
         });
-        assertThat(right.get() + wrong.get() < 1_000 || (right.get() > 100 && wrong.get() > 100))
-                .as("%d right and %d wrong ones were tried", right.get(), wrong.get())
+        assertThat(valid.get() + invalid.get() < 1_000 || (valid.get() > 100 && invalid.get() > 100))
+                .as("%d right and %d wrong ones were tried", valid.get(), invalid.get())
                 .isTrue();
     }
 
     @Test
-    void acceptsWhatIsWritten() {
+    void schemaAcceptsTheCodecsOutput() {
         Kanban kanban = new Kanban(
                 "2006-01-02T15:04:05.000+09:00",
                 "",
@@ -90,7 +90,7 @@ class KanbanSchemaTest {
     }
 
     @Test
-    void tooManyFilesAreTooManyForBoth() {
+    void schemaAndCodecHaveTheSameFileLimit() {
         for (int count : new int[] {10_000, 10_001}) {
             String json = "{\"fileList\":[" + "\"a\",".repeat(count - 1) + "\"a\"]}";
             assertThat(SCHEMA.validate(json, InputFormat.JSON).isEmpty())
@@ -108,11 +108,14 @@ class KanbanSchemaTest {
         }
     }
 
-    /** An object with at least one field of a kanban: without, it is a foreign one, which the schema does not describe. */
-    private static String random(Random random) {
+    /**
+     * Returns an object with at least one kanban field. An object without any is a foreign message, which the schema
+     * does not describe.
+     */
+    private static String randomKanbanJson(Random random) {
         List<String> members = new ArrayList<>();
         int first = random.nextInt(FIELDS.size());
-        // Not the same name twice: which of the two counts no schema says.
+        // Avoid duplicate names, because a schema cannot specify which value counts.
         for (int field : random.nextBoolean() ? new int[] {first} : new int[] {first, (first + 1) % FIELDS.size()}) {
             members.add("\"" + FIELDS.get(field) + "\":" + VALUES.get(random.nextInt(VALUES.size())));
         }
@@ -122,7 +125,7 @@ class KanbanSchemaTest {
         return "{" + String.join(",", members) + "}";
     }
 
-    private static String text() {
+    private static String schemaText() {
         try (InputStream in = KanbanSchemaTest.class.getResourceAsStream("kanban.schema.json")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TraceContextTest {
 
-    private static final String GIVEN = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+    private static final String TRACEPARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
     private static Trail child(Trail parent, String service, String traceparent) {
         return new Trail(
@@ -29,7 +29,7 @@ class TraceContextTest {
     }
 
     @Test
-    void theSpansOfAFlowConnectWithoutAnythingThatTravels() {
+    void spansOfAFlowAreLinkedWithoutATraceHeader() {
         Trail a = first("");
         Trail b = child(a, "b", "");
         Trail c = child(b, "c", "");
@@ -49,23 +49,23 @@ class TraceContextTest {
     }
 
     @Test
-    void aTraceThatWasBegunElsewhereIsGoneOnWith() {
-        Trail a = first(GIVEN);
+    void externalTraceIsContinued() {
+        Trail a = first(TRACEPARENT);
         TraceContext ofA = TraceContext.of(a);
         assertThat(ofA.traceId()).isEqualTo("4bf92f3577b34da6a3ce929d0e0e4736");
         assertThat(ofA.parents()).containsExactly("00f067aa0ba902b7");
-        // The header travels unchanged; the parent is all the same the kanban before.
-        TraceContext ofB = TraceContext.of(child(a, "b", GIVEN));
+        // The header is forwarded unchanged, but the parent is still the previous kanban.
+        TraceContext ofB = TraceContext.of(child(a, "b", TRACEPARENT));
         assertThat(ofB.traceId()).isEqualTo(ofA.traceId());
         assertThat(ofB.parents()).containsExactly(ofA.spanId());
         assertThat(ofB.traceparent()).isEqualTo("00-4bf92f3577b34da6a3ce929d0e0e4736-" + ofB.spanId() + "-01");
-        assertThat(TraceContext.of(first(GIVEN.replace("-01", "-00"))).sampled())
+        assertThat(TraceContext.of(first(TRACEPARENT.replace("-01", "-00"))).sampled())
                 .isFalse();
     }
 
     @Test
-    void whatIsNoTraceparentAndNoUuidIsTakenAllTheSame() {
-        for (String bad : List.of("", "x", GIVEN + "-more", GIVEN.replace("4", "G"), "00-" + "0".repeat(32))) {
+    void invalidTraceparentAndNonUuidIdsStillYieldValidSpans() {
+        for (String bad : List.of("", "x", TRACEPARENT + "-more", TRACEPARENT.replace("4", "G"), "00-" + "0".repeat(32))) {
             Trail odd = new Trail("id of mine", "flow of mine", List.of(), "a", 1, 1, 0, 0, bad);
             TraceContext context = TraceContext.of(odd);
             assertThat(context.traceId()).matches("[0-9a-f]{32}");

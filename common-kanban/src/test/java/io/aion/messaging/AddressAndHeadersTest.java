@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** RabbitMQ's address, and the headers of a message. */
+/** Tests the parsing of RabbitMQ's address and of message headers. */
 class AddressAndHeadersTest {
 
     @Test
@@ -35,7 +35,7 @@ class AddressAndHeadersTest {
     }
 
     @Test
-    void aListOfAddressesIsRefusedAsSuch() {
+    void addressWithSeveralHostsIsRejected() {
         for (String list : new String[] {
             "amqp://me:secret@one:5672,two:5672/v", "amqp://me:secret@one/v,amqp://me:secret@two/v", "amqp://one,two"
         }) {
@@ -66,7 +66,7 @@ class AddressAndHeadersTest {
     }
 
     @Test
-    void aTrailSurvivesTheProperties() {
+    void trailSurvivesARoundTripThroughMessageProperties() {
         Trail trail = new Trail("i", "f", List.of("a", "b"), "s", 3, 1, 2, 3, "00-a-b-01");
         AMQP.BasicProperties properties = TrailHeaders.toProperties(trail, "application/json");
         assertThat(TrailHeaders.read(properties, Clock.systemUTC())).isEqualTo(trail);
@@ -76,9 +76,9 @@ class AddressAndHeadersTest {
                 .isEqualTo(first);
     }
 
-    /** Foreign senders write what they like: nothing of it may break a receiver. */
+    /** Third-party senders can write any headers, and none may break a receiver. */
     @Test
-    void oddPropertiesCountAsAbsent() {
+    void malformedPropertiesCountAsAbsent() {
         Map<String, Object> odd = new HashMap<>();
         odd.put(TrailHeaders.SENT, "soon");
         odd.put(TrailHeaders.INSTANCE_NUMBER, List.of(1));
@@ -98,7 +98,7 @@ class AddressAndHeadersTest {
     }
 
     @Test
-    void whatIsDeadSaysWhyAndCanBeMadeAliveAgain() {
+    void deadLetterHeadersRecordTheFailureAndCanBeRemoved() {
         Instant at = Instant.parse("2026-01-02T03:04:05.678901Z");
         DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, at);
         Map<String, Object> headers = DeadHeaders.addTo(Map.of("aion-sent", 5L), dead);
@@ -123,7 +123,7 @@ class AddressAndHeadersTest {
     }
 
     @Test
-    void ofHeadersThatLeaveNoRoomForTheReasonTheSmallOnesStay() {
+    void largeHeadersAreDroppedToMakeRoomForTheReason() {
         DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, Instant.EPOCH);
         Map<String, Object> headers = DeadHeaders.addTo(Map.of("mine", "stays", "large", "x".repeat(130_000)), dead);
         assertThat(headers).containsEntry("mine", "stays").doesNotContainKey("large");

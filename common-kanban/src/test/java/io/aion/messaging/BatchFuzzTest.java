@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** Batches with the kanban in them, receipts and progress reports. */
+/** Fuzzes the parsers of batches, the kanban in them, receipts and progress reports. */
 class BatchFuzzTest extends FuzzTarget {
 
     @Override

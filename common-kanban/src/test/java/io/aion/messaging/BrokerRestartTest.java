@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A RabbitMQ of its own, killed and started again, and short of memory. */
+/** Uses a dedicated RabbitMQ, which the test kills, restarts and puts under a memory alarm. */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
 class BrokerRestartTest {
 
-    private static final int ALL = 2_000;
+    private static final int KANBAN_COUNT = 2_000;
     private static final String QUEUE = Names.beforeQueue("s", 1);
 
     @Test
-    void senderAndReaderGoOnAfterItsDeathAndWaitWhileItIsShortOfMemory() throws Exception {
+    void senderAndReaderResumeAfterACrashAndWaitDuringAMemoryAlarm() throws Exception {
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost()) {
             try (Connection connection = host.connect();
@@ -41,44 +41,44 @@ class BrokerRestartTest {
                 channel.queueDeclare(
                         QUEUE, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
             }
-            // RabbitMQ keeps the names of its quorum queues in a file that it writes some seconds late. One that is
-            // killed before that finds the queue unknown and begins it anew, empty ("Starting member as a new one").
+            // RabbitMQ writes the names of its quorum queues to a file with a delay of some seconds. If it is killed
+            // before then, it recreates the queue empty ("Starting member as a new one").
             soon().pollDelay(Duration.ofSeconds(5)).until(() -> true);
             BrokerAddress address = new BrokerAddress(host.amqp());
-            List<Long> got = BrokerScene.shared();
+            List<Long> received = BrokerScene.shared();
             try (BrokerConnection link = BrokerConnection.open(address, "test");
                     KanbanSender sender = KanbanSender.open(link, SenderSettings.DEFAULT, CLOCK);
                     KanbanReader reader = KanbanReader.open(
-                            address, QUEUE, ReaderSettings.DEFAULT, delivery -> take(got, delivery), CLOCK)) {
-                Thread sending = Thread.startVirtualThread(() -> sendAll(sender, 0, ALL));
-                soon().until(() -> got.size() > ALL / 4);
+                            address, QUEUE, ReaderSettings.DEFAULT, delivery -> take(received, delivery), CLOCK)) {
+                Thread sending = Thread.startVirtualThread(() -> sendAll(sender, 0, KANBAN_COUNT));
+                soon().until(() -> received.size() > KANBAN_COUNT / 4);
                 broker.kill();
                 broker.restart();
                 sending.join();
-                soon().until(() -> got.size() >= ALL);
-                assertThat(got).as("each once, in order").isEqualTo(BrokerScene.upTo(ALL));
+                soon().until(() -> received.size() >= KANBAN_COUNT);
+                assertThat(received).as("each once, in order").isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
                 assertThat(sender.stats().reordered()).isZero();
 
-                try (TestBroker.Changed _ = broker.changed(memory("0.000001"), memory("{absolute, \"400MB\"}"))) {
-                    Thread waiting = Thread.startVirtualThread(() -> sendAll(sender, ALL, ALL + 100));
+                try (TestBroker.Changed _ = broker.changed(setMemoryLimit("0.000001"), setMemoryLimit("{absolute, \"400MB\"}"))) {
+                    Thread waiting = Thread.startVirtualThread(() -> sendAll(sender, KANBAN_COUNT, KANBAN_COUNT + 100));
                     assertThat(waiting.join(Duration.ofSeconds(2)))
                             .as("it waits")
                             .isFalse();
                     assertThat(link.failureReason()).contains("blocks all publishers", "low on memory");
                 }
-                soon().until(() -> got.size() == ALL + 100);
-                assertThat(got).isEqualTo(BrokerScene.upTo(ALL + 100));
+                soon().until(() -> received.size() == KANBAN_COUNT + 100);
+                assertThat(received).isEqualTo(BrokerScene.upTo(KANBAN_COUNT + 100));
                 assertThat(link.failureReason()).isEmpty();
             }
         }
     }
 
-    private static String memory(String limit) {
+    private static String setMemoryLimit(String limit) {
         return "ok = vm_memory_monitor:set_vm_memory_high_watermark(" + limit + ")";
     }
 
-    private static void take(List<Long> got, Delivery delivery) {
-        got.add(BrokerScene.number(delivery.kanban()));
+    private static void take(List<Long> received, Delivery delivery) {
+        received.add(BrokerScene.number(delivery.kanban()));
         delivery.acknowledge();
     }
 

@@ -31,15 +31,15 @@ import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** A virtual host with what a test needs of AION's topology, and a plain client to look at it from outside. */
+/** Provides a virtual host with the parts of AION's topology that tests need, and a plain AMQP client to inspect it. */
 public final class BrokerScene implements AutoCloseable {
 
     public static final Clock CLOCK = Clock.systemUTC();
 
-    /** For longer than the slowest machine takes: a test that waits in vain fails in any case. */
+    /** A timeout that suffices on the slowest machine. Only a failing test waits this long. */
     public static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Lock of the tests that need a RabbitMQ of their own: in turn, one serves all of them. */
+    /** The lock for tests that need a dedicated RabbitMQ. They run in turn, so that one server is enough. */
     public static final String OWN_BROKER = "a RabbitMQ of its own";
 
     public final TestVirtualHost host;
@@ -61,7 +61,7 @@ public final class BrokerScene implements AutoCloseable {
         channel.queueBind(Names.DEAD, Names.DEAD, "");
     }
 
-    /** The queue of an instance, as the service broker makes it. */
+    /** Declares the input queue of an instance, as the service broker does, and returns its name. */
     public String before(String service, int number) throws IOException {
         String queue = Names.beforeQueue(service, number);
         channel.queueDeclare(
@@ -69,13 +69,13 @@ public final class BrokerScene implements AutoCloseable {
         return queue;
     }
 
-    /** The exchange of a service, with one queue behind it that keeps all it finishes. */
+    /** Declares the output exchange of a service, and returns a queue that collects all its outputs. */
     public String after(String service) throws IOException {
         channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
         return behind(service, "all");
     }
 
-    /** One more queue behind it. */
+    /** Binds another queue to the output exchange of a service, and returns its name. */
     public String behind(String service, String name) throws IOException {
         String queue = "finished." + service + "." + name;
         channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
@@ -83,7 +83,7 @@ public final class BrokerScene implements AutoCloseable {
         return queue;
     }
 
-    /** Puts numbered kanban into a queue by a sender that is confirmed; their ids are {@code k0}, {@code k1}, .... */
+    /** Publishes numbered kanban with confirms. Their ids are {@code k0}, {@code k1} and so on. */
     public void fill(String queue, int from, int to) throws InterruptedException {
         try (KanbanSender sender = KanbanSender.open(address, SenderSettings.DEFAULT, CLOCK)) {
             for (int i = from; i < to; i++) {
@@ -100,7 +100,7 @@ public final class BrokerScene implements AutoCloseable {
         return (Long) Objects.requireNonNull(kanban.metadata().get("i"));
     }
 
-    /** A message as anybody could send it. */
+    /** Publishes a raw message, as a third-party sender would. */
     public void publish(String queue, String contentType, String id, byte[] body) throws IOException {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType(contentType)
@@ -114,7 +114,7 @@ public final class BrokerScene implements AutoCloseable {
         publish(queue, contentType, id, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Takes everything out of a queue. */
+    /** Removes and returns all messages of a queue. */
     public List<GetResponse> drain(String queue) throws IOException {
         List<GetResponse> all = new ArrayList<>();
         for (GetResponse next = channel.basicGet(queue, true); next != null; next = channel.basicGet(queue, true)) {
@@ -123,13 +123,13 @@ public final class BrokerScene implements AutoCloseable {
         return all;
     }
 
-    /** Waits until a queue has so many and takes them. */
+    /** Waits until a queue has at least {@code expected} messages, then drains it. */
     public List<GetResponse> drain(String queue, int expected) throws IOException {
         soon().until(() -> host.countMessages(queue) >= expected);
         return drain(queue);
     }
 
-    /** A reader of it, which goes on until it is closed. */
+    /** Opens a reader that consumes the queue until it is closed. */
     public KanbanReader reader(String queue, ReaderSettings settings, Consumer<Delivery> consumer) {
         return KanbanReader.open(address, queue, settings, consumer, CLOCK);
     }
@@ -173,7 +173,7 @@ public final class BrokerScene implements AutoCloseable {
         host.close();
     }
 
-    /** The plain client again, after all connections were closed. */
+    /** Reconnects the plain client after all connections were closed. */
     public void reconnect() throws IOException {
         connection = host.connect();
         channel = connection.createChannel();

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a server that takes TLS and the first bytes of AMQP: who is believed is decided before anything else is said. */
+/**
+ * Tests which certificates the client trusts. A stub server accepts TLS and reads the first bytes of AMQP, which the
+ * client sends only after it has verified the certificate.
+ */
 @SuppressWarnings("NullAway.Init") // set before all tests
 class BrokerTlsTest {
 
@@ -39,7 +42,7 @@ class BrokerTlsTest {
     private static Path good;
     private static Path other;
 
-    /** Once for all tests: each key takes a program more than a second. */
+    /** Creates the certificates once, because keytool takes more than a second for each key. */
     @BeforeAll
     static void certificates() throws Exception {
         good = certificate("good", "dns:localhost");
@@ -47,39 +50,39 @@ class BrokerTlsTest {
     }
 
     @Test
-    void whoeverHasACertificateOfTheFileIsBelieved() throws Exception {
-        assertThat(said("good", good)).isEqualTo(GREETING);
+    void clientTrustsACertificateFromTheCaFile() throws Exception {
+        assertThat(handshake("good", good)).isEqualTo(GREETING);
     }
 
     @Test
-    void severalAuthoritiesInOneFileSoThatOneMayFollowTheOther() throws Exception {
+    void caFileMayHoldSeveralAuthoritiesForRotation() throws Exception {
         Path both = Files.writeString(folder.resolve("both.crt"), Files.readString(other) + Files.readString(good));
 
-        assertThat(said("good", both)).isEqualTo(GREETING);
-        assertThat(said("other", both)).isEqualTo(GREETING);
+        assertThat(handshake("good", both)).isEqualTo(GREETING);
+        assertThat(handshake("other", both)).isEqualTo(GREETING);
     }
 
     @Test
-    void anotherAuthorityIsNotBelieved() throws Exception {
-        assertThatThrownBy(() -> said("good", other)).isInstanceOf(SSLHandshakeException.class);
+    void clientRejectsAnotherAuthority() throws Exception {
+        assertThatThrownBy(() -> handshake("good", other)).isInstanceOf(SSLHandshakeException.class);
     }
 
     @Test
-    void aCertificateForAnotherNameIsNotBelieved() throws Exception {
+    void clientRejectsACertificateForAnotherHost() throws Exception {
         Path authority = certificate("elsewhere", "dns:elsewhere");
 
-        assertThatThrownBy(() -> said("elsewhere", authority))
+        assertThatThrownBy(() -> handshake("elsewhere", authority))
                 .isInstanceOf(SSLHandshakeException.class)
                 .hasMessageContaining("localhost");
     }
 
     @Test
-    void withoutAFileOnlyTheAuthoritiesOfTheJvm() throws Exception {
-        assertThatThrownBy(() -> said("good", null)).isInstanceOf(SSLHandshakeException.class);
+    void clientTrustsOnlyTheJvmAuthoritiesWithoutACaFile() throws Exception {
+        assertThatThrownBy(() -> handshake("good", null)).isInstanceOf(SSLHandshakeException.class);
     }
 
     @Test
-    void aFileThatIsNotThereOrHoldsNothingIsNamed() throws Exception {
+    void errorNamesAMissingOrEmptyCaFile() throws Exception {
         Path empty = Files.writeString(folder.resolve("empty.crt"), "");
 
         assertThatThrownBy(() -> BrokerTls.createSslContext(URI.create("amqps://h/v?cacertfile=/none/ca.crt")))
@@ -91,25 +94,25 @@ class BrokerTlsTest {
     }
 
     @Test
-    void authoritiesWithoutTlsAreAMistake() {
+    void caFileWithoutTlsIsRejected() {
         assertThatThrownBy(() -> new BrokerAddress("amqp://u:hidden@h/v?cacertfile=/ca.crt"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("amqps://")
                 .hasMessageNotContaining("hidden");
     }
 
-    /** What the server hears first of a client of this address. */
-    private String said(String server, @Nullable Path authority) throws Exception {
+    /** Connects to a stub server with the named key, and returns the first bytes that the server receives. */
+    private String handshake(String server, @Nullable Path authority) throws Exception {
         KeyStore keys = KeyStore.getInstance(folder.resolve(server + ".p12").toFile(), PASSWORD);
         KeyManagerFactory manager = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         manager.init(keys, PASSWORD);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(manager.getKeyManagers(), null, null);
-        // Closed in the other order: who still waits for a client is waited for no longer.
-        try (ExecutorService one = Executors.newVirtualThreadPerTaskExecutor();
+        // The socket closes first, which ends a pending accept, so closing the executor does not block.
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
                 SSLServerSocket listening =
                         (SSLServerSocket) context.getServerSocketFactory().createServerSocket(0)) {
-            CompletableFuture<String> heard = CompletableFuture.supplyAsync(() -> first(listening), one);
+            CompletableFuture<String> greeting = CompletableFuture.supplyAsync(() -> readGreeting(listening), executor);
             String uri = "amqps://u:p@localhost:" + listening.getLocalPort() + "/v"
                     + (authority == null ? "" : "?cacertfile=" + authority);
             try {
@@ -119,11 +122,11 @@ class BrokerTlsTest {
             } catch (IOException | TimeoutException e) {
                 // The server hangs up after the first bytes.
             }
-            return heard.get(20, TimeUnit.SECONDS);
+            return greeting.get(20, TimeUnit.SECONDS);
         }
     }
 
-    private static String first(SSLServerSocket listening) {
+    private static String readGreeting(SSLServerSocket listening) {
         try (SSLSocket client = (SSLSocket) listening.accept()) {
             return new String(client.getInputStream().readNBytes(GREETING.length()), StandardCharsets.US_ASCII);
         } catch (IOException e) {
@@ -131,7 +134,7 @@ class BrokerTlsTest {
         }
     }
 
-    /** Makes a key and a certificate that it has signed itself; returns the certificate's file. */
+    /** Creates a key and a self-signed certificate, and returns the certificate's file. */
     private static Path certificate(String name, String alternative) throws Exception {
         Path store = folder.resolve(name + ".p12");
         Path log = folder.resolve("keytool.log");

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 
-/** Tests of a class on one scene: each uses queues and exchanges of its own. */
+/** Shares one {@link BrokerScene} among the tests of a class. Each test uses its own queues and exchanges. */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SharedScene {

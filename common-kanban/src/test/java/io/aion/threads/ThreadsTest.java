@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ThreadsTest {
 
     @Test
-    void aJoinEndsAtItsLimitOrAnInterruptOrWithTheThread() {
+    void joinReturnsOnTimeoutInterruptOrThreadExit() {
         CountDownLatch end = new CountDownLatch(1);
         Thread thread = Threads.daemonFactory("test-").newThread(() -> Threads.runUntilInterrupted(end::await));
         assertThat(Threads.join(thread, Duration.ofMinutes(1)))

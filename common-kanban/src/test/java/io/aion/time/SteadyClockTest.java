@@ -19,9 +19,9 @@ class SteadyClockTest {
     private final SteadyClock clock = new SteadyClock(wall, nanos::get);
 
     @Test
-    void aWallClockThatIsSetMovesDatesAndNoMoment() {
+    void settingTheWallClockChangesConvertedDatesButNotMonotonicTime() {
         Instant began = clock.now();
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
         wall.now = wall.now.minus(Duration.ofHours(1));
         assertThat(clock.now()).isEqualTo(began.plusSeconds(10));
         assertThat(clock.wallTimeConverter().apply(began)).isEqualTo(wall.now.minusSeconds(10));
@@ -31,14 +31,14 @@ class SteadyClockTest {
     }
 
     @Test
-    void aDateIsAsLongAgoAsTheWallClockSaysAndNeverToCome() {
-        pass(Duration.ofSeconds(10));
+    void toMonotonicKeepsTheAgeOfADateAndClampsFutureDates() {
+        advance(Duration.ofSeconds(10));
         assertThat(clock.toMonotonic(wall.now.minusSeconds(3)))
                 .isEqualTo(clock.now().minusSeconds(3));
         assertThat(clock.toMonotonic(wall.now.plusSeconds(3))).isEqualTo(clock.now());
     }
 
-    private void pass(Duration time) {
+    private void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
         wall.now = wall.now.plus(time);
     }

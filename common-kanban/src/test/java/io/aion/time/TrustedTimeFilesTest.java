@@ -20,7 +20,7 @@ class TrustedTimeFilesTest {
     private static final Instant NOW = Instant.parse("2026-06-01T08:00:00Z");
 
     @Test
-    void agesCountAsInTheClientsOfAllLanguages(@TempDir Path home) throws Exception {
+    void trustedTimeMatchesTheConformanceCasesOfAllClients(@TempDir Path home) throws Exception {
         Map<String, List<Map<String, Object>>> table =
                 new Yaml().load(Files.readString(Path.of("../clients/conformance/ages.json")));
         assertThat(table).containsKey("cases");
@@ -28,28 +28,28 @@ class TrustedTimeFilesTest {
             String name = (String) row.get("case");
             Path data = home.resolve(name);
             Path folder = Files.createDirectories(data.resolve("camera_1/payload"));
-            Path looked = folder.resolve(".looked");
-            date(TrustedTimeFiles.sweeperFile(data), row.get("aion"));
-            date(looked, row.get("looked"));
+            Path marker = folder.resolve(".looked");
+            touchHoursAgo(TrustedTimeFiles.sweeperFile(data), row.get("aion"));
+            touchHoursAgo(marker, row.get("looked"));
             Object date = row.get("date");
             assertThat(TrustedTimeFiles.trustedTime(data, folder, NOW))
                     .as(name)
-                    .isEqualTo(date == null ? Instant.EPOCH : ago(date));
-            assertThat(Files.getLastModifiedTime(looked).toInstant().equals(NOW))
+                    .isEqualTo(date == null ? Instant.EPOCH : hoursAgo(date));
+            assertThat(Files.getLastModifiedTime(marker).toInstant().equals(NOW))
                     .as(name)
                     .isEqualTo(row.get("notes"));
         }
     }
 
-    private static Instant ago(Object hours) {
+    private static Instant hoursAgo(Object hours) {
         return NOW.minusSeconds(
                 (long) (((Number) hours).doubleValue() * Duration.ofHours(1).toSeconds()));
     }
 
-    private static void date(Path file, @Nullable Object hours) throws IOException {
+    private static void touchHoursAgo(Path file, @Nullable Object hours) throws IOException {
         if (hours != null) {
             Files.createDirectories(file.getParent());
-            Files.setLastModifiedTime(Files.createFile(file), FileTime.from(ago(hours)));
+            Files.setLastModifiedTime(Files.createFile(file), FileTime.from(hoursAgo(hours)));
         }
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FormerNamesTest {
 
     @Test
-    void namesAndRoutingKeys() {
+    void deprecatedNamesAndRoutingKeysStillWork() {
         assertThat(Names.after("camera")).isEqualTo("after.camera");
         assertThat(Names.instance("camera", 2)).isEqualTo("camera-002");
         assertThat(Names.LOG).isEqualTo("kanban.log");
@@ -27,7 +27,7 @@ class FormerNamesTest {
     }
 
     @Test
-    void idsAndBodies() {
+    void deprecatedIdAndCodecMethodsStillWork() {
         String id = KanbanId.first(Clock.fixed(Instant.ofEpochMilli(1_800_000_000_000L), ZoneOffset.UTC));
         assertThat(KanbanId.time(id)).hasValue(1_800_000_000_000L);
         Kanban kanban = Kanban.of(Map.of("heat", 80L));

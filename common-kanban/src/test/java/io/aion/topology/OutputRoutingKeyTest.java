@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class OutputRoutingKeyTest {
 
     @Test
-    void aKeySaysWhatItWasMadeOf() {
+    void routingKeyParsesBackIntoItsParts() {
         for (String key : List.of("default", "x.*#%y", "device", "a.device", "1", "kanban", "größe")) {
             assertThat(OutputRoutingKey.parse(Names.afterKey(key, 12))).contains(new OutputRoutingKey(key, 12, ""));
             for (String device : List.of("edge-2", "ot.her", "7", "device", "1.device.1", "100%25")) {
@@ -25,7 +25,7 @@ class OutputRoutingKeyTest {
     }
 
     @Test
-    void whatNobodyMadeIsReadAsFarAsItGoes() {
+    void malformedKeyIsParsedAsFarAsPossible() {
         assertThat(OutputRoutingKey.parse("")).isEmpty();
         assertThat(OutputRoutingKey.parse("default")).isEmpty();
         assertThat(OutputRoutingKey.parse("a.b.1")).contains(new OutputRoutingKey("a.b", 1, ""));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class TracedRouteTest {
 
     @Test
-    void aNameOfABridgeIsTheKeyThatSaysEverything() {
+    void logRoutingKeyEncodesTheWholeRoute() {
         for (String target : List.of("q", "my.queue", "a*b#c%d", "100%25", "größe")) {
             for (String host : List.of("", "/", "vision", "a.b")) {
                 TracedRoute traced = new TracedRoute("s.1", 12, target, host);
@@ -22,7 +22,7 @@ class TracedRouteTest {
     }
 
     @Test
-    void whatIsNoSuchKeyIsNone() {
+    void otherKeysDoNotParseAsTracedRoutes() {
         for (String key : List.of(
                 "",
                 "to",

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BackoffTest {
 
     @Test
-    void growAndStayBounded() {
+    void pausesGrowUpToTheLimitUntilReset() {
         Backoff pauses = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10), 2);
         assertThat(pauses.next()).hasMillis(100);
         assertThat(pauses.next()).hasMillis(200);

@@ -27,9 +27,9 @@ class ChannelRecoveryTest {
     private static final int ROUNDS = 100;
     private static final int CLOSERS = 4;
 
-    /** The client gives the number of a channel free at the second abort, while RabbitMQ still closes it for the first. */
+    /** The client library frees the channel number at the second abort, while RabbitMQ still handles the first. */
     @Test
-    void aChannelThatTwoCloseAtOnceDoesNotTakeItsConnectionAlong() throws Exception {
+    void concurrentAbortsOfAChannelKeepTheConnectionOpen() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
                 ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -40,7 +40,7 @@ class ChannelRecoveryTest {
                         .<Future<?>>mapToObj(closer -> pool.submit(() -> {
                             together.await();
                             BrokerConnection.abortChannel(channel);
-                            // The number may be another's from now on.
+                            // The new channel may reuse the number of the aborted one.
                             BrokerConnection.abortChannel(connection.createChannel());
                             return true;
                         }))
@@ -53,9 +53,9 @@ class ChannelRecoveryTest {
         }
     }
 
-    /** Its thread is the only one that ever opens a channel. */
+    /** The recovery thread must survive an {@code Error}, because no other thread opens channels. */
     @Test
-    void afterAnErrorThereIsANewChannel() throws Exception {
+    void recoveryOpensANewChannelAfterAnError() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 BrokerConnection connection = BrokerConnection.open(new BrokerAddress(host.amqp()), "test")) {
             List<Channel> channels = new CopyOnWriteArrayList<>();

@@ -17,7 +17,7 @@ class ManagementAddressTest {
     }
 
     @Test
-    void withoutAPortItIsTheOneOfRabbitMq() {
+    void portDefaultsToRabbitMqsManagementPort() {
         assertThat(api("http://me:pw@host")).isEqualTo("http://host:15672/api");
         assertThat(api("https://me:pw@host?cacertfile=/ca.crt")).isEqualTo("https://host:15671/api");
         assertThat(api("http://[::1]:80")).isEqualTo("http://[::1]:80/api");

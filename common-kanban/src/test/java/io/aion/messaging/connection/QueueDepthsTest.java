@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** On a real RabbitMQ. */
+/** Reads queue depths from a dedicated RabbitMQ. */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
@@ -28,16 +28,16 @@ class QueueDepthsTest {
     private static final String QUEUE = "before.watch.001";
 
     @Test
-    void nothingIsBelievedOnlyFromAQueueThatAnswersAndOverAConnectionThatIsNotNew() throws Exception {
-        AtomicLong later = new AtomicLong();
-        QueueDepths depths = new QueueDepths(() -> System.nanoTime() + later.get());
+    void zeroDepthIsTrustedOnlyFromAResponsiveQueueOnAnEstablishedConnection() throws Exception {
+        AtomicLong clockOffset = new AtomicLong();
+        QueueDepths depths = new QueueDepths(() -> System.nanoTime() + clockOffset.get());
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost();
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
             assertThat(depths.read(channel, QUEUE)).isEmpty();
-            later.set(Duration.ofSeconds(2).toNanos());
+            clockOffset.set(Duration.ofSeconds(2).toNanos());
             BrokerScene.soon().until(() -> depths.read(channel, QUEUE).equals(Optional.of(new Depth(0, 0))));
             assertThat(QueueDepths.readWhileConsuming(channel, QUEUE))
                     .as("without a consumer")

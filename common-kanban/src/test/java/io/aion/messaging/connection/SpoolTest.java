@@ -18,7 +18,7 @@ class SpoolTest {
     private static final int MIB = 1 << 20;
 
     @Test
-    void bodiesBeyondTheLimitWaitInFilesThatEndWithThem(@TempDir Path folder) throws IOException {
+    void bodiesBeyondTheLimitAreSpooledToFilesUntilReleased(@TempDir Path folder) throws IOException {
         Spool spool = new Spool(2 * MIB, folder);
         List<Spool.SpooledBody> kept =
                 IntStream.range(0, 12).mapToObj(i -> spool.store(body(i))).toList();
@@ -62,7 +62,7 @@ class SpoolTest {
     }
 
     @Test
-    void withoutAFolderTheyStayOnTheHeap(@TempDir Path folder) {
+    void bodiesStayOnTheHeapIfTheFolderIsMissing(@TempDir Path folder) {
         Spool spool = new Spool(1, folder.resolve("missing"));
         spool.store(body(0));
         byte[] second = body(1);

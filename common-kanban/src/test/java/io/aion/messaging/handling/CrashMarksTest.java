@@ -16,7 +16,7 @@ class CrashMarksTest {
     private Path folder;
 
     @Test
-    void countsEachKanbanUntilItsEnd() {
+    void crashesAreCountedPerKanbanUntilTheMarkIsRemoved() {
         CrashMarks marks = new CrashMarks(folder.resolve("marks"));
         assertThat(List.of(
                         marks.markAndCountCrashes("a"), marks.markAndCountCrashes("a"), marks.markAndCountCrashes("b")))
@@ -26,7 +26,7 @@ class CrashMarksTest {
     }
 
     @Test
-    void aBrokenMarkCountsAnew() throws IOException {
+    void corruptMarkRestartsTheCount() throws IOException {
         CrashMarks marks = new CrashMarks(folder);
         marks.markAndCountCrashes("a");
         Path mark;

@@ -31,26 +31,29 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A queue at its limit slows the sender; nothing is lost. Two queues behind the exchange, one of them full. */
+/**
+ * Tests that a full queue slows the sender and loses nothing. Two queues are bound to the exchange, and one of them has
+ * a size limit.
+ */
 @OnRabbitMq
 class FullQueueTest {
 
-    private static final int ALL = 400;
+    private static final int KANBAN_COUNT = 400;
     private static final int LIMIT = 20_000;
     private static final String TEXT = "x".repeat(500);
 
     private BrokerScene scene;
-    private String open;
-    private String full;
+    private String unlimitedQueue;
+    private String fullQueue;
 
     @BeforeEach
     void limitOneQueue() throws Exception {
         scene = new BrokerScene();
-        // Before the queue is made: an existing one takes a policy over some time later.
+        // Set the policy first, because an existing queue applies a new policy with a delay.
         scene.host.policy(
                 "limit", "^finished\\.s\\.full$", Map.of("max-length-bytes", LIMIT, "overflow", "reject-publish"));
-        open = scene.after("s");
-        full = scene.behind("s", "full");
+        unlimitedQueue = scene.after("s");
+        fullQueue = scene.behind("s", "full");
     }
 
     @AfterEach
@@ -61,7 +64,7 @@ class FullQueueTest {
     @Test
     void nothingIsLostWhileAQueueIsFull() throws Exception {
         SenderStats stats = sendWhileFull(SenderSettings.DEFAULT);
-        assertThat(stats).matches(s -> s.confirmed() == ALL && s.outstanding() == 0 && s.nacked() > 0);
+        assertThat(stats).matches(s -> s.confirmed() == KANBAN_COUNT && s.outstanding() == 0 && s.nacked() > 0);
     }
 
     @Test
@@ -71,9 +74,9 @@ class FullQueueTest {
         assertThat(stats.nacked()).isPositive();
     }
 
-    /** What was given up waits for room in {@code dead}; the others are handled, and their outputs go out. */
+    /** Rejected kanban wait for space in {@code dead}. The others are handled, and their outputs are sent. */
     @Test
-    void aFullDeadHoldsUpOnlyWhatWasGivenUp() throws Exception {
+    void fullDeadLetterQueueBlocksOnlyTheRejectedKanban() throws Exception {
         fillDead();
         String queue = scene.before("b", 1);
         String finished = scene.after("b");
@@ -95,7 +98,7 @@ class FullQueueTest {
                         CLOCK,
                         Duration.ZERO)) {
             soon().until(() -> receiver.stats().handled() == 98);
-            // On a new connection it comes again, alone at first.
+            // A rejected kanban is redelivered on the new connection, at first on its own.
             scene.host.closeConnections();
             scene.reconnect();
             scene.fill(queue, 100, 110);
@@ -114,15 +117,15 @@ class FullQueueTest {
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
-    /** The full {@code dead} stands for the moment in which the reader has not yet seen the confirm of the parking. */
+    /** The full {@code dead} queue prolongs the time in which the reader has not yet seen the dead letter's confirm. */
     @Test
-    void oneResentBeforeItsParkingIsConfirmedIsHandled() throws Exception {
+    void kanbanResentBeforeItsDeadLetterIsConfirmedIsHandled() throws Exception {
         fillDead();
         String queue = scene.before("b", 1);
-        List<String> got = BrokerScene.shared();
+        List<String> received = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
-            got.add(delivery.trail().id());
-            if (got.size() == 1) {
+            received.add(delivery.trail().id());
+            if (received.size() == 1) {
                 delivery.deadLetter("on purpose");
             } else {
                 delivery.acknowledge();
@@ -131,8 +134,8 @@ class FullQueueTest {
             for (String id : List.of("a", "a", "last")) {
                 scene.publish(queue, "application/json", id, "{}");
             }
-            soon().until(() -> got.contains("last"));
-            assertThat(got).containsExactly("a", "a", "last");
+            soon().until(() -> received.contains("last"));
+            assertThat(received).containsExactly("a", "a", "last");
             soon().until(() -> {
                 scene.drain(Names.DEAD);
                 return reader.stats().parked() == 1;
@@ -142,13 +145,13 @@ class FullQueueTest {
 
     /** After a lost channel, the original and the resent one are both marked as redelivered. */
     @Test
-    void oneResentBeforeItsParkingIsConfirmedIsHandledAfterALostChannel() throws Exception {
+    void kanbanResentBeforeItsDeadLetterIsConfirmedIsHandledAfterALostChannel() throws Exception {
         fillDead();
         String queue = scene.before("b", 1);
-        List<String> got = BrokerScene.shared();
+        List<String> received = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
-            got.add(delivery.trail().id());
-            switch (got.size()) {
+            received.add(delivery.trail().id());
+            switch (received.size()) {
                 case 1 -> delivery.deadLetter("on purpose");
                 // Closes the channel.
                 case 2 -> delivery.requeue();
@@ -159,7 +162,7 @@ class FullQueueTest {
                 scene.publish(queue, "application/json", id, "{}");
             }
             soon().until(() -> reader.stats().handled() == 1);
-            assertThat(got).containsExactly("a", "a", "a");
+            assertThat(received).containsExactly("a", "a", "a");
             soon().until(() -> {
                 scene.drain(Names.DEAD);
                 return reader.stats().parked() == 1;
@@ -176,22 +179,22 @@ class FullQueueTest {
         });
     }
 
-    /** What happens without it: a client that passes over the nacks has lost these kanban in the full queue. */
+    /** Control test: a client that ignores nacks loses the kanban that the full queue rejects. */
     @Test
-    void withoutTheProtocolKanbanAreLost() throws Exception {
+    void clientThatIgnoresNacksLosesKanban() throws Exception {
         Channel channel = scene.channel;
         channel.confirmSelect();
         boolean allTaken = true;
-        for (int i = 0; i < ALL; i++) {
+        for (int i = 0; i < KANBAN_COUNT; i++) {
             channel.basicPublish("after.s", "k.1", null, new byte[500]);
             if (i % 32 == 31) {
                 allTaken &= channel.waitForConfirms(20_000);
             }
         }
         assertThat(allTaken).isFalse();
-        // A quorum queue tells its count a moment later than its confirms.
-        soon().until(() -> scene.host.countMessages(open) == ALL);
-        assertThat(scene.host.countMessages(full)).isLessThan(ALL);
+        // A quorum queue updates its count shortly after it sends the confirms.
+        soon().until(() -> scene.host.countMessages(unlimitedQueue) == KANBAN_COUNT);
+        assertThat(scene.host.countMessages(fullQueue)).isLessThan(KANBAN_COUNT);
     }
 
     private SenderStats sendWhileFull(SenderSettings settings) throws Exception {
@@ -202,34 +205,34 @@ class FullQueueTest {
             soon().until(() -> sender.stats().nacked() > 3);
             assertThat(sender.stats().outstanding()).isLessThanOrEqualTo(settings.inFlight());
             long before = sender.stats().confirmed();
-            assertThat(before).as("the sender is held back").isLessThan(ALL);
+            assertThat(before).as("the sender is held back").isLessThan(KANBAN_COUNT);
             while (sending.isAlive() || sender.stats().outstanding() > 0) {
                 take(taken);
             }
             sending.join();
-            // A quorum queue hands a kanban out a moment after it has confirmed it.
+            // A quorum queue delivers a kanban shortly after it has confirmed it.
             soon().untilAsserted(() -> {
                 take(taken);
-                assertThat(new LinkedHashSet<>(taken)).as("nothing is missing").hasSize(ALL);
+                assertThat(new LinkedHashSet<>(taken)).as("nothing is missing").hasSize(KANBAN_COUNT);
             });
-            List<Long> copies = BrokerScene.numbers(scene.drain(open));
-            assertThat(copies).as("the other queue").containsAll(BrokerScene.upTo(ALL));
+            List<Long> copies = BrokerScene.numbers(scene.drain(unlimitedQueue));
+            assertThat(copies).as("the other queue").containsAll(BrokerScene.upTo(KANBAN_COUNT));
             if (settings.strictOrder() || sender.stats().reordered() == 0) {
-                assertThat(firsts(taken)).isEqualTo(BrokerScene.upTo(ALL));
+                assertThat(withoutDuplicates(taken)).isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
             }
             return sender.stats();
         }
     }
 
-    /** What a receiver, which knows the ids, makes of it. */
-    private static List<Long> firsts(List<Long> taken) {
+    /** Removes duplicates, as a receiver does by id. */
+    private static List<Long> withoutDuplicates(List<Long> taken) {
         Set<Long> seen = new LinkedHashSet<>(taken);
         return new ArrayList<>(seen);
     }
 
     private void take(List<Long> taken) throws Exception {
         for (int i = 0; i < 20; i++) {
-            GetResponse one = scene.channel.basicGet(full, true);
+            GetResponse one = scene.channel.basicGet(fullQueue, true);
             if (one != null) {
                 taken.addAll(BrokerScene.numbers(List.of(one)));
             }
@@ -238,7 +241,7 @@ class FullQueueTest {
 
     private static void sendAll(KanbanSender sender) {
         try {
-            for (int i = 0; i < ALL; i++) {
+            for (int i = 0; i < KANBAN_COUNT; i++) {
                 Kanban kanban = Kanban.of(Map.of("i", i, "text", TEXT));
                 sender.send(PublishTarget.onAfterExchange("s", "k", 1), kanban, Trail.first("k" + i, "s", 1, 0));
             }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class HandlerFailuresTest {
 
     @Test
-    void namesTheOwnLinesAndNotThoseOfLibraries() {
+    void descriptionNamesApplicationFramesAndSkipsLibraryFrames() {
         Throwable failure = thrownThrough(
                 "no",
                 "java.lang.Integer",
@@ -38,7 +38,7 @@ class HandlerFailuresTest {
     }
 
     @Test
-    void namesTheRootCauseAndItsLine() {
+    void descriptionNamesTheRootCauseAndItsLine() {
         Throwable root = thrownThrough("locked", "org.postgresql.Driver", "shop.Table", "shop.Stock");
         Throwable failure = thrownThrough("no", "shop.Stock", "io.github.Retry", "shop.Stock$$SpringCGLIB$$0")
                 .initCause(new RuntimeException("between", root));

@@ -84,8 +84,8 @@ class KanbanReceiverTest extends ServiceScene {
             work.finish(work.kanban().withConnectionKey("right"));
         })) {
             List<GetResponse> out = scene.drain(finished, 200);
-            assertThat(keyed(out, "left.1")).isEqualTo(BrokerScene.upTo(100));
-            assertThat(keyed(out, "right.1")).isEqualTo(BrokerScene.upTo(100));
+            assertThat(numbersWithKey(out, "left.1")).isEqualTo(BrokerScene.upTo(100));
+            assertThat(numbersWithKey(out, "right.1")).isEqualTo(BrokerScene.upTo(100));
             Trail trail = TrailHeaders.read(out.get(3).getProps(), CLOCK);
             assertThat(trail.id()).isEqualTo(KanbanId.derive("k1", "b", 1, 1));
             assertThat(trail.flow()).isEqualTo("k1");
@@ -100,7 +100,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void handledWithoutAnOutputLeavesReceiptsAndManyShareOne() throws Exception {
+    void kanbanWithoutOutputsAreReportedInBatchedReceipts() throws Exception {
         scene.fill(queue, 0, 500);
         try (KanbanReceiver receiver = receiver(SETTINGS, _ -> {})) {
             soon().until(() -> receiver.stats().handled() == 500);
@@ -121,7 +121,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void tellsHowFarItIsButNotMoreOftenThanAnEyeCanSee() throws Exception {
+    void progressReportsAreThrottled() throws Exception {
         soon().until(() -> sender.stats().connects() > 0);
         scene.fill(queue, 0, 1);
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
@@ -142,7 +142,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void aHandlerThatFailsIsCalledAgainAndLeavesNoHalfOutputs() throws Exception {
+    void failedHandlerIsRetriedAndItsPartialOutputsAreDiscarded() throws Exception {
         scene.fill(queue, 0, 3);
         AtomicInteger calls = new AtomicInteger();
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
@@ -203,9 +203,8 @@ class KanbanReceiverTest extends ServiceScene {
         assertThat(scene.host.countMessages(Names.DEAD)).isZero();
     }
 
-    /** Good, bad, good. */
     @Test
-    void oneThatFailsEachTimeIsGivenUpWithTheReasonAndTheNextIsHandled() throws Exception {
+    void kanbanThatAlwaysFailsIsDeadLetteredAndTheNextIsHandled() throws Exception {
         scene.fill(queue, 0, 3);
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
             if (BrokerScene.number(work.kanban()) == 1) {
@@ -241,7 +240,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void anOutputThatIsRefusedGivesTheKanbanUpAtOnce() throws Exception {
+    void invalidOutputDeadLettersTheKanbanWithoutARetry() throws Exception {
         scene.fill(queue, 0, 2);
         AtomicInteger calls = new AtomicInteger();
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
@@ -263,7 +262,7 @@ class KanbanReceiverTest extends ServiceScene {
         }
     }
 
-    /** The input stays until the outputs are confirmed, and meanwhile the handler goes on with the next. */
+    /** The input stays unacknowledged until the outputs are confirmed. The handler is free in the meantime. */
     @Test
     void theInputIsAcknowledgedAfterItsOutputsAreConfirmed() throws Exception {
         scene.channel.exchangeDelete(Names.afterExchange("b"));
@@ -278,7 +277,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void aStopInTheMiddleGivesNothingUp() throws Exception {
+    void stopDuringHandlingDoesNotDeadLetterTheKanban() throws Exception {
         scene.fill(queue, 0, 5);
         CountDownLatch entered = new CountDownLatch(1);
         ReceiverSettings settings = SETTINGS.withReader(SETTINGS.reader().withStopWait(Duration.ofMillis(200)));
@@ -302,17 +301,17 @@ class KanbanReceiverTest extends ServiceScene {
         assertThat(scene.host.countMessages(Names.DEAD)).isZero();
     }
 
-    /** A process that ends in the handler leaves its mark; a stop does not. */
+    /** A process that crashes in the handler leaves a crash mark. An orderly stop does not. */
     @Test
-    void oneWhoseHandlingEndsTheProcessEachTimeIsGivenUp(@TempDir Path marks) throws Exception {
+    void kanbanThatRepeatedlyCrashesTheProcessIsDeadLettered(@TempDir Path marks) throws Exception {
         scene.fill(queue, 0, 2);
         ReceiverSettings settings = SETTINGS.withMarks(marks);
         for (int i = 0; i < 3; i++) {
-            // What a killed process leaves: the kanban unacknowledged, the mark as it was in the handler.
-            List<Delivery> got = BrokerScene.shared();
-            KanbanReader dying = scene.reader(queue, settings.reader(), got::add);
-            soon().until(() -> got.size() == 2);
-            if (got.getFirst().isRedelivered()) {
+            // Simulate a killed process: the kanban stays unacknowledged and its crash mark remains.
+            List<Delivery> received = BrokerScene.shared();
+            KanbanReader dying = scene.reader(queue, settings.reader(), received::add);
+            soon().until(() -> received.size() == 2);
+            if (received.getFirst().isRedelivered()) {
                 new CrashMarks(marks).markAndCountCrashes("k0");
             }
             dying.close(Duration.ZERO);
@@ -332,7 +331,7 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void aRedeliveredOneIsAcknowledgedBeforeTheNextBegins() throws Exception {
+    void redeliveredKanbanIsAcknowledgedBeforeTheNextIsHandled() throws Exception {
         scene.fill(queue, 0, 10);
         KanbanReader dying = scene.reader(queue, SETTINGS.reader(), _ -> {});
         soon().until(() -> dying.stats().inHand() == 10);
@@ -350,12 +349,12 @@ class KanbanReceiverTest extends ServiceScene {
     }
 
     @Test
-    void lostConnectionsCostNothing() throws Exception {
+    void lostConnectionsLoseNoKanbanAndKeepTheOrder() throws Exception {
         scene.fill(queue, 0, 2_000);
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> work.finish(work.kanban()))) {
             for (int i = 1; i <= 2; i++) {
-                int some = i * 600;
-                soon().until(() -> receiver.stats().handled() >= some);
+                int threshold = i * 600;
+                soon().until(() -> receiver.stats().handled() >= threshold);
                 scene.host.closeConnections();
             }
             soon().until(() -> receiver.stats().handled() == 2_000);
@@ -365,7 +364,7 @@ class KanbanReceiverTest extends ServiceScene {
             assertThat(out.stream().map(m -> m.getProps().getMessageId()).distinct())
                     .as("a kanban handled twice has the same output")
                     .hasSize(2_000);
-            // Behind all that RabbitMQ redelivers.
+            // This kanban arrives after all redeliveries.
             scene.fill(queue, 2_000, 2_001);
             soon().until(() -> receiver.stats().handled() == 2_001);
         }
@@ -384,7 +383,7 @@ class KanbanReceiverTest extends ServiceScene {
                 Duration.ZERO);
     }
 
-    private static List<Long> keyed(List<GetResponse> all, String key) {
+    private static List<Long> numbersWithKey(List<GetResponse> all, String key) {
         return all.stream()
                 .filter(m -> m.getEnvelope().getRoutingKey().equals(key))
                 .map(m -> BrokerScene.number(KanbanCodec.fromJson(m.getBody())))

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A RabbitMQ that takes less than before, as 4.0 did: what it does not take holds up nothing that is behind it. */
+/** Lowers RabbitMQ's maximum message size, as version 4.0 did. An oversized message must not block later ones. */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
@@ -40,12 +40,12 @@ class LoweredLimitTest {
     private static final int LIMIT = 500_000;
     private static final Kanban LARGE = Kanban.of(Map.of("i", 0, "text", "x".repeat(LIMIT)));
 
-    private static final String KEEP_LIMIT =
+    private static final String SAVE_LIMIT =
             "{ok, Limit} = application:get_env(rabbit, max_message_size), persistent_term:put(aion_test, Limit), ";
-    private static final String KEPT_LIMIT = "persistent_term:get(aion_test)";
+    private static final String SAVED_LIMIT = "persistent_term:get(aion_test)";
 
     @Test
-    void oneThatRabbitMqDoesNotTakeIsGivenUpAndTheOthersGoOn(@TempDir Path folder) throws Exception {
+    void oversizedKanbanIsDeadLetteredAndTheOthersAreHandled(@TempDir Path folder) throws Exception {
         try (TestBroker broker = TestBroker.own();
                 BrokerScene scene = new BrokerScene(broker)) {
             String queue = scene.before("b", 1);
@@ -53,39 +53,39 @@ class LoweredLimitTest {
             byte[] body = KanbanCodec.toJson(LARGE);
             scene.publish(queue, KanbanCodec.JSON_CONTENT_TYPE, "large", body);
             scene.fill(queue, 1, 41);
-            Set<Long> got = new HashSet<>();
+            Set<Long> received = new HashSet<>();
             Map<String, GetResponse> dead;
-            try (TestBroker.Changed _ = broker.changed(KEEP_LIMIT + limit(Integer.toString(LIMIT)), limit(KEPT_LIMIT));
+            try (TestBroker.Changed _ = broker.changed(SAVE_LIMIT + setLimit(Integer.toString(LIMIT)), setLimit(SAVED_LIMIT));
                     BrokerConnection receiving = BrokerConnection.open(scene.address, "test receive");
                     KanbanSender sender =
                             KanbanSender.open(scene.address, SenderSettings.DEFAULT.withWaitForExchange(true), CLOCK);
                     KanbanReceiver receiver = receiver(receiving, sender, queue, folder)) {
-                // Each once or more: what was on its way when RabbitMQ closed the channel is sent again.
+                // Outputs may be duplicated: those in flight when RabbitMQ closed the channel are sent again.
                 soon().until(() -> {
-                    scene.drain(finished).forEach(m -> got.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))));
-                    return got.size() == 39;
+                    scene.drain(finished).forEach(m -> received.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))));
+                    return received.size() == 39;
                 });
                 soon().until(() -> receiver.stats().parked() == 2);
                 dead = scene.drain(Names.DEAD).stream()
                         .collect(Collectors.toMap(m -> m.getProps().getMessageId(), m -> m, (first, copy) -> first));
             }
-            assertThat(got).doesNotContain(0L, 20L);
+            assertThat(received).doesNotContain(0L, 20L);
             assertThat(dead).containsOnlyKeys("large", "k20");
-            assertThat(reason(one(dead, "k20")))
+            assertThat(reason(deadLetter(dead, "k20")))
                     .contains("its output was refused: RabbitMQ rejected the message")
                     .contains("message size");
-            Path file = Path.of(KanbanCodec.fromJson(one(dead, "large").getBody())
+            Path file = Path.of(KanbanCodec.fromJson(deadLetter(dead, "large").getBody())
                     .fileList()
                     .getFirst());
             assertThat(Files.readAllBytes(file)).isEqualTo(body);
-            assertThat(reason(one(dead, "large")))
+            assertThat(reason(deadLetter(dead, "large")))
                     .isEqualTo("no lens; RabbitMQ does not accept its body of " + body.length
                             + " bytes, which was saved in the file " + file);
             assertThat(scene.host.countMessages(queue)).isZero();
         }
     }
 
-    private static String limit(String bytes) {
+    private static String setLimit(String bytes) {
         return "application:set_env(rabbit, max_message_size, %1$s), persistent_term:put(max_message_size, %1$s)"
                 .formatted(bytes);
     }
@@ -109,7 +109,7 @@ class LoweredLimitTest {
                 Duration.ZERO);
     }
 
-    private static GetResponse one(Map<String, GetResponse> dead, String id) {
+    private static GetResponse deadLetter(Map<String, GetResponse> dead, String id) {
         return Objects.requireNonNull(dead.get(id));
     }
 

@@ -24,24 +24,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Kanban handled without an output, whose receipt can't be sent. */
+/** Tests failures to send the receipt for kanban that were handled without an output. */
 class ReceiptSenderTest extends ServiceScene {
 
-    private static final int ALL = 20;
+    private static final int KANBAN_COUNT = 20;
 
-    /** With the first one in hand RabbitMQ sends nothing more until it is settled. */
+    /** While the first kanban is unacknowledged, RabbitMQ delivers no others. */
     @Test
     void theFirstReceiptFailsAndAllAreHandled() throws Exception {
-        allAreHandledThough(0);
+        assertAllHandledWhenReceiptFails(0);
     }
 
     @Test
     void aLaterReceiptFailsAndAllAreHandled() throws Exception {
-        allAreHandledThough(7);
+        assertAllHandledWhenReceiptFails(7);
     }
 
     @Test
-    void aHandlerThatInterruptsItsThreadIsDoneAllTheSame() throws Exception {
+    void handlerThatInterruptsItsThreadStillCompletes() throws Exception {
         AtomicInteger calls = new AtomicInteger();
         try (BrokerConnection receiving = BrokerConnection.open(scene.address, "test receive");
                 KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, CLOCK);
@@ -49,17 +49,17 @@ class ReceiptSenderTest extends ServiceScene {
                     calls.incrementAndGet();
                     Thread.currentThread().interrupt();
                 })) {
-            soon().until(() -> receiver.stats().handled() == ALL);
+            soon().until(() -> receiver.stats().handled() == KANBAN_COUNT);
         }
-        assertThat(calls).hasValue(ALL);
-        assertThat(handledBy(scene.drain(finished))).isEqualTo(BrokerScene.upTo(ALL));
+        assertThat(calls).hasValue(KANBAN_COUNT);
+        assertThat(reportedNumbers(scene.drain(finished))).isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
-    /** The sender can't make a receipt's properties once kanban {@code bad} was handled, as it has no time for them. */
-    private void allAreHandledThough(int bad) throws Exception {
+    /** Makes the sender's clock throw once after kanban {@code bad} is handled, so that one receipt fails. */
+    private void assertAllHandledWhenReceiptFails(int bad) throws Exception {
         AtomicBoolean broken = new AtomicBoolean();
-        AtomicInteger badOnes = new AtomicInteger();
+        AtomicInteger badDeliveries = new AtomicInteger();
         AtomicInteger failures = new AtomicInteger();
         AtomicInteger calls = new AtomicInteger();
         InstantSource source = () -> {
@@ -75,26 +75,26 @@ class ReceiptSenderTest extends ServiceScene {
                 KanbanReceiver receiver = receiver(receiving, sender, work -> {
                     calls.incrementAndGet();
                     if (BrokerScene.number(work.kanban()) == bad) {
-                        broken.set(badOnes.incrementAndGet() == 1);
+                        broken.set(badDeliveries.incrementAndGet() == 1);
                     }
                 })) {
-            soon().until(() -> receiver.stats().handled() == ALL);
-            // Behind what has come again: when it is there, they all have.
-            scene.fill(queue, ALL, ALL + 1);
-            soon().until(() -> receiver.stats().handled() == ALL + 1);
+            soon().until(() -> receiver.stats().handled() == KANBAN_COUNT);
+            // This kanban arrives after all redeliveries.
+            scene.fill(queue, KANBAN_COUNT, KANBAN_COUNT + 1);
+            soon().until(() -> receiver.stats().handled() == KANBAN_COUNT + 1);
             assertThat(receiver.stats().inHand()).isZero();
         }
         assertThat(failures).as("receipts that could not be sent").hasValue(1);
-        assertThat(calls.get()).as("what it was about came again").isGreaterThan(ALL + 1);
-        assertThat(handledBy(scene.drain(finished)))
+        assertThat(calls.get()).as("what it was about came again").isGreaterThan(KANBAN_COUNT + 1);
+        assertThat(reportedNumbers(scene.drain(finished)))
                 .as("the log knows of each once")
-                .containsExactlyInAnyOrderElementsOf(BrokerScene.upTo(ALL + 1));
+                .containsExactlyInAnyOrderElementsOf(BrokerScene.upTo(KANBAN_COUNT + 1));
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
     private KanbanReceiver receiver(BrokerConnection receiving, KanbanSender sender, Handler handler)
             throws InterruptedException {
-        scene.fill(queue, 0, ALL);
+        scene.fill(queue, 0, KANBAN_COUNT);
         return KanbanReceiver.open(
                 receiving,
                 OutputSender.persistent(sender),
@@ -106,8 +106,8 @@ class ReceiptSenderTest extends ServiceScene {
                 Duration.ZERO);
     }
 
-    /** The kanban that the receipts tell of. */
-    private static List<Long> handledBy(List<GetResponse> receipts) {
+    /** Returns the numbers of the kanban that the receipts report. */
+    private static List<Long> reportedNumbers(List<GetResponse> receipts) {
         return receipts.stream()
                 .flatMap(m -> Receipt.read(m.getProps(), m.getBody()).stream())
                 .map(trail -> Long.parseLong(trail.parents().getFirst().substring(1)))

@@ -10,20 +10,20 @@ import java.time.Clock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A scene for each test, with the one instance of a service {@code b}. */
+/** Gives each test its own {@link BrokerScene} with a single instance of the service {@code b}. */
 @OnRabbitMq
 abstract class ServiceScene {
 
-    /** For those whose kanban carry none. */
+    /** A payload store for tests whose kanban have no payloads. */
     static final Payloads NO_PAYLOADS = new Payloads(
             "b_1", Path.of("/nowhere"), Cache.at(CacheSettings.NONE), CacheSettings.NONE, Clock.systemUTC());
 
     BrokerScene scene;
 
-    /** What it reads. */
+    /** The input queue of the instance. */
     String queue;
 
-    /** What keeps all that it finishes. */
+    /** The queue that collects all outputs of the instance. */
     String finished;
 
     @BeforeEach

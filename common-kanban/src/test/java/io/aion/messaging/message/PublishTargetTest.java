@@ -12,7 +12,7 @@ class PublishTargetTest {
     private static final Kanban KANBAN = Kanban.empty().withProcessNumber(2);
 
     @Test
-    void anotherDeviceIsInTheRoutingKeyAndThisOneIsNot() {
+    void routingKeyNamesOnlyARemoteDevice() {
         assertThat(key("", "edge-1")).isEqualTo("default.2");
         assertThat(key("edge-1", "edge-1")).isEqualTo("default.2");
         assertThat(key("edge-2", "edge-1")).isEqualTo("default.2.device.edge-2");
@@ -26,16 +26,16 @@ class PublishTargetTest {
 
     @Test
     void aNameThatMakesTheKeyTooLongIsRefused() {
-        int room = 255 - "default.2.device.".length();
-        assertThat(key("d".repeat(room), "")).hasSize(255);
+        int maxLength = 255 - "default.2.device.".length();
+        assertThat(key("d".repeat(maxLength), "")).hasSize(255);
         assertThatExceptionOfType(KanbanRefused.class)
-                .isThrownBy(() -> key("d".repeat(room + 1), ""))
+                .isThrownBy(() -> key("d".repeat(maxLength + 1), ""))
                 .withMessageContaining("255 bytes");
         assertThat(key("d".repeat(1_000), "d".repeat(1_000))).isEqualTo("default.2");
     }
 
-    private static String key(String device, String own) {
-        return PublishTarget.forOutput("after.a", KANBAN.withNextDeviceName(device), own)
+    private static String key(String device, String localDevice) {
+        return PublishTarget.forOutput("after.a", KANBAN.withNextDeviceName(device), localDevice)
                 .routingKey();
     }
 }

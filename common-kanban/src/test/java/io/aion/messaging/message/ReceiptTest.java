@@ -16,7 +16,7 @@ class ReceiptTest {
     private static final AMQP.BasicProperties FROM_B = TrailHeaders.toProperties("b", 2, 900, Receipt.CONTENT_TYPE);
 
     @Test
-    void bringsEachTrailBack() {
+    void trailsSurviveARoundTripThroughAReceipt() {
         List<Trail> handled = List.of(
                 new Trail("x1", "f", List.of("k1"), "b", 2, 900, 10, 20, "00-aa-bb-01"),
                 new Trail("x2", "f\"2", List.of("k2"), "b", 2, 900, 30, 40, ""));
@@ -24,7 +24,7 @@ class ReceiptTest {
     }
 
     @Test
-    void isPlainJsonThatAnyClientCanWrite() {
+    void receiptIsPlainJsonThatAnyClientCanWrite() {
         byte[] body = "[{\"id\": \"x\", \"parent\": \"k\", \"other\": true}]".getBytes(StandardCharsets.UTF_8);
         assertThat(Receipt.read(FROM_B, body))
                 .containsExactly(new Trail("x", "k", List.of("k"), "b", 2, 900, 0, 0, ""));
@@ -34,7 +34,7 @@ class ReceiptTest {
     }
 
     @Test
-    void whatIsNoReceiptIsRefused() {
+    void malformedReceiptIsRejected() {
         for (String body : List.of(
                 "",
                 "{}",
@@ -52,7 +52,7 @@ class ReceiptTest {
     }
 
     @Test
-    void moreThanAReceiverCanHoldIsRefused() {
+    void receiptWithTooManyKanbanIsRejected() {
         List<Trail> many = Collections.nCopies(
                 Receipt.MAX_KANBAN_PER_RECEIPT + 1, new Trail("x", "f", List.of("k"), "b", 2, 0, 1, 2, ""));
         assertThatThrownBy(() -> Receipt.read(FROM_B, Receipt.write(many))).isInstanceOf(BadKanban.class);

@@ -20,12 +20,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Kanban that a reader gives up: where they are then, with what reason, and how they come back. */
+/** Tests how a reader moves kanban to the dead-letter queue, which reason it records, and how they are resent. */
 class GivenUpTest extends SharedScene {
 
-    /** RabbitMQ closes the channel of who sends in another user's name: such a kanban could never be parked. */
+    /** RabbitMQ closes the channel of a client that publishes with another user's id, so the copy must omit it. */
     @Test
-    void oneThatNamesItsUserOrAnEndIsParkedAllTheSame() throws Exception {
+    void deadLetterOmitsTheUserIdAndExpiration() throws Exception {
         String queue = scene.before("named-user", 1);
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType("application/json")
@@ -43,9 +43,9 @@ class GivenUpTest extends SharedScene {
         assertThat(parked.getExpiration()).isNull();
     }
 
-    /** Good, bad, good: the bad one is parked as it came, with the reason; the second good one arrives. */
+    /** Bad bodies are dead-lettered unchanged, and the good kanban behind them still arrives. */
     @Test
-    void aPoisonousBodyIsParkedWithItsReason() throws Exception {
+    void invalidBodyIsDeadLetteredWithItsReason() throws Exception {
         String queue = scene.before("poison", 3);
         String deep = "{\"metadata\":" + "{\"a\":".repeat(10_000) + "1" + "}".repeat(10_000) + "}";
         byte[] large = new byte[9 * 1024 * 1024];
@@ -56,17 +56,17 @@ class GivenUpTest extends SharedScene {
         scene.publish(queue, "application/json", "bad-4", large);
         scene.publish(queue, "application/x-protobuf", "bad-5", new byte[] {1, 2, 3});
         scene.publish(queue, "application/json", "good-2", "{\"metadata\":{\"i\":2}}");
-        List<Delivery> got = BrokerScene.shared();
+        List<Delivery> received = BrokerScene.shared();
         List<GetResponse> parked;
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, d -> {
-            got.add(d);
+            received.add(d);
             d.acknowledge();
         })) {
-            soon().until(() -> got.size() == 2);
+            soon().until(() -> received.size() == 2);
             parked = scene.drain(Names.DEAD, 5);
             soon().until(() -> reader.stats().parked() == 5);
         }
-        assertThat(BrokerScene.handedOut(got)).containsExactly(1L, 2L);
+        assertThat(BrokerScene.handedOut(received)).containsExactly(1L, 2L);
         assertThat(scene.host.countMessages(queue)).isZero();
         assertThat(parked.stream().map(GivenUpTest::reason))
                 .satisfiesExactlyInAnyOrder(
@@ -87,9 +87,9 @@ class GivenUpTest extends SharedScene {
                         .isEqualTo(deep));
     }
 
-    /** AMQP has all headers in one frame. */
+    /** AMQP requires all headers to fit in one frame. */
     @Test
-    void oneWhoseHeadersLeaveNoRoomForTheReasonIsParkedWithTheSmallOnes() throws Exception {
+    void deadLetterDropsLargeHeadersToMakeRoomForTheReason() throws Exception {
         String queue = scene.before("headers", 1);
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType("application/json")
@@ -106,32 +106,32 @@ class GivenUpTest extends SharedScene {
     }
 
     @Test
-    void oneGivenUpIsHandledWhenItIsSentAgain() throws Exception {
+    void deadLetterIsHandledWhenItIsResent() throws Exception {
         String queue = scene.before("again", 1);
         scene.publish(queue, "application/json", "a", "{\"metadata\":{\"i\":1}}");
-        List<Delivery> got = BrokerScene.shared();
-        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add)) {
-            soon().until(() -> got.size() == 1);
-            got.getFirst().deadLetter("on purpose");
+        List<Delivery> received = BrokerScene.shared();
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, received::add)) {
+            soon().until(() -> received.size() == 1);
+            received.getFirst().deadLetter("on purpose");
             soon().until(() -> reader.stats().parked() == 1);
             sendAgain(scene.drain(Names.DEAD, 1).getFirst());
-            soon().until(() -> got.size() == 2);
-            assertThat(got.get(1).trail().id()).isEqualTo("a");
-            got.get(1).acknowledge();
+            soon().until(() -> received.size() == 2);
+            assertThat(received.get(1).trail().id()).isEqualTo("a");
+            received.get(1).acknowledge();
         }
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
-    /** RabbitMQ redelivers it then, as it does one whose acknowledgement was lost. */
+    /** RabbitMQ then redelivers the resent kanban, just as it does one whose acknowledgement was lost. */
     @Test
-    void oneSentAgainIsHandledAlsoWhereTheConnectionIsLostWhileItWaitsInTheReader() throws Exception {
+    void resentDeadLetterIsHandledIfTheConnectionIsLostWhileItIsPrefetched() throws Exception {
         String queue = scene.before("again-lost", 1);
-        List<String> got = BrokerScene.shared();
+        List<String> received = BrokerScene.shared();
         CountDownLatch lost = new CountDownLatch(1);
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
             String id = delivery.trail().id();
-            got.add(id);
-            if (id.equals("a") && got.indexOf("a") == got.size() - 1) {
+            received.add(id);
+            if (id.equals("a") && received.indexOf("a") == received.size() - 1) {
                 delivery.deadLetter("on purpose");
                 return;
             }
@@ -140,28 +140,28 @@ class GivenUpTest extends SharedScene {
             }
             delivery.acknowledge();
         })) {
-            // The first one opens the way for several at once.
+            // The reader prefetches several kanban only after it has settled the first.
             for (String id : List.of("first", "a", "slow")) {
                 scene.publish(queue, "application/json", id, "{}");
             }
             GetResponse dead = scene.drain(Names.DEAD, 1).getFirst();
-            soon().until(() -> got.contains("slow"));
+            soon().until(() -> received.contains("slow"));
             sendAgain(dead);
             soon().until(() -> reader.stats().parked() == 1 && scene.host.countMessages(queue) == 0);
             scene.host.closeConnections();
             scene.reconnect();
             soon().until(() -> reader.stats().subscriptions() >= 2);
             lost.countDown();
-            // Behind all that RabbitMQ redelivers. A copy that came after the close would stay in the queue.
+            // This kanban arrives after all redeliveries. A copy that arrived after the close would stay in the queue.
             scene.publish(queue, "application/json", "last", "{}");
-            soon().until(() -> got.contains("last"));
+            soon().until(() -> received.contains("last"));
         }
-        assertThat(got).containsExactly("first", "a", "slow", "a", "last");
+        assertThat(received).containsExactly("first", "a", "slow", "a", "last");
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
     @Test
-    void whatTheConsumerThrowsParksTheKanban() throws Exception {
+    void exceptionInTheConsumerDeadLettersTheKanban() throws Exception {
         String queue = scene.before("throws", 1);
         scene.publish(queue, "application/json", "a", "{}");
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, _ -> {
@@ -171,7 +171,7 @@ class GivenUpTest extends SharedScene {
         }
     }
 
-    /** As {@code aionctl dead resend} does. */
+    /** Resends a dead letter, as {@code aionctl dead resend} does. */
     private void sendAgain(GetResponse dead) throws IOException {
         Map<String, Object> headers = dead.getProps().getHeaders();
         AMQP.BasicProperties properties = dead.getProps()

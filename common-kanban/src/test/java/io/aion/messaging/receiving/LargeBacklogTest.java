@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LargeBacklogTest extends SharedScene {
-    private static final int KANBAN = 150;
+    private static final int KANBAN_COUNT = 150;
 
-    /** The bodies have 30 MB, and decoded several times that. */
+    /** The bodies total 30 MB, and several times that when decoded. The reader's JVM has a 24 MB heap. */
     @Test
     void aReaderHoldsMoreUnsettledKanbanThanItsHeapHasRoomFor(@TempDir Path folder) throws Exception {
         String queue = scene.before("waves", 1);
         String samples = "123456789,".repeat(20_000);
-        for (int i = 0; i < KANBAN; i++) {
+        for (int i = 0; i < KANBAN_COUNT; i++) {
             scene.publish(queue, "application/json", "k" + i, "{\"i\":" + i + ",\"samples\":[" + samples + "0]}");
         }
         Path output = folder.resolve("output");
@@ -46,27 +46,27 @@ class LargeBacklogTest extends SharedScene {
         try {
             assertThat(reader.waitFor(2, TimeUnit.MINUTES)).isTrue();
             assertThat(Files.readString(output))
-                    .contains(BrokerScene.upTo(KANBAN).toString());
+                    .contains(BrokerScene.upTo(KANBAN_COUNT).toString());
         } finally {
             reader.destroyForcibly();
         }
     }
 
-    /** Settles none until it has all, and prints their numbers. */
+    /** Receives all kanban before it acknowledges any, and prints their numbers. */
     static final class HoldsAll {
         private HoldsAll() {}
 
         public static void main(String[] arguments) throws InterruptedException {
-            BlockingQueue<Delivery> arrived = new ArrayBlockingQueue<>(KANBAN);
-            ReaderSettings settings = ReaderSettings.DEFAULT.withMaxPrefetch(KANBAN);
+            BlockingQueue<Delivery> arrived = new ArrayBlockingQueue<>(KANBAN_COUNT);
+            ReaderSettings settings = ReaderSettings.DEFAULT.withMaxPrefetch(KANBAN_COUNT);
             try (var _ = KanbanReader.open(
                     new BrokerAddress(arguments[0]), arguments[1], settings, arrived::add, Clock.systemUTC())) {
                 List<Delivery> all = new ArrayList<>();
-                while (all.size() < KANBAN) {
+                while (all.size() < KANBAN_COUNT) {
                     all.add(arrived.take());
                 }
                 System.out.println(all.stream()
-                        .map(one -> one.kanban().metadata().get("i"))
+                        .map(delivery -> delivery.kanban().metadata().get("i"))
                         .toList());
                 all.forEach(Delivery::acknowledge);
             }

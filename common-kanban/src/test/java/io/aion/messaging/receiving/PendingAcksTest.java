@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PendingAcksTest {
 
     @Test
-    void aRowIsOneAcknowledgementAndWhatIsBeyondAGapIsItsOwn() {
+    void consecutiveTagsShareOneAckAndTagsAfterAGapGetTheirOwn() {
         PendingAcks pending = new PendingAcks();
         pending.markSettled(1);
         assertThat(pending.drainAcks()).containsExactly(new PendingAcks.Ack(1, false));
@@ -30,9 +30,9 @@ class PendingAcksTest {
         assertThat(pending.drainAcks()).isEmpty();
     }
 
-    /** RabbitMQ closes the channel at an acknowledgement of what is acknowledged already. */
+    /** RabbitMQ closes the channel if a tag is acknowledged twice. */
     @Test
-    void eachIsAcknowledgedOnceAndNoneBeforeItIsSettled() {
+    void eachTagIsAcknowledgedOnceAndOnlyAfterItIsSettled() {
         Seeds.forEach(200, random -> {
             PendingAcks pending = new PendingAcks();
             List<Long> order = new ArrayList<>();
@@ -43,22 +43,22 @@ class PendingAcksTest {
                 Collections.shuffle(order.subList(from, Math.min(order.size(), from + 32)), random);
             }
             Set<Long> settled = new TreeSet<>();
-            Set<Long> open = new TreeSet<>(order);
+            Set<Long> unacked = new TreeSet<>(order);
             for (long tag : order) {
                 pending.markSettled(tag);
                 settled.add(tag);
                 if (random.nextInt(4) == 0 || settled.size() == order.size()) {
                     for (PendingAcks.Ack ack : pending.drainAcks()) {
-                        assertThat(open).contains(ack.tag());
-                        List<Long> gone = open.stream()
+                        assertThat(unacked).contains(ack.tag());
+                        List<Long> acked = unacked.stream()
                                 .filter(t -> t == ack.tag() || (ack.multiple() && t < ack.tag()))
                                 .toList();
-                        assertThat(settled).containsAll(gone);
-                        gone.forEach(open::remove);
+                        assertThat(settled).containsAll(acked);
+                        acked.forEach(unacked::remove);
                     }
                 }
             }
-            assertThat(open).isEmpty();
+            assertThat(unacked).isEmpty();
         });
     }
 }

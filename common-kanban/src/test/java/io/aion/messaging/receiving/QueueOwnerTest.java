@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class QueueOwnerTest {
 
     @Test
-    void aQueueTellsWhoseItIs() {
+    void queueNameIdentifiesItsInstance() {
         assertThat(Names.instanceOf(Names.beforeQueue("a.b*#%c", 12))).isEqualTo(new Names.Instance("a.b*#%c", 12));
         assertThat(Names.instanceOf(Names.beforeQueue("a", 1234))).isEqualTo(new Names.Instance("a", 1234));
         for (String other :

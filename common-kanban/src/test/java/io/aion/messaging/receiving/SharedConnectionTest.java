@@ -15,47 +15,47 @@ import org.junit.jupiter.api.Test;
 
 class SharedConnectionTest extends SharedScene {
 
-    /** Consumers run on the thread that reads RabbitMQ's answers, so one that waits makes RabbitMQ seem slow. */
+    /** Consumers run on the thread that reads RabbitMQ's replies, so a blocked consumer simulates a slow RabbitMQ. */
     @Test
-    void aReaderThatEndsWhileItsChannelOpensLeavesTheConnectionToTheOthers() throws Exception {
+    void readerClosedWhileItsChannelOpensKeepsTheSharedConnectionOpen() throws Exception {
         String queue = scene.before("stays", 1);
-        List<Delivery> got = BrokerScene.shared();
-        Semaphore turns = new Semaphore(0);
+        List<Delivery> received = BrokerScene.shared();
+        Semaphore permits = new Semaphore(0);
         try (BrokerConnection shared = BrokerConnection.openDirect(scene.address, "test")) {
             KanbanReader staying = reader(shared, queue, delivery -> {
-                got.add(delivery);
-                turns.acquireUninterruptibly();
+                received.add(delivery);
+                permits.acquireUninterruptibly();
             });
             scene.fill(queue, 0, 1);
-            soon().until(() -> got.size() == 1);
+            soon().until(() -> received.size() == 1);
             KanbanReader leaving = reader(shared, scene.before("leaves", 1), _ -> {});
             scene.fill(queue, 1, 2);
 
             leaving.closeAsync();
-            turns.release();
+            permits.release();
 
-            soon().during(Duration.ofSeconds(3)).until(() -> got.size() == 2);
-            turns.release(2);
+            soon().during(Duration.ofSeconds(3)).until(() -> received.size() == 2);
+            permits.release(2);
             scene.fill(queue, 2, 3);
-            soon().until(() -> got.size() == 3);
+            soon().until(() -> received.size() == 3);
             assertThat(staying.stats().subscriptions()).isOne();
         }
     }
 
     @Test
-    void aReaderThatLeavesWaitsForASlowRabbitMqAndKeepsTheConnection() throws Exception {
+    void closingReaderWaitsForASlowRabbitMqAndKeepsTheConnectionOpen() throws Exception {
         String queue = scene.before("slow", 1);
-        Semaphore turns = new Semaphore(0);
+        Semaphore permits = new Semaphore(0);
         try (BrokerConnection shared = BrokerConnection.openDirect(scene.address, "test")) {
-            KanbanReader staying = reader(shared, queue, _ -> turns.acquireUninterruptibly());
+            KanbanReader staying = reader(shared, queue, _ -> permits.acquireUninterruptibly());
             KanbanReader leaving = reader(shared, scene.before("waits", 1), _ -> {});
             soon().until(() -> leaving.isReading() && staying.isReading());
             scene.fill(queue, 0, 1);
-            soon().until(turns::hasQueuedThreads);
+            soon().until(permits::hasQueuedThreads);
 
             Thread closing = Thread.ofVirtual().start(leaving::closeAndAwaitRequeue);
             assertThat(closing.join(Duration.ofSeconds(3))).isFalse();
-            turns.release(2);
+            permits.release(2);
             closing.join();
 
             scene.fill(queue, 1, 2);

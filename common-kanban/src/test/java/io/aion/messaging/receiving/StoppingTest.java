@@ -14,7 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** To stop, a reader closes its channel and does not cancel: what it has in hand is in front again. */
+/**
+ * A reader stops by closing its channel instead of cancelling its subscription. This returns its unacknowledged kanban
+ * to the head of the queue.
+ */
 @OnRabbitMq
 class StoppingTest {
 
@@ -34,20 +37,20 @@ class StoppingTest {
     }
 
     @Test
-    void theNextReaderGetsTheRestInOrderAndKnowsWhatWasOutBefore() throws Exception {
-        List<Delivery> got = BrokerScene.shared();
+    void nextReaderGetsTheRestInOrderWithRedeliveriesMarked() throws Exception {
+        List<Delivery> received = BrokerScene.shared();
         List<Delivery> next = BrokerScene.shared();
-        KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add);
-        soon().until(() -> got.size() == 4);
-        got.getFirst().acknowledge();
-        soon().until(() -> got.size() == 5);
+        KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), received::add);
+        soon().until(() -> received.size() == 4);
+        received.getFirst().acknowledge();
+        soon().until(() -> received.size() == 5);
         try (KanbanReader standby = reader(4, next)) {
             soon().until(() -> standby.stats().subscriptions() == 1);
             reader.close(Duration.ZERO);
             soon().until(() -> {
-                List<Delivery> now = List.copyOf(next);
-                now.forEach(Delivery::acknowledge);
-                return now.size() == 9;
+                List<Delivery> snapshot = List.copyOf(next);
+                snapshot.forEach(Delivery::acknowledge);
+                return snapshot.size() == 9;
             });
         }
         assertThat(next.stream().map(d -> BrokerScene.number(d.kanban())))
@@ -56,16 +59,16 @@ class StoppingTest {
                 .containsExactly(true, true, true, true, false, false, false, false, false);
     }
 
-    /** What happens without it: after a cancel the rest overtakes what is in hand. */
+    /** Control test: after a cancel, the remaining kanban overtake the unacknowledged ones. */
     @Test
-    void afterACancelTheRestOvertakes() throws Exception {
-        List<Long> got = BrokerScene.shared();
+    void cancellingTheSubscriptionReordersKanban() throws Exception {
+        List<Long> received = BrokerScene.shared();
         List<Long> next = BrokerScene.shared();
         Channel channel = scene.channel;
         channel.basicQos(4);
         String tag = channel.basicConsume(
-                queue, false, (_, m) -> got.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))), _ -> {});
-        soon().until(() -> got.size() == 4);
+                queue, false, (_, m) -> received.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))), _ -> {});
+        soon().until(() -> received.size() == 4);
         scene.host
                 .connect()
                 .createChannel()
@@ -82,13 +85,13 @@ class StoppingTest {
     }
 
     @Test
-    void closingWaitsForWhatIsHandedOut() throws Exception {
-        List<Delivery> got = BrokerScene.shared();
-        KanbanReader reader = reader(1, got);
-        soon().until(() -> got.size() == 1);
+    void closeWaitsUntilDeliveredKanbanAreSettled() throws Exception {
+        List<Delivery> received = BrokerScene.shared();
+        KanbanReader reader = reader(1, received);
+        soon().until(() -> received.size() == 1);
         Thread closing = Thread.startVirtualThread(reader::close);
         assertThat(closing.join(Duration.ofMillis(200))).isFalse();
-        got.getFirst().acknowledge();
+        received.getFirst().acknowledge();
         assertThat(closing.join(BrokerScene.SOON)).isTrue();
         soon().until(() -> scene.host.countMessages(queue) == 9);
     }

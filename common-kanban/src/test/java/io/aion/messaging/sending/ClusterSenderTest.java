@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The client's behavior when it is told that RabbitMQ has several nodes. */
+/** Tests the client when it is told that RabbitMQ has several nodes. */
 @Tag("more")
 class ClusterSenderTest extends SharedScene {
 
@@ -62,7 +62,7 @@ class ClusterSenderTest extends SharedScene {
     }
 
     @Test
-    void lastingNacksLeadToOneNewChannel() throws Exception {
+    void persistentNacksMakeTheSenderOpenOneNewChannel() throws Exception {
         scene.after("nacked");
         scene.channel.queueDeclare(
                 "nacking", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
@@ -84,7 +84,7 @@ class ClusterSenderTest extends SharedScene {
     }
 
     @Test
-    void aConnectionMakesWayForOneWithAShortHeartbeatOnceTheClusterIsKnown() throws Exception {
+    void connectionIsReplacedWithAShorterHeartbeatOnceAClusterIsDetected() throws Exception {
         AtomicBoolean isCluster = new AtomicBoolean();
         var factory = new BrokerAddress(scene.address.uri(), isCluster::get).factory();
         Connection first = factory.newConnection();

@@ -57,7 +57,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void oneThatNoQueueTakesIsRefusedNotSilentlyDropped() throws Exception {
+    void unroutableKanbanIsRejectedInsteadOfDropped() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             CompletableFuture<Void> lost = sender.send(PublishTarget.forQueue("nobody"), Kanban.empty(), trail("a"));
             CompletableFuture<Void> good = sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("b"));
@@ -68,7 +68,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void aMissingExchangeIsAReasonToRefuseAndTheSenderGoesOn() throws Exception {
+    void missingExchangeFailsTheSendAndTheSenderContinues() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             assertRefused(
                     sender.send(PublishTarget.onAfterExchange("absent", "k", 1), Kanban.empty(), trail("a")),
@@ -80,7 +80,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void aMissingExchangeIsWaitedForWhereThatIsAsked() throws Exception {
+    void senderWaitsForAMissingExchangeIfConfigured() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT.withWaitForExchange(true))) {
             CompletableFuture<Void> sent =
                     sender.send(PublishTarget.onAfterExchange("later", "k", 1), Kanban.empty(), trail("a"));
@@ -92,7 +92,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void oneTooLargeIsRefusedBeforeItIsSent() throws Exception {
+    void oversizedKanbanIsRejectedBeforeItIsSent() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             Kanban large = Kanban.of(Map.of("a", "x".repeat(600_000), "b", "x".repeat(600_000)));
             assertThatExceptionOfType(KanbanRefused.class)
@@ -109,7 +109,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void whatCannotBeEncodedLeavesTheSenderWorking() throws Exception {
+    void senderKeepsWorkingAfterAnEncodingError() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             var properties = new com.rabbitmq.client.AMQP.BasicProperties.Builder()
                     .headers(Map.of("odd", new Object()))
@@ -122,7 +122,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void withoutABrokerItWaitsAndTrySendGivesUp() throws Exception {
+    void trySendTimesOutWithoutABroker() throws Exception {
         try (KanbanSender sender =
                 KanbanSender.open(new BrokerAddress("amqp://guest:guest@127.0.0.1:1"), SenderSettings.DEFAULT, CLOCK)) {
             assertThat(sender.trySend(
@@ -136,7 +136,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void closingWaitsForWhatIsNotConfirmed() throws Exception {
+    void closeWaitsForOutstandingConfirms() throws Exception {
         String queue = scene.after("closing");
         KanbanSender sender = sender(SenderSettings.DEFAULT);
         for (int i = 0; i < 200; i++) {
@@ -150,7 +150,7 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void severalThreadsSendAtOnce() throws Exception {
+    void concurrentSendsKeepTheOrderOfEachThread() throws Exception {
         String queue = scene.after("threads");
         try (KanbanSender sender = sender(SenderSettings.DEFAULT.withInFlight(8))) {
             List<Thread> threads = java.util.stream.IntStream.range(0, 8)

@@ -13,13 +13,13 @@ import io.aion.testing.OnRabbitMq;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The moments of a sender that can't be hit from outside at will. */
+/** Tests races in the sender that its public API cannot reproduce reliably. */
 @OnRabbitMq
 class SendWindowTest {
 
-    /** It would be in nobody's hands: not on the lost channel, and not among what is sent again on the next one. */
+    /** Otherwise the kanban would be lost: it would be neither on the old channel nor resent on the new one. */
     @Test
-    void aChannelThatIsLostBetweenAdmissionAndSendingTakesNoKanbanAlong() throws Exception {
+    void kanbanIsNotRegisteredOnAChannelThatWasLostAfterAcquire() throws Exception {
         try (BrokerScene scene = new BrokerScene()) {
             Channel first = scene.channel;
             Channel second = Objects.requireNonNull(first.getConnection().createChannel());

@@ -18,49 +18,48 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A connection that is closed under a sender: what was in doubt is sent again, in order and with the same id. */
+/** Closes a sender's connection. Unconfirmed kanban must be resent in order and with the same ids. */
 @OnRabbitMq
 @Tag("more")
 class SenderRecoveryTest {
 
-    private static final int ALL = 3_000;
+    private static final int KANBAN_COUNT = 3_000;
 
     @Test
-    void nothingIsLostAndCopiesAreKnownByTheirIds() throws Exception {
+    void noKanbanIsLostAndDuplicatesKeepTheirIds() throws Exception {
         try (BrokerScene scene = new BrokerScene()) {
             String queue = scene.after("s");
             List<CompletableFuture<Void>> confirms = BrokerScene.shared();
             try (KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, CLOCK)) {
                 Thread sending = Thread.startVirtualThread(() -> sendAll(sender, confirms));
                 for (int i = 1; i <= 3; i++) {
-                    int some = i * ALL / 5;
-                    // A connection that is closed while it is being made is given up after 10 s, and that can happen
-                    // twice.
-                    soon().until(() -> sender.stats().confirmed() > some || !sending.isAlive());
+                    int threshold = i * KANBAN_COUNT / 5;
+                    // A connection that is closed during its handshake times out after 10 s, and that can happen twice.
+                    soon().until(() -> sender.stats().confirmed() > threshold || !sending.isAlive());
                     long connects = sender.stats().connects();
                     soon().until(() -> {
-                        // Again and again: RabbitMQ learns of a connection a moment after it is made.
+                        // Repeat, because RabbitMQ lists a connection only shortly after it is opened.
                         scene.host.closeConnections();
                         return sender.stats().connects() > connects;
                     });
                 }
                 sending.join();
                 BrokerScene.confirmed(CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new)));
-                assertThat(sender.stats().confirmed()).isEqualTo(ALL);
+                assertThat(sender.stats().confirmed()).isEqualTo(KANBAN_COUNT);
             }
             scene.reconnect();
-            List<GetResponse> all = scene.drain(queue, ALL);
+            List<GetResponse> all = scene.drain(queue, KANBAN_COUNT);
             Set<Long> inOrder = new LinkedHashSet<>(BrokerScene.numbers(all));
-            assertThat(inOrder).containsExactlyElementsOf(BrokerScene.upTo(ALL));
+            assertThat(inOrder).containsExactlyElementsOf(BrokerScene.upTo(KANBAN_COUNT));
             assertThat(all.stream().map(m -> m.getProps().getMessageId()).distinct())
-                    .hasSize(ALL);
+                    .hasSize(KANBAN_COUNT);
         }
     }
 
-    /** What happens without it: a client that only makes its connection again has lost what was in flight. */
+    /** Control test: a client that reconnects without resending loses the kanban in flight. */
     @Test
-    void withoutSendingAgainKanbanAreLost() throws Exception {
-        // Whether anything is on its way when the connection is closed is chance: one loss in twenty tries shows it.
+    void clientThatDoesNotResendLosesKanban() throws Exception {
+        // Messages are not always in flight when the connection closes, so one loss in twenty attempts is enough.
         boolean lost = false;
         for (int i = 0; i < 20 && !lost; i++) {
             lost = losesWithoutSendingAgain();
@@ -88,7 +87,7 @@ class SenderRecoveryTest {
 
     private static void sendAll(KanbanSender sender, List<CompletableFuture<Void>> confirms) {
         try {
-            for (int i = 0; i < ALL; i++) {
+            for (int i = 0; i < KANBAN_COUNT; i++) {
                 confirms.add(sender.send(
                         PublishTarget.onAfterExchange("s", "k", 1),
                         BrokerScene.numbered(i),

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 
 class UnconfirmedMessagesTest {
 
-    private static final SendPace.PaceLimits RULES =
+    private static final SendPace.PaceLimits LIMITS =
             new SendPace.PaceLimits(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
 
     private long sequence;
 
     @Test
-    void atMostSoManyAreInFlight() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void messagesInFlightAreLimited() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         for (int i = 0; i < 4; i++) {
             assertThat(messages.hasCapacity()).isTrue();
             send(messages, "a");
@@ -33,8 +33,8 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void afterANackNothingNewUntilAllIsAnsweredThenTheOldestFirstOneAtATime() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void nackDrainsTheWindowAndThenResendsTheOldestFirstOneAtATime() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         OutgoingMessage first = send(messages, "a");
         OutgoingMessage second = send(messages, "a");
         OutgoingMessage third = send(messages, "a");
@@ -45,12 +45,12 @@ class UnconfirmedMessagesTest {
         messages.onNack(3, false);
         assertThat(messages.pace()).isInstanceOf(SendPace.OneAtATime.class);
         assertThat(messages.oldestPending()).isSameAs(first);
-        again(messages, first);
+        resend(messages, first);
         messages.onAck(sequence, false);
         assertThat(messages.oldestPending()).isSameAs(second);
-        again(messages, second);
+        resend(messages, second);
         messages.onAck(sequence, false);
-        again(messages, third);
+        resend(messages, third);
         messages.onAck(sequence, false);
         assertThat(messages.pace()).as("three confirms in a row").isInstanceOf(SendPace.FullSpeed.class);
         assertThat(messages.stats(1).reordered())
@@ -59,16 +59,16 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void whatNoQueueTakesYetIsSentAgainWhereThatIsAskedAndRefusedElse() {
-        UnconfirmedMessages waiting = new UnconfirmedMessages(RULES, true);
+    void unroutableMessageIsResentIfConfiguredAndOtherwiseRejected() {
+        UnconfirmedMessages waiting = new UnconfirmedMessages(LIMITS, true);
         OutgoingMessage early = send(waiting, "a");
         waiting.onReturn(early.target, early.properties.getMessageId(), "NO_ROUTE");
         assertThat(waiting.onAck(sequence, false)).isEmpty();
         assertThat(waiting.oldestPending()).isSameAs(early);
-        again(waiting, early);
+        resend(waiting, early);
         assertThat(waiting.onAck(sequence, false)).containsExactly(early);
 
-        UnconfirmedMessages strict = new UnconfirmedMessages(RULES, false);
+        UnconfirmedMessages strict = new UnconfirmedMessages(LIMITS, false);
         OutgoingMessage lost = send(strict, "a");
         strict.onReturn(lost.target, lost.properties.getMessageId(), "NO_ROUTE");
         assertThat(strict.onAck(sequence, false)).containsExactly(lost);
@@ -76,8 +76,8 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void oneOvertakenByALaterOneForTheSameTargetIsCountedOnce() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void messageOvertakenForTheSameTargetCountsOnceAsReordered() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         send(messages, "a");
         send(messages, "b");
         send(messages, "a");
@@ -92,30 +92,30 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void pausesGrowFromTheFirstToTheLongestAndBeginAnewAfterAConfirm() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void pausesGrowToTheLimitAndResetAfterAConfirm() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         OutgoingMessage kanban = send(messages, "a");
         messages.onNack(1, false);
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             pauses.add(((SendPace.OneAtATime) messages.pace()).pause().toMillis());
             messages.onPauseElapsed();
-            again(messages, kanban);
+            resend(messages, kanban);
             messages.onNack(sequence, false);
         }
         assertThat(pauses).containsExactly(50L, 500L, 5000L, 5000L, 5000L);
         messages.onPauseElapsed();
-        again(messages, kanban);
+        resend(messages, kanban);
         messages.onAck(sequence, false);
         send(messages, "a");
         messages.onNack(sequence, false);
         assertThat(((SendPace.OneAtATime) messages.pace()).pause()).isEqualTo(Duration.ofMillis(50));
     }
 
-    /** The bar: a queue that is full for 60 s sees at most 15 copies of one kanban. */
+    /** The target: a queue that is full for 60 s causes at most 15 copies of one kanban. */
     @Test
-    void aMinuteOfAFullQueueIsFewCopies() {
-        SendPace pace = RULES.initialState().afterNack();
+    void queueThatIsFullForAMinuteCausesAtMostFifteenCopies() {
+        SendPace pace = LIMITS.initialState().afterNack();
         Duration at = Duration.ZERO;
         int copies = 1;
         pace = ((SendPace.Draining) pace).afterDrain();
@@ -128,8 +128,8 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void whatALostChannelLeavesInDoubtIsSentAgain() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void unconfirmedMessagesAreResentAfterALostChannel() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         OutgoingMessage first = send(messages, "a");
         OutgoingMessage second = send(messages, "b");
         send(messages, "c");
@@ -137,16 +137,16 @@ class UnconfirmedMessagesTest {
         assertThat(messages.onChannelLost("", "")).isEmpty();
         assertThat(messages.hasCapacity()).isFalse();
         assertThat(messages.oldestPending()).isSameAs(first);
-        again(messages, first);
+        resend(messages, first);
         assertThat(messages.oldestPending()).isSameAs(second);
-        again(messages, second);
+        resend(messages, second);
         assertThat(messages.onAck(sequence, true)).containsExactly(first, second);
         assertThat(messages.isEmpty()).isTrue();
     }
 
     @Test
-    void theOneThatIsNotTakenIsFoundBySendingSingly() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void rejectedMessageIsIdentifiedByResendingOneAtATime() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         List<OutgoingMessage> all = List.of(send(messages, "a"), send(messages, "b"), send(messages, "c"));
         assertThat(messages.onChannelLostByRejection("too large"))
                 .as("it may be any of them")
@@ -154,9 +154,9 @@ class UnconfirmedMessagesTest {
         for (OutgoingMessage kanban : all) {
             assertThat(messages.oldestPending()).isSameAs(kanban);
             assertThat(messages.pace())
-                    .matches(pace -> pace instanceof SendPace.OneAtATime narrow
-                            && narrow.pause().isZero());
-            again(messages, kanban);
+                    .matches(pace -> pace instanceof SendPace.OneAtATime oneAtATime
+                            && oneAtATime.pause().isZero());
+            resend(messages, kanban);
             if (kanban == all.get(1)) {
                 assertThat(messages.onChannelLostByRejection("too large")).containsExactly(kanban);
             } else {
@@ -168,8 +168,8 @@ class UnconfirmedMessagesTest {
     }
 
     @Test
-    void aReturnedOneIsRefusedWithItsConfirm() {
-        UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+    void returnedMessageIsRejectedWhenItsConfirmArrives() {
+        UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         send(messages, "a");
         OutgoingMessage second = send(messages, "b");
         messages.onReturn(second.target, null, "no queue");
@@ -178,40 +178,40 @@ class UnconfirmedMessagesTest {
         assertThat(messages.stats(1)).matches(stats -> stats.confirmed() == 1 && stats.refused() == 1);
     }
 
-    /** Whatever the broker answers, in whatever order: each kanban ends once, none is lost, the bound holds. */
+    /** For any sequence of broker replies, each kanban completes once, none is lost, and the window limit holds. */
     @Test
-    void eachKanbanEndsExactlyOnce() {
+    void eachKanbanCompletesExactlyOnce() {
         Seeds.forEach(300, random -> {
             sequence = 0;
-            UnconfirmedMessages messages = new UnconfirmedMessages(RULES, false);
+            UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
             int sent = 0;
-            List<OutgoingMessage> ended = new ArrayList<>();
+            List<OutgoingMessage> completed = new ArrayList<>();
             List<OutgoingMessage> all = new ArrayList<>();
             for (int step = 0; step < 200 || !messages.isEmpty(); step++) {
                 boolean finishing = step >= 200;
-                int what = random.nextInt(10);
-                if (!finishing && messages.hasCapacity() && what < 5) {
+                int action = random.nextInt(10);
+                if (!finishing && messages.hasCapacity() && action < 5) {
                     all.add(send(messages, "t" + random.nextInt(2)));
                     sent++;
-                } else if (what < 6
+                } else if (action < 6
                         && messages.oldestPending() != null
                         && messages.inFlightCount() < messages.pace().maxInFlight()) {
-                    again(messages, Objects.requireNonNull(messages.oldestPending()));
-                } else if (what == 6 && !finishing) {
-                    ended.addAll(messages.onChannelLost("", ""));
-                } else if (what == 7 && !finishing) {
-                    messages.onNack(answer(random), random.nextInt(4) == 0);
+                    resend(messages, Objects.requireNonNull(messages.oldestPending()));
+                } else if (action == 6 && !finishing) {
+                    completed.addAll(messages.onChannelLost("", ""));
+                } else if (action == 7 && !finishing) {
+                    messages.onNack(recentSequenceNumber(random), random.nextInt(4) == 0);
                 } else {
-                    ended.addAll(messages.onAck(answer(random), random.nextInt(4) == 0));
+                    completed.addAll(messages.onAck(recentSequenceNumber(random), random.nextInt(4) == 0));
                 }
                 assertThat(messages.inFlightCount() + messages.pendingCount()).isLessThanOrEqualTo(4);
             }
-            assertThat(ended).doesNotHaveDuplicates().hasSize(sent);
-            assertThat(ended).containsExactlyInAnyOrderElementsOf(all);
+            assertThat(completed).doesNotHaveDuplicates().hasSize(sent);
+            assertThat(completed).containsExactlyInAnyOrderElementsOf(all);
         });
     }
 
-    private long answer(Random random) {
+    private long recentSequenceNumber(Random random) {
         return Math.max(1, sequence - random.nextInt(5));
     }
 
@@ -222,7 +222,7 @@ class UnconfirmedMessagesTest {
         return kanban;
     }
 
-    private void again(UnconfirmedMessages messages, OutgoingMessage kanban) {
+    private void resend(UnconfirmedMessages messages, OutgoingMessage kanban) {
         messages.registerResend(kanban, ++sequence);
     }
 }

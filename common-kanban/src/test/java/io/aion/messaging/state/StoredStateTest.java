@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** State and timers, beside the conformance cases. */
+/** Tests state and timers beyond the conformance cases. */
 class StoredStateTest {
 
     private static void peak(Work work) {
@@ -41,7 +41,7 @@ class StoredStateTest {
     @Test
     void aSimulationCallsTimersOnItsClock() {
         Simulation run = new Simulation(StoredStateTest::peak);
-        // Its timer must not count.
+        // This call fails, so the timer that it sets must be discarded.
         assertThatThrownBy(() -> run.hand(Kanban.empty())).hasCauseInstanceOf(NullPointerException.class);
         for (int bar : List.of(240, 180)) {
             assertThat(run.advance(Duration.ofSeconds(9))).isEmpty();
@@ -55,7 +55,7 @@ class StoredStateTest {
     }
 
     @Test
-    void aValueComesBackTheSameOrIsRefused() {
+    void stateValueSurvivesARoundTripOrIsRejected() {
         List<Object> value = List.of(1.0, 1L, BigInteger.TWO.pow(70), "half an emoji: \ud83d");
         Simulation run = new Simulation(work -> work.state().set("v", value));
         run.hand(Kanban.empty());
@@ -68,7 +68,7 @@ class StoredStateTest {
     }
 
     @Test
-    void theJournalStaysSmallAndKeepsAllThatCounts(@TempDir Path folder) throws IOException {
+    void journalStaysSmallAndKeepsStateTimersOutputsAndRecentIds(@TempDir Path folder) throws IOException {
         StoredState stored = new StoredState(new StateJournal(folder));
         StateChanges first = new StateChanges(Map.of(), "", Instant.EPOCH);
         first.setTimer("t", Instant.ofEpochMilli(5_000));
@@ -79,11 +79,11 @@ class StoredStateTest {
                     .withHandled("id" + n, null));
         }
         assertThat(Files.size(folder.resolve("journal"))).isLessThan(1_300_000);
-        StoredState again = new StoredState(new StateJournal(folder));
-        assertThat(again.entries()).isEqualTo(stored.entries());
-        assertThat(again.nextDueTimer(5_000)).isPresent().isEqualTo(stored.nextDueTimer(5_000));
-        assertThat(again.unsent()).containsExactly(open);
-        assertThat(List.of(again.wasHandled("id500"), again.wasHandled("id499")))
+        StoredState reopened = new StoredState(new StateJournal(folder));
+        assertThat(reopened.entries()).isEqualTo(stored.entries());
+        assertThat(reopened.nextDueTimer(5_000)).isPresent().isEqualTo(stored.nextDueTimer(5_000));
+        assertThat(reopened.unsent()).containsExactly(open);
+        assertThat(List.of(reopened.wasHandled("id500"), reopened.wasHandled("id499")))
                 .containsExactly(true, false);
     }
 
