@@ -12,22 +12,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The cells of an alarm list that decide when a row rings. */
+/** Tests the cells of an alarm list that decide when a row raises its alarm. */
 class AlarmTriggerTest {
 
     @Test
-    void itUnderstandsTheCommonConditions() {
-        conditions(
+    void parserUnderstandsCommonConditions() {
+        assertConditions(
                 "!= 0", "|Digital|Discrete|Bit|BOOL|When True|TRUE|On|1|Rising edge|On rising edge|Active high|High");
-        conditions(
+        assertConditions(
                 "!= 0", "Bit = 1|bt: 1|0 -> 1|OFF→ON|On/Off|ready|NO|Fault|Safety|HH|Bei steigender Flanke|<> 0|Set");
-        conditions(
+        assertConditions(
                 "= 0",
                 "When False|Active low|active-low|NOT READY|!ready|NC|Falling|Fallende Flanke|Bit = 0|ready = 0");
-        conditions(
+        assertConditions(
                 "= 0", "Off|0|FALSE|== false|1 -> 0|ON->OFF|is off|Bei fallender Flanke|Value = 0|ＯＦＦ時|{READY} == 0");
-        conditions("low 2", "≤ 2|<=2|PV < 2|below 2|Less than 2 bar|ready < 2|＜２|under 2");
-        conditions("high -0.5", "> -0.5|above -0.5 °C|≥-0.5|wd: > -0.5");
+        assertConditions("low 2", "≤ 2|<=2|PV < 2|below 2|Less than 2 bar|ready < 2|＜２|under 2");
+        assertConditions("high -0.5", "> -0.5|above -0.5 °C|≥-0.5|wd: > -0.5");
     }
 
     @Test
@@ -46,7 +46,7 @@ class AlarmTriggerTest {
     }
 
     @Test
-    void anUnknownWordUnderTypeOrModeWarnsAndTheRowRings() {
+    void unknownWordUnderTypeOrModeWarnsAndKeepsTheRowActive() {
         for (String header : List.of("Type", "Mode", "Alarm type", "ALARM_MODE")) {
             LimitsFile file = file("Tag,Bit," + header + ",Description,Limit,Value\n"
                     + "FAULTS,0,WORD\noverload,,Motor\nestop,,E-Stop\nlevel,,Low\ndoor,,3\nheat,,INT,,> 80\ncode,,INT,,,5\n"
@@ -166,7 +166,7 @@ class AlarmTriggerTest {
     }
 
     @Test
-    void aRowThatDoesNotSayWhenItRingsIsReportedWithItsLine() {
+    void rowWithoutAConditionIsReportedWithItsLine() {
         LimitsFile file = file("""
                 Tag,Text,Type,Limit,Cause
                 count,Target is reached,,,200 boxes
@@ -186,7 +186,7 @@ class AlarmTriggerTest {
                 .endsWith(": 2-3, 7");
     }
 
-    private static void conditions(String expected, String cells) {
+    private static void assertConditions(String expected, String cells) {
         for (String cell : cells.split("\\|")) {
             assertThat(read("Tag,Text,Condition\nREADY,," + cell))
                     .as(cell)

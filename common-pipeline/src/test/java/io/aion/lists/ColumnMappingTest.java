@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The setting {@code columns}, and the description of rows in words. */
+/** Tests the setting {@code columns}, and the plain-text description of rows. */
 class ColumnMappingTest {
 
     @Test
@@ -37,7 +37,7 @@ class ColumnMappingTest {
     }
 
     @Test
-    void numbersReadAFileWithoutAHeaderFromItsFirstLine() {
+    void columnNumbersMapAFileWithoutAHeader() {
         for (String delimiter : List.of(",", ";", "\t", "|")) {
             LimitsFile file = limits(
                     "{text: 1, tag: 2, bit: 3, delay: 4, priority: 5}",
@@ -75,7 +75,7 @@ class ColumnMappingTest {
     }
 
     @Test
-    void aRefusalHasTheHeadersAndAMappingThatWorksOnceItIsCompleted() {
+    void errorListsTheHeadersAndSuggestsAMappingToComplete() {
         String csv = "Site 1\npoint;Operator;it's max;note\nheat;>;80;Hot\n";
 
         String error = limits("{}", csv).errors().getFirst();

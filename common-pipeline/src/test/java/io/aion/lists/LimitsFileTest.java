@@ -20,15 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 class LimitsFileTest {
 
     @Test
-    void itReadsWhatSpreadsheetsSave() {
-        reads("UTF-8", ";", "Öl zu heiß");
-        reads("UTF-16", "\t", "油温が高い");
-        reads("windows-31j", ";", "油温①");
-        reads("windows-1252", ";", "Température élevée – 80 °C");
-        reads("windows-1252", "|", "éléments");
+    void parserReadsTheEncodingsAndDelimitersOfSpreadsheets() {
+        assertReads("UTF-8", ";", "Öl zu heiß");
+        assertReads("UTF-16", "\t", "油温が高い");
+        assertReads("windows-31j", ";", "油温①");
+        assertReads("windows-1252", ";", "Température élevée – 80 °C");
+        assertReads("windows-1252", "|", "éléments");
     }
 
-    private static void reads(String encoding, String delimiter, String text) {
+    private static void assertReads(String encoding, String delimiter, String text) {
         String header = "Unit;Tag name;HIGH;Low limit;Hysteresis;Delay (s);Text\r\n";
         String csv = "Limits of hall 2\r\n\r\n" + header + "bar; =\"007\" ;1,013;-;0,5;1,5;\"" + text + "\"\r\n"
                 + header + "# old;a;1\r\nmm;without a limit\r\n";
@@ -42,7 +42,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void itFindsTheLimitsUnderTheHeadersOfPlants() {
+    void parserRecognizesCommonLimitHeaders() {
         for (String csv : List.of(
                 "Tag,Min,Max,Alarm Low,Alarm High\nheat,0,400,10,80",
                 "Name,Description\nHall 2,Presses\nTag,Low,High\nheat,10,80",
@@ -84,7 +84,7 @@ class LimitsFileTest {
     void theHeaderGivesADelayItsUnit() {
         Map.of("Delay (ms)", 5L, "Delay_ms", 5L, "Verzögerung [min]", 300_000L, "遅延時間（秒）", 5_000L)
                 .forEach((header, millis) -> assertThat(
-                                shared("Tag,High," + header + "\na,1,5\nb,1,2s").map(Limit::delayMillis))
+                                sharedLimits("Tag,High," + header + "\na,1,5\nb,1,2s").map(Limit::delayMillis))
                         .containsExactly(millis, 2_000L));
         assertThat(file("Tag,High,Delay (scans)\na,1,5").faults().toString()).contains("'5scans' is not a duration");
     }
@@ -101,7 +101,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void itReadsAlarmListsAndExports() {
+    void parserReadsAlarmListsAndExports() {
         Map.of(
                         "No,Tag,Description,Priority\n1,F bit3,Jam,2", "F bit3 != 0 normal Jam",
                         "// WinCC\n//Alarm class\tTrigger tag\tTrigger bit number\tText[de-DE]\nErrors\tF\t9\tde-DE=Stau",
@@ -112,8 +112,8 @@ class LimitsFileTest {
                         "Tag,Type,Setpoint,Severity\nbar,LO,2,900", "bar low 2 high ",
                         "Tag,Condition,Text\nheat,>= 80,Hot", "heat high 80  Hot",
                         "Tag,Bit,High,Description\nheat,,80,Oil\nrun,3,,Running", "heat high 80  ")
-                .forEach((csv, expected) -> assertThat(shared(csv)
-                                .map(one -> String.join(" ", one.tag(), one.triggerText(), one.priority(), one.text())))
+                .forEach((csv, expected) -> assertThat(sharedLimits(csv)
+                                .map(limit -> String.join(" ", limit.tag(), limit.triggerText(), limit.priority(), limit.text())))
                         .containsExactly(expected));
         assertThat(file("Tag,Text,Condition,Value\na,,GE,80\nb,,too much,80\nc,,>,")
                         .errors())
@@ -123,8 +123,8 @@ class LimitsFileTest {
     }
 
     @Test
-    void itReadsTheNotationsOfOtherSystems() {
-        assertThat(shared("""
+    void parserReadsTheNotationsOfOtherSystems() {
+        assertThat(sharedLimits("""
                         Address (Read),Condition,Trigger Value,Content
                         jam,bt: 1,0,Belt <field ref="0" /> is blocked
                         ready,bt: 0,0
@@ -132,7 +132,7 @@ class LimitsFileTest {
                         bar,bar < 2.5 bar
                         level,PVHH,95%
                         flow,LO_ALM,3 m3/h
-                        """).map(one -> (one.key() + ": " + one.triggerText() + " " + one.text()).strip()))
+                        """).map(limit -> (limit.key() + ": " + limit.triggerText() + " " + limit.text()).strip()))
                 .containsExactly(
                         "jam: != 0 Belt … is blocked",
                         "ready (= 0): = 0",
@@ -147,7 +147,7 @@ class LimitsFileTest {
     void aListOfS7BitsNeedsNoHeader() {
         String rows = "7;Door is open;Tür ist offen;DB 2 DBX 1.0;Warnings\n8;Jam;Stau;DB 2 DBX 1.1;Error";
 
-        assertThat(shared(rows).map(one -> String.join("|", one.tag(), one.text(), one.priority())))
+        assertThat(sharedLimits(rows).map(limit -> String.join("|", limit.tag(), limit.text(), limit.priority())))
                 .containsExactly("DB 2 DBX 1.0|Door is open|normal", "DB 2 DBX 1.1|Jam|high");
         assertThat(file(rows).notes().toString()).contains("no header");
         assertThat(file("a;b;c;d;e\n" + rows).errors().toString()).contains("no line has the headers");
@@ -162,13 +162,13 @@ class LimitsFileTest {
     }
 
     @Test
-    void itNamesTheMappingOfNumericPriorities() {
+    void noteShowsTheMappingOfNumericPriorities() {
         assertThat(file("Tag,High,Priority\na,1,1\nb,1,3.0\nc,1,P5").notes())
                 .containsExactly("a.csv: note: priorities: 1 = high, 3 = normal, 5 = low");
     }
 
     @Test
-    void itWarnsOfLimitsThatCannotRing(@TempDir Path folder) throws IOException {
+    void checkWarnsOfLimitsThatCanNeverTrigger(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("tags.csv"), "Name,Address,Type,Factor\nn,40001,UINT,\nscaled,40002,INT,10\n");
         ServicesFile services =
                 ServicesParser.parse("""
@@ -191,17 +191,17 @@ class LimitsFileTest {
         return LimitsFile.of("a.csv", csv.getBytes(UTF_8));
     }
 
-    private static Stream<Limit> shared(String csv) {
+    private static Stream<Limit> sharedLimits(String csv) {
         assertThat(file(csv).faults()).isEmpty();
         return file(csv).limits().byMachine().getOrDefault("", Map.of()).values().stream();
     }
 
     private static Stream<String> levels(String csv) {
-        return shared(csv).map(one -> one.key() + " " + one.low() + ".." + one.high() + " " + one.priority());
+        return sharedLimits(csv).map(limit -> limit.key() + " " + limit.low() + ".." + limit.high() + " " + limit.priority());
     }
 
     @Test
-    void itNamesEachWrongRow() {
+    void parserReportsEachInvalidRow() {
         LimitsFile file = LimitsFile.of("a.csv", """
                 machine,tag,low,high,hysteresis,delay,priority,High high
                 p,a,1,2
@@ -269,7 +269,7 @@ class LimitsFileTest {
 
     @Test
     void theHeadersOfAlarmListsDoNotChangeAListOfLimits() {
-        assertThat(shared("Tag,High,Text (en),Off delay\nheat,80,Hot\nTag,High,Text (en)")
+        assertThat(sharedLimits("Tag,High,Text (en),Off delay\nheat,80,Hot\nTag,High,Text (en)")
                         .map(Limit::text))
                 .containsExactly("Hot");
         String longStart = "Name,Description\nHall 2,Presses\nTag,Low,High\n" + "spare,,\n".repeat(2_000);
@@ -277,7 +277,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void aFileWithoutRowsIsRightButOneWithoutAHeaderIsNot() {
+    void fileWithoutRowsIsValidButOneWithoutAHeaderIsNot() {
         assertThat(LimitsFile.of("a.csv", "tag,high".getBytes(UTF_8)).limits().isComplete())
                 .isTrue();
         for (String text : List.of("", "tag,value\na,1", "PK\u0003\u0004")) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Lists of limits and tags. Their parsers report each problem as a fault, and never throw. */
+/** Fuzzes the parsers of limit lists and tag lists. They must report each problem as a fault, and never throw. */
 class ListFuzzTest extends FuzzTarget {
 
     private static final List<String> CONNECTORS = List.of("modbus", "s7", "logix", "opcua", "mitsubishi");

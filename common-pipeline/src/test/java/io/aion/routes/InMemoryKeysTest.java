@@ -32,7 +32,7 @@ class InMemoryKeysTest {
 
     @Test
     void anEntryGoesInMemoryOnlyIfAllItsTargetsDo() {
-        InMemoryKeys keys = of("sensor");
+        InMemoryKeys keys = keysOf("sensor");
         assertThat(keys.toJson()).isEqualTo("{\"both\":false,\"default\":true,\"done\":false,\"far\":false}");
         assertThat(List.of("default.1", "other.1", "both.1", "done.1", "far.1", "default.1.device.there"))
                 .filteredOn(InMemoryKeys.parse(keys.toJson())::isInMemory)
@@ -40,21 +40,21 @@ class InMemoryKeysTest {
     }
 
     @Test
-    void withoutADefaultEntryOtherKeysGoAsBefore() {
+    void unlistedKeysAreNotInMemoryWithoutADefaultEntry() {
         assertThat(List.of(Names.afterKey("a.b", 2), "default.1", "other.1"))
-                .filteredOn(of("keyed")::isInMemory)
+                .filteredOn(keysOf("keyed")::isInMemory)
                 .containsExactly("a%2Eb.2");
     }
 
     @Test
-    void onlyItsOwnSendersAndReceiversAreTold() {
-        assertThat(of("control").toJson()).isEqualTo("{\"default\":false}");
-        assertThat(of("quick").usesMemory()).isFalse();
+    void onlySendersAndReceiversOfInMemoryEdgesUseMemory() {
+        assertThat(keysOf("control").toJson()).isEqualTo("{\"default\":false}");
+        assertThat(keysOf("quick").usesMemory()).isFalse();
         assertThat(requireNonNull(FILE.microservices().get("control")).fast()).isTrue();
     }
 
     @Test
-    void anotherValueIsRefusedByName() {
+    void errorForAnInvalidValueNamesTheVariable() {
         for (String value : List.of("yes", "[]", "{\"default\":1}", "{\"default\":true")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> InMemoryKeys.parse(value))
@@ -62,7 +62,7 @@ class InMemoryKeysTest {
         }
     }
 
-    private static InMemoryKeys of(String service) {
+    private static InMemoryKeys keysOf(String service) {
         return InstanceRoutes.of(FILE)
                 .inMemoryKeys(requireNonNull(FILE.microservices().get(service)));
     }

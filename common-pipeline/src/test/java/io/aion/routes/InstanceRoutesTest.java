@@ -35,14 +35,14 @@ class InstanceRoutesTest {
             service("run-only", 1, true, Map.of())));
 
     @Test
-    void keepsTheNumberAndSpreadsWhatTheTargetDoesNotHave() {
+    void routeKeepsTheInstanceNumberAndWrapsAroundTheTargetsScale() {
         assertThat(routes.destinations("source", "alert", 2)).containsExactly(here("one", 1), here("two", 2));
         assertThat(routes.destinations("source", "alert", 3)).containsExactly(here("one", 1), here("two", 1));
         assertThat(routes.destinations("source", "first", 3)).containsExactly(here("two", 1));
     }
 
     @Test
-    void anUnknownKeyTakesDefaultAndANumberTheSourceDoesNotHaveGoesNowhere() {
+    void unknownKeyUsesDefaultAndUnknownInstanceHasNoDestination() {
         assertThat(routes.destinations("source", "nonsense", 2)).containsExactly(here("two", 2));
         assertThat(routes.destinations("source", "", 1)).containsExactly(here("two", 1));
         assertThat(routes.destinations("source", "alert", 4)).isEmpty();
@@ -51,7 +51,7 @@ class InstanceRoutesTest {
     }
 
     @Test
-    void anotherDeviceHasAQueueOfItsOwnAndOneThatIsThisDeviceIsLocal() {
+    void remoteDeviceHasItsOwnQueueAndThisDeviceIsLocal() {
         assertThat(routes.destinations("source", "far", 3)).containsExactly(new Destination("other", "two", 3));
         assertThat(routes.destinations("source", "here", 3)).containsExactly(here("two", 1));
         assertThat(new Destination("o.x", "two", 3).queue()).isEqualTo("device.o%2Ex.two.003");
@@ -62,7 +62,7 @@ class InstanceRoutesTest {
     }
 
     @Test
-    void thisDeviceIsNoneOfTheOthers() {
+    void otherDevicesExcludeThisDevice() {
         Map<String, Device> devices = new LinkedHashMap<>();
         List.of("far", "me")
                 .forEach(name -> devices.put(
@@ -75,7 +75,7 @@ class InstanceRoutesTest {
     }
 
     @Test
-    void whatEndsHereIsNotUnrouted() {
+    void endOfAFlowIsDistinguishedFromAnUnroutedKey() {
         assertThat(routes.endsFlow("one", "anything")).isTrue();
         assertThat(routes.endsFlow("keyed", "")).isTrue();
         assertThat(routes.endsFlow("keyed", "default")).isTrue();

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the life cycle of an alarm: acknowledging ("seen"), shelving, forgetting, clearing and erasure. */
 class AlarmLifeTest {
 
     private static final String WARM =
             "alarm: {when: t > 7, by: f, priority: high, text: '{f} has {t}{unit?} at {at[0]}'}";
-    private static final String NAMED =
+    private static final String OPERATOR_ROUTES =
             "\n    nextService: {seen: &b [{name: b}], shelved: *b, unshelved: *b, default: *b}\n  b: {always: yes}";
-    private static final Map<String, Object> A = Map.of("f", "a");
+    private static final Map<String, Object> GROUP_A = Map.of("f", "a");
 
     @Test
     void aPlaceholderWithoutAValueStaysAsWritten() {
@@ -26,11 +27,11 @@ class AlarmLifeTest {
     }
 
     @Test
-    void seenIsOneKanbanForOneAlarmAlsoWhereNoRouteNamesIt() {
-        RuleBench bench = new RuleBench(WARM + NAMED).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
+    void acknowledgingEmitsOneKanbanForOneAlarmEvenWithoutARouteForSeen() {
+        RuleBench bench = new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
         bench.take();
 
-        assertThat(bench.act(5, Kind.SEEN, A).act(6, Kind.SEEN, A).take())
+        assertThat(bench.act(5, Kind.SEEN, GROUP_A).act(6, Kind.SEEN, GROUP_A).take())
                 .<Object>extracting(RuleOutput::metadata)
                 .containsExactly(
                         json(
@@ -42,31 +43,31 @@ class AlarmLifeTest {
     }
 
     @Test
-    void anAlarmThatClearedUnseenStaysListed() {
+    void clearedAlarmStaysListedUntilItIsAcknowledged() {
         RuleBench bench = new RuleBench(WARM)
                 .live(0, "{f: a, t: 8}")
                 .live(1, "{f: a, t: 1}")
                 .live(2, "{f: a, t: 8}");
 
-        bench.act(3, new OperatorAction(Kind.SEEN, A, "2026-03-02T08:00:00.000Z", "", 0, ""))
+        bench.act(3, new OperatorAction(Kind.SEEN, GROUP_A, "2026-03-02T08:00:00.000Z", "", 0, ""))
                 .live(4, "{f: a, t: 1}");
         assertThat(bench.listed()).extracting(ListedAlarm::state).containsExactly("cleared");
-        assertThat(bench.act(5, Kind.SEEN, A).listed()).isEmpty();
+        assertThat(bench.act(5, Kind.SEEN, GROUP_A).listed()).isEmpty();
     }
 
     @Test
-    void aReadingThatWaitedBehindSeenIsNotLateForAnEscalation() {
-        RuleBench bench = new RuleBench(WARM + NAMED)
+    void readingQueuedBehindAnAcknowledgementIsNotLate() {
+        RuleBench bench = new RuleBench(WARM + OPERATOR_ROUTES)
                 .live(0, "{f: a, t: 8}")
-                .act(9_000, Kind.SEEN, A)
+                .act(9_000, Kind.SEEN, GROUP_A)
                 .old(5_000, "{f: a, t: 1}");
 
         assertThat(bench.takeKeys()).containsExactly("raised 0", "seen 9000", "cleared 9000");
     }
 
     @Test
-    void aShelvedAlarmIsQuietAndComesBack() {
-        RuleBench bench = new RuleBench(WARM + NAMED).live(0, "{f: a, t: 8}").act(10, Kind.SHELVE, A);
+    void shelvedAlarmIsMutedUntilTheShelvingExpires() {
+        RuleBench bench = new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").act(10, Kind.SHELVE, GROUP_A);
         for (int time = 20; time < 30; time += 2) {
             bench.live(time, "{f: a, t: 1}").live(time + 1, "{f: a, t: 9}");
         }
@@ -80,7 +81,7 @@ class AlarmLifeTest {
     }
 
     @Test
-    void aMicroserviceCannotActForAPerson() {
+    void microserviceCannotSendOperatorActions() {
         RuleBench bench =
                 new RuleBench(WARM).live(0, "{f: a, t: 8}").live(1, "{f: a, t: 8, aion-operator: {action: forget}}");
 
@@ -88,16 +89,16 @@ class AlarmLifeTest {
     }
 
     @Test
-    void aForgottenThingIsClearedAndNoLongerWatched() {
+    void forgottenGroupIsClearedAndNoLongerWatched() {
         RuleBench bench =
-                new RuleBench("alarm: {silence: 1s, by: f}").live(0, "{f: a}").act(2_000, Kind.FORGET, A);
+                new RuleBench("alarm: {silence: 1s, by: f}").live(0, "{f: a}").act(2_000, Kind.FORGET, GROUP_A);
 
         assertThat(bench.until(9_000).takeKeys()).containsExactly("raised 1000", "cleared 2000");
         assertThat(bench.state.entries()).isEmpty();
     }
 
     @Test
-    void clearingWaitsAndBeginsAnewAfterARelapseOrAReadingThatCannotBeJudged() {
+    void clearDelayRestartsAfterARelapseOrAnInvalidReading() {
         RuleBench bench = new RuleBench("alarm: {when: t > 7, clearAfter: 5s}")
                 .live(0, "{t: 8}")
                 .live(1_000, "{t: 1}")
@@ -122,7 +123,7 @@ class AlarmLifeTest {
                 .live(0, "{f: B-17, t: 8}")
                 .live(1, "{f: B-17, t: 1}")
                 .live(2, "{f: a, t: 8, at: [B-17]}")
-                .act(3, Kind.SHELVE, A);
+                .act(3, Kind.SHELVE, GROUP_A);
 
         assertThat(bench.erase("B-17").state.entries().toString()).doesNotContain("B-17");
         assertThat(bench.until(70_000).raised()).extracting(ListedAlarm::text).containsExactly("a has {t} at {at[0]}");

@@ -14,7 +14,7 @@ class AlarmRuleTest {
     private static final String HIGH = "alarm: {when: bar > 180, for: 3s, until: bar < 175, text: Too high}";
 
     @Test
-    void aBacklogOnASecondWayCanRaiseButNotClear() {
+    void backlogFromASecondSenderCanRaiseButNotClear() {
         RuleBench bench = new RuleBench("alarm: {when: bar > 180}").live(60_000, "{bar: 0}");
 
         bench.send(RuleBench.kanban("{bar: 200}"), "slow", 1_000).send(RuleBench.kanban("{bar: 0}"), "slow", 2_000);
@@ -24,14 +24,14 @@ class AlarmRuleTest {
     }
 
     @Test
-    void aShortPeakIsNoAlarm() {
+    void shortPeakRaisesNoAlarm() {
         RuleBench bench = new RuleBench(HIGH).live(0, "{bar: 200}").live(2_999, "{bar: 180}");
 
         assertThat(bench.until(60_000).take()).isEmpty();
     }
 
     @Test
-    void itIsRaisedOnceWithTheLastKanbanAndClearedByUntil() {
+    void alarmIsRaisedOnceWithTheLastKanbanAndClearedByUntil() {
         RuleBench bench = new RuleBench(HIGH)
                 .live(0, "{bar: 200}")
                 .old(1_000, RuleBench.kanban("{bar: 240}").withFiles("/data", List.of("a.jpg")));
@@ -61,7 +61,7 @@ class AlarmRuleTest {
     }
 
     @Test
-    void withoutForEachValueOfByIsRaisedAtOnce() {
+    void alarmWithoutADelayIsRaisedImmediatelyForEachGroup() {
         RuleBench bench = new RuleBench("alarm: {when: hot, by: m}")
                 .live(1, "{m: a, hot: true}")
                 .live(2, "{m: b, hot: true}")
@@ -91,7 +91,7 @@ class AlarmRuleTest {
     }
 
     @Test
-    void aBacklogIsNoSilenceButAGapInItIs() {
+    void backlogIsNotSilenceButAGapInItIs() {
         RuleBench bench = new RuleBench("alarm: {silence: 30s}", 3_600_000);
         List.of(0, 20_000, 40_000, 100_000).forEach(time -> bench.old(time, "{}"));
 
@@ -99,7 +99,7 @@ class AlarmRuleTest {
     }
 
     @Test
-    void anOldKanbanDoesNotClearIt() {
+    void lateKanbanDoesNotClearTheAlarm() {
         RuleBench bench = new RuleBench(HIGH).live(10_000, "{bar: 200}").live(20_000, "{bar: 200}");
 
         assertThatThrownBy(() -> bench.old(5_000, "{bar: 1}")).hasMessageContaining("the kanban is late");
@@ -117,7 +117,7 @@ class AlarmRuleTest {
     }
 
     @Test
-    void whatItRemembersIsLimited() {
+    void stateSizeIsLimited() {
         RuleBench bench = new RuleBench("alarm: {silence: 1m, by: m}");
         String large = "x".repeat(1_000_000);
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What an alarm without {@code by} keeps apart, what it takes for one, and what resets it. */
+/** Tests which readings an alarm without {@code by} keeps apart, which it combines, and which reset it. */
 class AlarmSeriesTest {
 
     private static final String WHEN = "alarm: {when: heat > 80}";
@@ -27,7 +27,7 @@ class AlarmSeriesTest {
         return sender("m1", "window: {every: 1s, by: " + by + ", fields: {heat: [max]}}");
     }
 
-    private static String hall(String name, String read) {
+    private static String modbusSender(String name, String read) {
         return sender(name, "modbus: {machines: {p1: {host: " + name + "}}, read: " + read + "}");
     }
 
@@ -44,7 +44,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void anOrderOrAComparedLevelIsNoDevice() {
+    void orderOrComparedTopicLevelDoesNotSplitTheAlarm() {
         for (String level : List.of("order", "lot_id", "shift", "mode", "severity")) {
             for (String rule : List.of(WHEN, LIMITS)) {
                 RuleBench bench = bench(rule + OVEN)
@@ -73,7 +73,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void checkNamesWhatSplitsAnAlarmAndWarnsOfWhatDoesNot() {
+    void checkListsTheSplittingFieldsAndWarnsOfMixedGroups() {
         String plant = sender("m1", "mqtt: {url: 'mqtt://broker', subscribe: ['{line}/{press}/{order}/values']}");
         ServicesFile file = RuleBench.parse(WHEN + plant).file().orElseThrow();
 
@@ -90,7 +90,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void aResetFromElsewhereClearsEachAlarmAgainAndAgain() {
+    void resetFromAnotherOriginClearsTheAlarmEachTime() {
         RuleBench bench = bench("alarm: {when: state = 'intruder', until: state = 'reset'}")
                 .live(0, "{camera: gate, state: intruder}")
                 .live(1, "{camera: yard, state: reset}")
@@ -114,7 +114,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void aHealthyReadingOfAnotherOriginIsNoReset() {
+    void healthyReadingFromAnotherOriginDoesNotReset() {
         assertThat(bench("alarm: {when: heat > 80, until: heat < 75}")
                         .live(0, "{heat: 90, machine: {name: p1}}")
                         .live(1, "{heat: 20}")
@@ -175,7 +175,7 @@ class AlarmSeriesTest {
     void twoReadersOfTheSameTagAreTwoMachines() {
         String reading = "{heat: %d, machine: {name: p1, source: %s, faults: {}}}";
         for (String rule : List.of(WHEN, LIMITS)) {
-            RuleBench bench = bench(rule + hall("m1", "{heat: 40001}") + hall("m2", "{heat: 40001}"))
+            RuleBench bench = bench(rule + modbusSender("m1", "{heat: 40001}") + modbusSender("m2", "{heat: 40001}"))
                     .live(0, reading.formatted(90, "m1"))
                     .send(kanban(reading.formatted(20, "m2")), "m2", 1);
 
@@ -183,7 +183,7 @@ class AlarmSeriesTest {
             assertThat(bench.coverage("p1").checkedCount()).isEqualTo(rule.equals(LIMITS) ? 2 : 0);
             assertThat(bench.coverage("p1").blind()).hasSize(rule.equals(LIMITS) ? 0 : 1);
 
-            bench = bench(rule + hall("m1", "{heat: 40001, n: 40002}") + hall("m2", "{bar: 40001, n: 40002}"));
+            bench = bench(rule + modbusSender("m1", "{heat: 40001, n: 40002}") + modbusSender("m2", "{bar: 40001, n: 40002}"));
             assertThat(bench.live(0, reading.formatted(90, "m1")).take("machine.name"))
                     .containsExactly("p1");
         }
@@ -191,7 +191,7 @@ class AlarmSeriesTest {
 
     @Test
     void checkNamesASharedMachineWhoseTagsAreInFiles() {
-        SourceGraph machines = new SourceGraph(RuleBench.parse(WHEN + hall("m1", "a.csv") + hall("m2", "b.csv"))
+        SourceGraph machines = new SourceGraph(RuleBench.parse(WHEN + modbusSender("m1", "a.csv") + modbusSender("m2", "b.csv"))
                 .file()
                 .orElseThrow());
 
@@ -205,7 +205,7 @@ class AlarmSeriesTest {
     @Test
     void aRaisedAlarmFollowsAChangeOfItsGroups() {
         String hot = "{heat: 90, press: p1, machine: {name: p1, source: m1}}";
-        String halls = hall("m1", "{heat: 40001}") + hall("m2", "{heat: 40001}");
+        String halls = modbusSender("m1", "{heat: 40001}") + modbusSender("m2", "{heat: 40001}");
         for (String senders : List.of(window("press"), halls)) {
             String reading = senders.equals(halls) ? hot : "{heat: 90, press: p1}";
             RuleBench bench = bench(WHEN).live(0, reading).act(1, Kind.SEEN, Map.of());
@@ -297,7 +297,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void checkWarnsOfAnInheritedGroupUntilTheFileSettlesIt() {
+    void checkWarnsOfAnInheritedGroupUnlessByOrCombineIsSet() {
         assertThat(warnings(WHEN + window("batch"))).contains("forgetAfter");
         assertThat(warnings(LIMITS + window("batch"))).doesNotContain("forgetAfter");
         for (String rule : List.of(WHEN, LIMITS)) {

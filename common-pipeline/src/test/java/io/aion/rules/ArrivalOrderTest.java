@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The alarm gets each kanban from {@code limit}. There, one of the second 20 has overtaken one of the second 0. */
+/**
+ * Tests an alarm that receives kanban out of order from {@code limit}: a kanban from second 20 arrives before one from
+ * second 0.
+ */
 class ArrivalOrderTest {
 
     private static final String WINDOW = "readyMade: {window: {every: 15m, wait: 1m, fields: {kw: [mean]}}}";
@@ -36,11 +39,11 @@ class ArrivalOrderTest {
     }
 
     @Test
-    void onASingleWayItIsLate() {
+    void overtakenKanbanOnASinglePathIsLate() {
         assertThatThrownBy(() -> overtaken(alarm(PROGRAM, PLAIN, ""), true)).hasMessageContaining("the kanban is late");
     }
 
-    /** The keys of what the overtaken kanban gives. The newer one has said the opposite. */
+    /** Returns the output keys for the overtaken kanban. The newer kanban had the opposite value. */
     private static List<String> overtaken(Rule alarm, boolean high) {
         RuleRunner run = new RuleRunner(alarm, Map.of(), ZERO);
         run.receive(input(!high, 20_000), ZERO + 20_000);

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules go by the kanban's own time. */
+/** Checks that rules use the kanban's own time, not its arrival time. */
 @Tag("more")
 class BacklogPropertyTest {
 

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A value that can't be read clears nothing. */
+/**
+ * Tests that an unreadable ("bad") value never clears an alarm. The connector lists such values in {@code
+ * machine.faults}.
+ */
 class BadValuesTest {
 
     private static final String GOOD = ", machine: {source: m1, faults: {}}}";
@@ -43,7 +46,7 @@ class BadValuesTest {
     }
 
     @Test
-    void aBadValueSatisfiesNoUntilAndLetsNoResetThrough() {
+    void badValueNeitherSatisfiesUntilNorAllowsAReset() {
         RuleBench bench = alarm("when: b > 80, until: a != 1").live(0, "{a: 1, b: 90" + GOOD);
         assertThat(bench.live(1, "{a: null, b: 0" + BAD_A).takeKeys()).containsExactly("raised 0");
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A bad value stays with its tag, and stays visible. */
+/** Tests that a bad value affects only the results that depend on its tag, and remains visible. */
 class BrokenSensorTest {
 
     private static final String GOOD = ", machine: {source: m1, faults: {}}}";

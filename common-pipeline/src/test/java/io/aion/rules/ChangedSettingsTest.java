@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A changed setting counts for what is open. */
+/** Tests that changed settings apply to running delays and open windows. */
 class ChangedSettingsTest {
 
     @Test
-    void aWaitThatHasBegunGetsTheNewLength() {
+    void runningDelayGetsTheNewLength() {
         String alarm = "alarm: {when: v > 7, for: %s, clearAfter: %s}";
         RuleBench bench = new RuleBench(alarm.formatted("10m", "5s"))
                 .live(0, "{v: 9}")
@@ -20,7 +20,7 @@ class ChangedSettingsTest {
     }
 
     @Test
-    void aWaitThatIsTooLongAlreadyEndsAtTheChange() {
+    void delayThatHasAlreadyElapsedEndsAtTheChange() {
         RuleBench bench = new RuleBench("alarm: {silence: 1h}")
                 .live(0, "{}")
                 .until(60_000)
@@ -37,7 +37,7 @@ class ChangedSettingsTest {
     }
 
     @Test
-    void otherSpansAndTheirRollbackCountEachSecondAndEachStepOnce() {
+    void changingTheWindowLengthAndBackCountsEachSecondAndIncreaseOnce() {
         String window = "window: {every: %s, fields: {s: [seconds], v: [increase]}}";
         RuleBench bench = new RuleBench(window.formatted("1m"))
                 .live(0, "{s: run, v: 100}")

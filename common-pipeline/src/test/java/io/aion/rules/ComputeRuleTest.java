@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ComputeRuleTest {
 
     @Test
-    void itPassesOverSetsInOrderAndKeepsTheRest() {
+    void computeFiltersSetsFieldsInOrderAndKeepsTheRest() {
         RuleBench bench = new RuleBench("compute: {where: raw != null, set: {p.bar: raw / 8, high: p.bar > 2, raw: 0}}")
                 .live(1, "{raw: null}")
                 .old(5, RuleBench.kanban("{raw: 20, p: {id: 7}}").withFiles("/data", List.of("a.jpg")));
@@ -24,7 +24,7 @@ class ComputeRuleTest {
     }
 
     @Test
-    void itDropsFieldsAfterTheKeyAndTheKeptFieldsHaveSeenThem() {
+    void computeDropsFieldsAfterEvaluatingKeyAndKeep() {
         RuleBench bench = new RuleBench(
                 "compute: {keep: {n: 0}, set: {n: n + 1, was: $keys($)}, key: raw, drop: [raw, n, p.id, p.no.such, none]}");
 

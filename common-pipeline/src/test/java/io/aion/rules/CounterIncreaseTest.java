@@ -4,41 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests the {@code increase} of a 16-bit counter in a window. */
 class CounterIncreaseTest {
 
     @Test
-    void aDipBooksNothing() {
-        gives(1, "52000.5 52001.0 52000.9 52001.5");
-        gives(2, "52000 52001 0 52002");
-        gives(1, "52000 52001 0 0 0 52001");
-        gives(2, "52000 52001 31000 52002");
-        gives(2, "52000 52001 50000 52002");
-        gives(2, "100 101 98 99 102");
+    void temporaryDipAddsNothing() {
+        assertIncrease(1, "52000.5 52001.0 52000.9 52001.5");
+        assertIncrease(2, "52000 52001 0 52002");
+        assertIncrease(1, "52000 52001 0 0 0 52001");
+        assertIncrease(2, "52000 52001 31000 52002");
+        assertIncrease(2, "52000 52001 50000 52002");
+        assertIncrease(2, "100 101 98 99 102");
     }
 
     @Test
-    void aRestartAndAWrapCount() {
-        gives(3, "40000 40001 0 1 2");
-        gives(901, "40000 40001 900 900");
-        gives(10_536, "60000 5000");
-        gives(902, "40000 40001 900 901");
-        gives(10, "65530 65535 0 4");
-        gives(200, "0 50 100 0 50 100");
-        gives(3, "0 1 0 1 0 1");
+    void countingContinuesAcrossARestartOrAWrap() {
+        assertIncrease(3, "40000 40001 0 1 2");
+        assertIncrease(901, "40000 40001 900 900");
+        assertIncrease(10_536, "60000 5000");
+        assertIncrease(902, "40000 40001 900 901");
+        assertIncrease(10, "65530 65535 0 4");
+        assertIncrease(200, "0 50 100 0 50 100");
+        assertIncrease(3, "0 1 0 1 0 1");
     }
 
     @Test
-    void aWindowTakesBackAWrongReadingThatLookedRight() {
+    void windowCorrectsAPlausibleButWrongReading() {
         assertThat(total("1h", "40000 40001 7 40002")).isEqualTo(2);
         assertThat(total("1h", "40000 40001 65535 40002")).isEqualTo(2);
     }
 
     @Test
-    void aResetNearTheEndOfTheRangeIsNoWrap() {
-        gives(4, "49999 50000 50001 0 0 1 2");
-        gives(120, "63000 63060 30 60");
-        gives(1, "60000 60000 0 1");
-        gives(10_540, "55000 60000 4");
+    void resetNearTheEndOfTheRangeIsNotAWrap() {
+        assertIncrease(4, "49999 50000 50001 0 0 1 2");
+        assertIncrease(120, "63000 63060 30 60");
+        assertIncrease(1, "60000 60000 0 1");
+        assertIncrease(10_540, "55000 60000 4");
     }
 
     @Test
@@ -51,7 +52,7 @@ class CounterIncreaseTest {
     }
 
     @Test
-    void aGapIsNamedAndLeavesTheRateAsItWas() {
+    void gapIsReportedAndDoesNotChangeTheRate() {
         RuleBench bench = new RuleBench("window: {every: 10s, fields: {v: [increase, rate]}}")
                 .live(9_000, "{v: 500}")
                 .live(19_000, "{v: 520}")
@@ -64,7 +65,7 @@ class CounterIncreaseTest {
                         RuleBench.json("{increase: 180, rate: 2.0, increaseSeconds: 90}"));
     }
 
-    private static void gives(double total, String values) {
+    private static void assertIncrease(double total, String values) {
         assertThat(total("1h", values)).as("%s in one window", values).isEqualTo(total);
         assertThat(total("1s", values)).as("%s in a window each", values).isEqualTo(total);
     }
@@ -78,7 +79,7 @@ class CounterIncreaseTest {
             time += 1_000;
         }
         return bench.until(4_000_000).take("v.increase").stream()
-                .mapToDouble(one -> ((Number) one).doubleValue())
+                .mapToDouble(increase -> ((Number) increase).doubleValue())
                 .sum();
     }
 }

@@ -7,7 +7,7 @@ import io.aion.rules.OperatorAction.Kind;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Unknown is a state of its own. testing/alarms tries these cases in combination. */
+/** Tests how an alarm reports limits that it cannot check. testing/alarms tries these cases in combination. */
 class CoverageTest {
 
     private static final String READER = MachineIdTest.reader("m1", "");
@@ -19,21 +19,21 @@ class CoverageTest {
         return new RuleBench(ALARM).change(ALARM, HEADER + rows);
     }
 
-    private static String of(String fields) {
+    private static String readingWith(String fields) {
         return "{machine: {name: p, faults: {}}, " + fields + "}";
     }
 
     @Test
-    void aBrokenSensorRingsAfterAShortDelayAndClearsNoAlarm() {
+    void brokenSensorRaisesAnAlarmAfterAShortDelayAndClearsNone() {
         RuleBench bench = bench(",heat,80,1h\n")
                 .live(0, BROKEN)
-                .live(1_000, of("heat: 1"))
+                .live(1_000, readingWith("heat: 1"))
                 .live(2_000, BROKEN);
         assertThat(bench.until(6_999).take()).isEmpty();
         assertThat(bench.until(7_000).take("alarm.text")).containsExactly("p, heat has no valid value: it is NaN");
 
         RuleBench hot =
-                bench(",heat,80\n").live(0, of("heat: 200")).live(1_000, BROKEN).until(9_000);
+                bench(",heat,80\n").live(0, readingWith("heat: 200")).live(1_000, BROKEN).until(9_000);
         assertThat(hot.takeKeys()).containsExactly("raised 0");
         assertThat(hot.coverage().checkedCount()).isZero();
     }
@@ -42,9 +42,9 @@ class CoverageTest {
     void aShelvedSensorFaultDoesNotMuteTheLimit() {
         RuleBench bench =
                 bench(",heat,80\n").live(0, BROKEN).act(6_000, Kind.SHELVE, Map.of("machine.name", "p", "tag", "heat"));
-        bench.live(7_000, of("heat: 1")).take();
+        bench.live(7_000, readingWith("heat: 1")).take();
 
-        bench.live(8_000, BROKEN).live(20_000, of("heat: 200"));
+        bench.live(8_000, BROKEN).live(20_000, readingWith("heat: 200"));
 
         assertThat(bench.raised()).extracting(ListedAlarm::value).containsExactly(200L);
         assertThat(bench.until(70_000).takeKeys()).containsExactly("raised 20000", "unshelved 66000");
@@ -54,32 +54,32 @@ class CoverageTest {
     void aLooseContactDoesNotRestartTheDelay() {
         RuleBench bench = bench(",heat,80,9s\n");
         for (int second = 0; second < 20; second++) {
-            bench.live(second * 1_000L, second % 2 == 0 ? of("heat: 200") : BROKEN);
+            bench.live(second * 1_000L, second % 2 == 0 ? readingWith("heat: 200") : BROKEN);
         }
         assertThat(bench.take("side")).containsExactly("high");
     }
 
     @Test
     void aMissingTagIsNamedAndAMachineWithoutReadingsIsOneEntry() {
-        RuleBench bench = bench(",heat,80\n,level,90\n").live(0, of("heat: 1"));
+        RuleBench bench = bench(",heat,80\n,level,90\n").live(0, readingWith("heat: 1"));
 
         assertThat(bench.coverage("p", "q").blind())
-                .extracting(one ->
-                        one.machine() + " " + one.tag() + " " + one.limits() + " " + one.cause() + " " + one.trouble())
+                .extracting(spot ->
+                        spot.machine() + " " + spot.tag() + " " + spot.limits() + " " + spot.cause() + " " + spot.trouble())
                 .containsExactly("p level 1 missing true", "q  2 unheard true");
         assertThat(bench.until(18_000).coverage().blind())
                 .extracting(Coverage.BlindSpot::text)
                 .containsExactly("p: no reading since 2026-03-02T08:00:00.000Z");
 
         bench.change(ALARM.replace("csv}", "csv, silence: 1h}"), HEADER + ",heat,80\n")
-                .live(20_000, of("heat: 1"));
+                .live(20_000, readingWith("heat: 1"));
         assertThat(bench.until(3_000_000).coverage().checkedCount()).isOne();
     }
 
     @Test
     void neitherATypoNorAHalfSavedListEndsAnAlarm() {
         String whole = ",heat,300\n,bar,180\np,heat,80\n";
-        String reading = of("heat: 200, bar: 200");
+        String reading = readingWith("heat: 200, bar: 200");
         RuleBench bench = bench(whole).live(0, reading);
         assertThat(bench.take()).hasSize(2);
 
@@ -97,7 +97,7 @@ class CoverageTest {
 
     @Test
     void forgettingOneTagLeavesTheOthers() {
-        RuleBench bench = bench(",heat,80\n,bar,8\n").live(0, of("heat: 90, bar: 12"));
+        RuleBench bench = bench(",heat,80\n,bar,8\n").live(0, readingWith("heat: 90, bar: 12"));
         bench.take();
 
         assertThat(bench.act(1, Kind.FORGET, Map.of("machine.name", "p", "tag", "heat"))
@@ -107,7 +107,7 @@ class CoverageTest {
 
     @Test
     void aChangeWithinTheDeadbandStartsAndEndsADelay() {
-        RuleBench bench = bench(",brief,80,10s\n,lasting,80,10s\n").live(0, of("brief: 80.4, lasting: 79.6"));
+        RuleBench bench = bench(",brief,80,10s\n,lasting,80,10s\n").live(0, readingWith("brief: 80.4, lasting: 79.6"));
         bench.live(3_000, "{machine: {name: p, partial: true, minor: {brief: 79.6, lasting: 80.4}}}");
 
         assertThat(bench.until(14_000).take("tag")).containsExactly("lasting");

@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Entries in the form in which the first release with rules stored them. */
+/** Tests that rules still read state entries in the format of the first release that had rules. */
 class EarlierStateTest {
 
     @Test
-    void anOpenWindowAndItsCounterGoOn() {
+    void openWindowAndItsCounterContinue() {
         RuleBench bench = new RuleBench("window: {every: 10s, by: m, fields: {v: [increase, count]}}");
         for (String m : List.of("a", "b")) {
             put(bench, "10000\nm\n\n\"" + m, 11_000, """

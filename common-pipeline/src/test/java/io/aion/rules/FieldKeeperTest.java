@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code keep} of the compute rule, which stores the last value of fields and adds them to later kanban. */
 class FieldKeeperTest {
 
     private static final String JOIN =
@@ -25,7 +26,7 @@ class FieldKeeperTest {
 
         assertThat(bench.change(JOIN).kept())
                 .extracting(
-                        one -> one.fields().get("order") + " " + one.fields().get("most"))
+                        entry -> entry.fields().get("order") + " " + entry.fields().get("most"))
                 .containsExactly("A 3");
         bench.change(fewer)
                 .until(Duration.ofDays(4).toMillis())
@@ -35,7 +36,7 @@ class FieldKeeperTest {
     }
 
     @Test
-    void aReadingGetsWhatCameBeforeForItsMachine() {
+    void readingGetsTheKeptFieldsOfItsMachine() {
         RuleBench bench = new RuleBench(JOIN)
                 .live(0, "{m: a, order: '007'}")
                 .live(1, "{m: a, v: 1}")
@@ -51,7 +52,7 @@ class FieldKeeperTest {
     }
 
     @Test
-    void aNumberJoinsTheSameTextButNotOneWithZeros() {
+    void numberMatchesTheSameTextButNotOneWithLeadingZeros() {
         RuleBench bench = new RuleBench(JOIN)
                 .live(0, "{m: 7, most: 4}")
                 .live(1, "{m: '7', v: 1}")
@@ -61,7 +62,7 @@ class FieldKeeperTest {
     }
 
     @Test
-    void whatSetMakesIsKeptAlsoFromOneElementToTheNext() {
+    void computedFieldIsKeptBetweenSplitElements() {
         RuleBench bench = new RuleBench(
                 "compute: {split: v, keep: {was: 0}, where: $abs(v - was) >= 5, set: {was: v, from: $sender}}");
 
@@ -71,7 +72,7 @@ class FieldKeeperTest {
     }
 
     @Test
-    void fieldsGoWhenErasedForgottenOrNoLongerKept() {
+    void fieldsAreDroppedWhenErasedForgottenOrNoLongerKept() {
         RuleBench bench = new RuleBench(JOIN)
                 .live(0, "{m: a, order: B-17}")
                 .live(0, "{m: 7, most: 1}")

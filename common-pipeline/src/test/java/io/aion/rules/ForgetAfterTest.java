@@ -10,7 +10,7 @@ class ForgetAfterTest {
     private static final String KEEP = "compute: {by: part, keep: {lot: null}, forgetAfter: 10s}";
 
     @Test
-    void keptFieldsGoWhenTheirThingHasSentNothing() {
+    void keptFieldsExpireWhenTheirGroupIsSilent() {
         RuleBench bench = new RuleBench(KEEP)
                 .live(0, "{part: a, lot: 1}")
                 .live(0, "{part: b, lot: 2}")
@@ -25,7 +25,7 @@ class ForgetAfterTest {
     }
 
     @Test
-    void theSettingCountsForWhatIsKeptAlready() {
+    void settingAppliesToFieldsThatAreAlreadyKept() {
         String forEver = "compute: {by: part, keep: {lot: null}}";
         RuleBench bench = new RuleBench(KEEP).live(0, "{part: a, lot: 1}").change(forEver);
         assertThat(bench.until(60_000).change(KEEP).until(69_000).change(KEEP).kept())
@@ -47,7 +47,7 @@ class ForgetAfterTest {
     }
 
     @Test
-    void itMustLeaveAnAlarmItsTime() {
+    void forgetAfterMustBeLongerThanSilence() {
         assertThat(RuleBench.parse("alarm: {by: part, silence: 1h, forgetAfter: 1m}")
                         .faults()
                         .toString())

@@ -60,7 +60,7 @@ final class GeneratedPipeline {
         }
     }
 
-    /** One reading. {@code machine} has further fields for that object, such as {@code faults}. */
+    /** A reading. {@code machine} holds extra fields for the kanban's machine object, such as {@code faults}. */
     record Reading(String origin, @Nullable Object heat, int bar, Map<String, Object> machine) {}
 
     final Source source;

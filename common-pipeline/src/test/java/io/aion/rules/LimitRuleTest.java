@@ -22,15 +22,15 @@ class LimitRuleTest {
         return new RuleBench(ALARM).change(ALARM, HEADER + rows);
     }
 
-    private static String of(String machine, String fields) {
+    private static String reading(String machine, String fields) {
         return "{machine: {name: " + machine + ", faults: {}}, " + fields + "}";
     }
 
     @Test
     void eachMachineAndTagHasAnAlarmWithOnlyThatTag() {
         RuleBench bench = bench(",heat,,80\np2,heat,,95\n,bar,2,,,,HIGH,{machine.name} has {value} bar")
-                .live(0, of("p1", "heat: 90, bar: 5, other: 1"))
-                .live(0, of("p2", "heat: 90, bar: 1.5"));
+                .live(0, reading("p1", "heat: 90, bar: 5, other: 1"))
+                .live(0, reading("p2", "heat: 90, bar: 1.5"));
 
         assertThat(bench.take())
                 .<Object>extracting(RuleOutput::metadata)
@@ -47,7 +47,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void anAlarmSaysWhereAndWhenALateValueWasMeasured() {
+    void alarmReportsWhereAndWhenALateValueWasMeasured() {
         RuleBench bench = bench(",heat,,80")
                 .live(60_000, "{heat: 90, machine: {source: plc, history: true, time: '2026-03-02T08:00:00Z'}}");
 
@@ -69,7 +69,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void aTagThatIsMissingOrNullHasNotChanged() {
+    void missingOrNullTagKeepsItsPreviousState() {
         RuleBench bench = bench(",heat,,80,,3\n,bar,,9").old(0, "{heat: 90}").old(1_000, "{bar: 1}");
         bench.old(2_000, "{heat: null}").old(4_000, "{bar: 10}").old(5_000, "{heat: null, bar: null}");
 
@@ -78,7 +78,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void aJumpBeyondTheOtherLimitIsANewAlarmAndATextBlindsNoOtherTag() {
+    void jumpToTheOtherLimitIsANewAlarmAndATextValueAffectsOnlyItsTag() {
         RuleBench bench = bench(",a,0,10,2\n,door,,0").live(0, "{a: 11, door: false}");
         bench.live(1, "{a: -1}")
                 .live(2, "{a: ERR, door: true}")
@@ -99,12 +99,12 @@ class LimitRuleTest {
     @Test
     void aChangedFileEndsTheAlarmsOfRemovedRowsAndDelaysFollowTheirRows() {
         RuleBench bench = bench("p,gone,,1,,,high\np,stays,,1\np,wider,,1,,9s\np,sooner,,1,,1h")
-                .live(0, of("p", "gone: 2, stays: 2, wider: 2, sooner: 2"));
+                .live(0, reading("p", "gone: 2, stays: 2, wider: 2, sooner: 2"));
         bench.take();
 
         assertThat(bench.change(ALARM, HEADER + "p,stays,,\"1").take()).isEmpty();
         bench.change(ALARM, HEADER + "p,stays,,1\np,wider,,5,,9s\np,sooner,,1.5,,5s")
-                .live(1, of("p", "stays: 2, wider: 2, sooner: 2"))
+                .live(1, reading("p", "stays: 2, wider: 2, sooner: 2"))
                 .until(60_000);
 
         assertThat(bench.take())
@@ -119,21 +119,21 @@ class LimitRuleTest {
     }
 
     @Test
-    void aLateReadingIsGivenUpAndNeitherRaisesNorClearsAlsoAfterARestart() {
-        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, of("p", "heat: 90, bar: 1"));
-        bench.live(8_000, of("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
+    void lateReadingIsRejectedAndNeitherRaisesNorClearsEvenAfterARestart() {
+        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, reading("p", "heat: 90, bar: 1"));
+        bench.live(8_000, reading("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
         bench.take();
 
-        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10")))
+        assertThatThrownBy(() -> bench.old(4_000, reading("p", "heat: 20, bar: 10")))
                 .hasMessageStartingWith("the kanban is late");
-        bench.old(4_000, of("q", "bar: 10"));
+        bench.old(4_000, reading("q", "bar: 10"));
 
         assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");
         assertThat(bench.raised()).hasSize(2);
     }
 
     @Test
-    void aSenderThatLagsHasItsOwnTagsButEndsNoNewerAlarm() {
+    void laggingSenderControlsItsOwnTagsButClearsNoNewerAlarm() {
         RuleBench bench = bench(",heat,,80\n,mean,,9").live(60_000, "{heat: 90}");
 
         bench.send(RuleBench.kanban("{mean: 10, heat: 20}"), "window", 10_000);
@@ -143,7 +143,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void aValueOfAnotherSenderOrOfNoneThatIsOlderThanTheLatestClearsNothing() {
+    void olderValueFromAnotherOrUnknownSenderClearsNothing() {
         RuleBench bench = bench(",heat,,80").live(0, "{heat: 90}").live(600_000, "{heat: 91}");
 
         bench.send(RuleBench.kanban("{heat: 20}"), "window", 300_000);
@@ -163,11 +163,11 @@ class LimitRuleTest {
     }
 
     @Test
-    void beyondItsRoomEachMachineGetsOneAlarmAndTagsStillClear() {
+    void overTheAlarmLimitEachMachineGetsOneSummaryAlarmAndTagsStillClear() {
         RuleBench bench = bench(tags(",t%d,,1", "\n"));
         String high = tags("t%d: 2", ", ");
         for (int machine = 0; machine < 500; machine++) {
-            bench.live(0, of("p" + machine, high));
+            bench.live(0, reading("p" + machine, high));
         }
         int further = 500 - LimitRule.MAX_ACTIVE_ALARMS / 100;
         assertThat(bench.take("tag"))
@@ -176,28 +176,28 @@ class LimitRuleTest {
                 .hasSize(further);
 
         for (int machine = 0; machine < 10; machine++) {
-            bench.live(1_000, of("p" + machine, tags("t%d: 0", ", ")));
+            bench.live(1_000, reading("p" + machine, tags("t%d: 0", ", ")));
         }
         assertThat(bench.takeKeys()).hasSize(1_000).containsOnly("cleared 1000");
 
         bench.change(ALARM, HEADER + tags(",t%d,,1", "\n"));
         bench.live(2_000, "{machine: {name: p499, partial: true}, t0: 2}");
         assertThat(bench.takeKeys()).containsExactly("raised 2000");
-        bench.live(3_000, of("p499", high));
+        bench.live(3_000, reading("p499", high));
         assertThat(bench.takeKeys()).hasSize(100).containsOnlyOnce("cleared 3000");
     }
 
-    private static String tags(String form, String between) {
-        return IntStream.range(0, 100).mapToObj(form::formatted).collect(Collectors.joining(between));
+    private static String tags(String format, String separator) {
+        return IntStream.range(0, 100).mapToObj(format::formatted).collect(Collectors.joining(separator));
     }
 
     @Test
-    void aWrongRowNeitherClearsItsAlarmNorCounts() {
-        RuleBench bench = bench(",heat,,80\np,heat,,60").live(0, of("p", "heat: 70"));
+    void invalidRowNeitherClearsNorRaisesAnAlarm() {
+        RuleBench bench = bench(",heat,,80\np,heat,,60").live(0, reading("p", "heat: 70"));
         bench.take();
 
         bench.change(ALARM, HEADER + ",heat,,80\np,heat,,6O\np,speed,,1.500")
-                .live(1_000, of("p", "heat: 70, speed: 900"));
+                .live(1_000, reading("p", "heat: 70, speed: 900"));
 
         assertThat(bench.take()).isEmpty();
         assertThat(bench.raised()).hasSize(1);
@@ -212,12 +212,12 @@ class LimitRuleTest {
     }
 
     @Test
-    void peopleShelveOneTagAndForgetAMachine() {
-        RuleBench bench = bench(",a,,1\n,b,,1").live(0, of("p", "a: 2, b: 2")).live(0, of("q", "a: 2"));
+    void operatorCanShelveOneTagAndForgetAMachine() {
+        RuleBench bench = bench(",a,,1\n,b,,1").live(0, reading("p", "a: 2, b: 2")).live(0, reading("q", "a: 2"));
         bench.take();
 
-        bench.act(1, Kind.SHELVE, Map.of("machine.name", "p", "tag", "a")).live(2, of("p", "a: 0"));
-        bench.live(3, of("p", "a: 2")).act(4, Kind.FORGET, Map.of("machine.name", "q"));
+        bench.act(1, Kind.SHELVE, Map.of("machine.name", "p", "tag", "a")).live(2, reading("p", "a: 0"));
+        bench.live(3, reading("p", "a: 2")).act(4, Kind.FORGET, Map.of("machine.name", "q"));
 
         assertThat(bench.listed()).extracting(ListedAlarm::state).containsExactly("raised", "shelved");
         assertThat(bench.until(70_000).takeKeys())
@@ -225,7 +225,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void otherKanbanNameTheirThingWithByAndTheirValuesWithPaths() {
+    void limitsWorkForOtherKanbanWithByAndFieldPaths() {
         String fridges = "alarm: {limits: limits.csv, by: fridge, time: at, text: '{fridge}: {tag}'}";
         RuleBench bench = new RuleBench(fridges)
                 .change(fridges, HEADER + "7,air.temp,,5\n7,probes[1],,5\n7,Motor.Load,,5")
@@ -242,7 +242,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void partialReadingsLiveOrAsABacklogGiveWhatAConditionGivesOfFullOnes() {
+    void partialReadingsLiveOrAsABacklogMatchAConditionOnFullReadings() {
         Seeds.forEach(5, LimitRuleTest::compareWithACondition);
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Bit alarms, and rows that depend on further tags. */
+/** Tests bit alarms, and rows that depend on other tags. A limit is "blind" while AION cannot check it. */
 class LimitTermsTest {
 
     private static final String ALARM = "alarm: {limits: limits.csv, silence: 1m}";
@@ -19,7 +19,7 @@ class LimitTermsTest {
 
     private static List<String> blind(RuleBench bench) {
         return bench.coverage().blind().stream()
-                .map(one -> one.tag() + " " + one.cause())
+                .map(spot -> spot.tag() + " " + spot.cause())
                 .toList();
     }
 
@@ -82,7 +82,7 @@ class LimitTermsTest {
     }
 
     @Test
-    void aBooleanRingsAtItsOnlyLimitAndIsBlindWithinItsRange() {
+    void booleanRaisesAtItsOnlyLimitAndIsBlindIfNoValueCanExceedTheRange() {
         RuleBench bench =
                 bench("tag,low,high\nstop,,1\nready,0,\nrun,0,1").live(0, "{stop: true, ready: false, run: true}");
 
@@ -117,7 +117,7 @@ class LimitTermsTest {
     }
 
     @Test
-    void aBooleanWithinTheRangeColumnsDoesNotRing() {
+    void booleanWithinTheRangeColumnsRaisesNoAlarm() {
         for (String csv : List.of(
                 "Name,Min,Max,Alarm High\noff,0,1,",
                 "Name,Lower,Upper,Alarm High\noff,0,1,",

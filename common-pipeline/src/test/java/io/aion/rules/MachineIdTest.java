@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Rules keep machines apart, for each form of source. */
+/** Tests that rules keep machines apart, for each kind of source. */
 class MachineIdTest {
 
     private static final String LIMITS = "alarm: {limits: limits.csv}";
@@ -22,7 +22,7 @@ class MachineIdTest {
                 + "}}\n    nextService: {default: [{name: a}]}";
     }
 
-    private static RuleBench units(RuleBench bench, long from, int left) {
+    private static RuleBench feedUnits(RuleBench bench, long from, int left) {
         for (long time = from; time < from + 5_000; time += 1_000) {
             bench.live(time, "{heat: 50, machine: {unit: right}}");
             bench.live(time, "{heat: " + left + ", machine: {unit: left}}");
@@ -33,7 +33,7 @@ class MachineIdTest {
     @Test
     void aHealthyUnitDoesNotRestartTheDelayOfItsNeighbour() {
         for (String rule : new String[] {LIMITS, WHEN, WHEN.replace("for", "by: machine.name, for")}) {
-            RuleBench bench = units(new RuleBench(rule).change(rule + UNITS, LIST), 0, 200);
+            RuleBench bench = feedUnits(new RuleBench(rule).change(rule + UNITS, LIST), 0, 200);
 
             assertThat(bench.take("machine.name")).containsExactly("m1/left");
             assertThat(bench.act(6_000, Kind.FORGET, Map.of("machine.name", "m1/right"))
@@ -80,12 +80,12 @@ class MachineIdTest {
         RuleBench bench =
                 new RuleBench(LIMITS).change(LIMITS + UNITS, "machine,tag,high\nright,heat,1\nm1/left,heat,2\n");
 
-        assertThat(units(bench, 0, 50).take("high")).containsExactly(1.0, 2.0);
+        assertThat(feedUnits(bench, 0, 50).take("high")).containsExactly(1.0, 2.0);
         assertThat(bench.coverage().blind()).isEmpty();
     }
 
     @Test
-    void aStoredAlarmWithoutANameStaysSeenAndGoesToTheUnitThatIsHot() throws Exception {
+    void storedAlarmWithoutAMachineMovesToTheHotUnitAndStaysAcknowledged() throws Exception {
         Path written =
                 Path.of(getClass().getResource("unit-alarms-04ca906f.json").toURI());
         RuleBench.json(Files.readString(written)).forEach((rule, entries) -> {
@@ -94,14 +94,14 @@ class MachineIdTest {
                     .forEach((name, value) ->
                             bench.state.put(name, new StateEntry(Metadata.asObject(value), StateEntry.NEVER, false)));
 
-            units(bench.change(rule + UNITS, LIST), 5_000, 200).until(100_000);
+            feedUnits(bench.change(rule + UNITS, LIST), 5_000, 200).until(100_000);
 
             assertThat(bench.take()).isEmpty();
             assertThat(bench.raised()).singleElement().satisfies(alarm -> {
                 assertThat(alarm.by()).containsEntry("machine.name", "m1/left");
                 assertThat(alarm.seen()).isNotNull();
             });
-            assertThat(units(bench, 100_000, 50).takeKeys()).containsExactly("cleared 100000");
+            assertThat(feedUnits(bench, 100_000, 50).takeKeys()).containsExactly("cleared 100000");
         });
     }
 
@@ -132,7 +132,7 @@ class MachineIdTest {
             "window: {by: machine.unit, every: 1s, fields: {heat: [max]}}",
             "window: {by: machine.name, every: 1s, fields: {heat: [max]}}"
         }) {
-            assertThat(units(new RuleBench(rule + UNITS), 0, 200).take())
+            assertThat(feedUnits(new RuleBench(rule + UNITS), 0, 200).take())
                     .extracting(output -> MachineId.of(output.metadata(), "a"))
                     .containsOnly("m1/left", "m1/right");
         }

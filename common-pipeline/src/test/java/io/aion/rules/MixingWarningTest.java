@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code aionctl check} warns of each rule with a state that gets several things and does not keep them apart. */
+/** Tests that {@code aionctl check} warns of each stateful rule that mixes values from several origins. */
 class MixingWarningTest {
 
     private static final String SILENCE = "alarm: {silence: 30s}";
@@ -21,7 +21,7 @@ class MixingWarningTest {
     private static final String MACHINES = "modbus: {machines: {p1: {host: a}, p2: {host: b}}, read: {heat: 40001}}";
     private static final String PROGRAM = "";
 
-    /** Returns a chain of microservices that ends in {@code next}. Its first one is called {@code name}. */
+    /** Returns a chain of microservices that starts with {@code name} and sends to {@code next}. */
     private static String chain(String name, String next, String... readyMades) {
         StringBuilder yaml = new StringBuilder();
         for (int i = 0; i < readyMades.length; i++) {
@@ -55,7 +55,7 @@ class MixingWarningTest {
                 .toString();
     }
 
-    /** Asserts that only these rules get a warning, and that each line that it offers ends it. */
+    /** Asserts that only these rules get a warning, and that each suggested setting removes the warning. */
     private static void assertWarns(String senders, String by, String... warnedRules) {
         for (String rule : RULES) {
             if (!List.of(warnedRules).contains(rule)) {
@@ -71,7 +71,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void severalMachinesNeedAByHoweverTheyComeTogether() {
+    void severalMachinesNeedAByHoweverTheyAreMerged() {
         for (String senders : List.of(
                 from(MACHINES),
                 from("modbus: {machines: machines.csv, read: tags.csv}"),
@@ -110,7 +110,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void theByOfAnEarlierRuleShowsSeveralThings() {
+    void byOfAnEarlierRuleRevealsSeveralOrigins() {
         for (String rule : List.of(WINDOW, KEEP, WHEN)) {
             for (String later : List.of(SILENCE, WINDOW, KEEP)) {
                 assertThat(warning(later + from(PROGRAM, rule.replaceFirst("\\{", "{by: oven, "))))
@@ -126,7 +126,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void oneThingNeedsNoBy() {
+    void singleOriginNeedsNoBy() {
         for (String senders : List.of(
                 from(PROGRAM),
                 from("webhook: {listen: 8000}"),
@@ -148,7 +148,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void sendersThatPlayDifferentPartsAreNotMixed() {
+    void sendersWithDifferentRolesGetNoWarning() {
         Map.of(
                         "compute: {keep: {heat: null, bar: null, total: 0}}",
                         from(READER) + chain("n", "a", READER.replace("heat", "bar")),
@@ -165,7 +165,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void theLineNamesARuleThatDropsItsField() {
+    void warningNamesTheRuleThatDropsTheByField() {
         assertThat(warning(SILENCE + from(MACHINES, "compute: {drop: [machine]}")))
                 .contains("'m1' drops", "by: machine.name");
     }

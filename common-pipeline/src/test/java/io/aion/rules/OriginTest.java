@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two origins never share a state unnoticed. testing/alarms tries whole pipelines. */
+/** Tests that two origins never share a rule's state without a warning. testing/alarms tests whole pipelines. */
 class OriginTest {
 
     private static final String WHEN = "alarm: {when: heat > 80, for: 3s}";
@@ -137,9 +137,9 @@ class OriginTest {
         assertThat(bench.coverage().blind()).isEmpty();
     }
 
-    /** The states are those of a hot p1 that was seen, shelved, or shelved and then cleared. */
+    /** The stored states come from a hot p1 whose alarm was acknowledged, shelved, or shelved and then cleared. */
     @Test
-    void theSharedAlarmsOfTheLastReleaseGoToTheirDevice() throws Exception {
+    void sharedAlarmsOfThePreviousReleaseMoveToTheirDevice() throws Exception {
         Path written =
                 Path.of(getClass().getResource("mqtt-alarms-9444abe7.json").toURI());
         RuleBench.json(Files.readString(written)).forEach((title, entries) -> {

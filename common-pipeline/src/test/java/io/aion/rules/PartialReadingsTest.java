@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Windows and {@code check} behind a machine with a {@code deadband}. */
+/** Tests windows and {@code check} behind a machine with a {@code deadband}, whose readings omit unchanged tags. */
 class PartialReadingsTest {
 
     private static final String WINDOW = """
@@ -17,7 +17,7 @@ class PartialReadingsTest {
     private static final String PARTIAL = "machine: {partial: true}}";
 
     @Test
-    void aWindowGivesWhatFullReadingsWouldGiveAlsoAfterARestart() {
+    void windowGivesTheSameResultsAsForFullReadingsEvenAfterARestart() {
         RuleBench full = new RuleBench(WINDOW);
         RuleBench partial = new RuleBench(WINDOW);
         List<String> before = List.of();
@@ -53,7 +53,7 @@ class PartialReadingsTest {
     }
 
     @Test
-    void checkNamesWhatWouldMissItsField() {
+    void checkWarnsOfSettingsThatNeedAnOmittedField() {
         assertThat(warnings("alarm: {by: machine.name, when: \"$exists(heat) and zones[mm > 5]\"}"))
                 .satisfiesExactly(
                         warning -> assertThat(warning)
@@ -77,7 +77,7 @@ class PartialReadingsTest {
     }
 
     @Test
-    void checkFollowsAComputeAndKnowsItsCures() {
+    void checkLooksThroughAComputeAndAcceptsTheFixes() {
         String hot = "}, nextService: {default: [{name: hot}]}}\n  hot: {readyMade: {alarm: {when: heat > 80}";
 
         assertThat(warnings("compute: {set: {a: 1}}" + hot))

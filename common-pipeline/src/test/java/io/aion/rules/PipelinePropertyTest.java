@@ -85,9 +85,9 @@ class PipelinePropertyTest {
         });
     }
 
-    /** Without the count, the properties might hold only because no pipeline rings. */
+    /** Without the count, the properties might hold only because no pipeline raises an alarm. */
     @Test
-    void thePipelinesUseEveryKeyOfTheRulesAndMostOfThemRing() {
+    void pipelinesUseEveryRuleKeyAndMostRaiseAnAlarm() {
         Random random = new Random(1);
         Set<String> used = new HashSet<>();
         int ringing = 0;

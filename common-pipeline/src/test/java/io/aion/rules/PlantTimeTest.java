@@ -32,7 +32,7 @@ class PlantTimeTest {
     }
 
     @Test
-    void aLoggersLocalTimesCountAlsoInARepeatedHourAndInAnOlderFile() {
+    void localTimesAreParsedInARepeatedHourAndInAnOlderFile() {
         long now = at("2026-11-01T00:00:00Z");
         RuleBench bench = new RuleBench("window: {every: 1h, time: at, fields: {at: [count]}}" + BERLIN, now);
         List.of("2026/10/25 2:10", "2026-10-25 02:50:00", "2026-10-25T02:10:00.5", "2026/1/5 9:00")
@@ -59,7 +59,7 @@ class PlantTimeTest {
     }
 
     @Test
-    void anOpenWindowTellsItsFiguresSoFar() {
+    void openWindowSendsInterimResults() {
         RuleBench bench = new RuleBench("window: {every: 30s, soFar: 10s, fields: {s: [seconds]}}")
                 .live(0, "{s: run}")
                 .live(15_000, "{s: jam}");
@@ -83,7 +83,7 @@ class PlantTimeTest {
     }
 
     @Test
-    void aScheduleBeforeAQueryLetsTheLastWindowPass() {
+    void scheduleBeforeAQueryWaitsForTheLastWindow() {
         RuleBench bench = new RuleBench("schedule: {cron: 0 10 * * *}\n    nextService: {default: [{name: b}]}\n"
                 + "  b: {readyMade: {sql: {url: 'sqlite:/a.db', query: select 1}}}" + BERLIN);
 

@@ -24,7 +24,7 @@ final class RuleBench {
     private LimitTable limits = LimitTable.NONE;
     private long now;
     private long writes;
-    /** By how much the device's clock is wrong. */
+    /** The offset of the device's clock in milliseconds. */
     private long clockError;
 
     RuleBench(String yaml) {
@@ -56,12 +56,12 @@ final class RuleBench {
         return kanban(yaml).metadata();
     }
 
-    /** A kanban that arrives as its flow begins. */
+    /** Advances the clock to {@code time}, and delivers a kanban with that time. */
     RuleBench live(long time, String metadata) {
         return until(time).old(time, metadata);
     }
 
-    /** A kanban that arrives while the clock stands. */
+    /** Delivers a kanban with the given time without advancing the clock, as from a backlog. */
     RuleBench old(long time, String metadata) {
         return old(time, kanban(metadata));
     }
@@ -70,7 +70,7 @@ final class RuleBench {
         return send(kanban, "m1", time);
     }
 
-    /** From now on, the device's clock is wrong by so much. */
+    /** Offsets the device's clock by {@code error} milliseconds from now on. */
     RuleBench clock(long error) {
         clockError = error;
         return this;
@@ -84,7 +84,7 @@ final class RuleBench {
         return until(time).send(action.toKanban(), "", time);
     }
 
-    /** Erases what has this text in it. */
+    /** Erases the stored values that contain the text. */
     RuleBench erase(String text) {
         return erase((metadata, _) -> metadata.toString().contains(text));
     }
@@ -143,7 +143,7 @@ final class RuleBench {
         return this;
     }
 
-    /** The same with the content of the file that its {@code limits} names. */
+    /** Replaces the rule. {@code csv} is the content of the file that its {@code limits} names. */
     RuleBench change(String yaml, String csv) {
         ServicesFile file = parse(yaml).file().orElseThrow();
         limits = LimitsFile.of("limits.csv", csv.getBytes(StandardCharsets.UTF_8))
@@ -153,7 +153,7 @@ final class RuleBench {
         return this;
     }
 
-    /** How many entries the steps have written, but for the clocks of machines. */
+    /** Returns how many state entries the rule has written, not counting the clocks of machines. */
     long writes() {
         return writes;
     }
@@ -162,21 +162,21 @@ final class RuleBench {
         return listed().stream().filter(alarm -> alarm.state().equals("raised")).toList();
     }
 
-    /** The outputs since the last call. */
+    /** Returns the outputs since the last call. */
     List<RuleOutput> take() {
         List<RuleOutput> taken = List.copyOf(outputs);
         outputs.clear();
         return taken;
     }
 
-    /** One field of each of them. */
+    /** Returns one field of each output since the last call. */
     List<Object> take(String path) {
         return take().stream()
                 .<Object>map(output -> Metadata.get(output.metadata(), path))
                 .toList();
     }
 
-    /** The key and own time of each of them. */
+    /** Returns the connection key and time of each output since the last call, such as "raised 3000". */
     List<String> takeKeys() {
         return take().stream()
                 .map(output -> output.key() + " " + (output.time() - ZERO))
@@ -188,7 +188,7 @@ final class RuleBench {
         writes += step.written().keySet().stream()
                 .filter(name -> !name.startsWith("clock "))
                 .count();
-        // A store gives an entry back as a kanban would hold it.
+        // Normalize the values as a real store would, by passing them through a kanban.
         step.written()
                 .forEach((name, entry) -> state.put(
                         name, new StateEntry(Kanban.of(entry.value()).metadata(), entry.due(), entry.evictable())));

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What {@code apply} says about rules. The settings begin in line 4. */
+/** Tests the errors and warnings that {@code apply} reports for rules. The settings start in line 4. */
 class RuleChecksTest {
 
     @Test
-    void allBadExpressionsComeAtOnceWithLineAndColumn() {
+    void allInvalidExpressionsAreReportedWithLineAndColumn() {
         assertThat(faults("""
                 compute:
                         where: raw == 1
@@ -29,7 +29,7 @@ class RuleChecksTest {
     }
 
     @Test
-    void aBadScheduleSaysWhichField() {
+    void errorForAnInvalidScheduleNamesTheField() {
         assertThat(faults("schedule: {cron: 0 24 * * *, timeZone: Tokyo}"))
                 .satisfiesExactly(
                         fault -> assertThat(fault)
@@ -64,7 +64,7 @@ class RuleChecksTest {
     }
 
     @Test
-    void whatCannotWorkAsMeantIsNamed() {
+    void settingsThatCannotWorkAsIntendedAreReported() {
         String next = "\n    nextService: {default: [], clear: [], seen: []}";
         assertThat(faults("alarm: {when: bar > 180, until: bar < 185}" + next))
                 .satisfiesExactly(

@@ -13,7 +13,7 @@ class ScheduleRuleTest {
     private static final long HOUR = 3_600_000;
 
     @Test
-    void itSendsOnceForTheTimesThatTheDeviceSleptThrough() {
+    void scheduleSendsOnceForAllTimesMissedWhileTheDeviceWasOff() {
         RuleRunner run = new RuleRunner(
                 RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
 
@@ -47,7 +47,7 @@ class ScheduleRuleTest {
     }
 
     @Test
-    void itReadsNamesRangesStepsAndEitherDay() {
+    void cronSupportsNamesRangesStepsAndEitherDayField() {
         assertThat(times("0 1 * * FRI-sun", "2026-01-01T12:00:00Z"))
                 .containsExactly("2026-01-02T00:00:00Z", "2026-01-03T00:00:00Z", "2026-01-04T00:00:00Z");
         assertThat(times("0 1 6 * 0", "2026-01-01T12:00:00Z"))

@@ -72,7 +72,7 @@ class TrackRuleTest {
     }
 
     @Test
-    void aWeakBoxContinuesATrackButBeginsNone() {
+    void lowScoreBoxContinuesATrackButStartsNone() {
         String weak = box("person", 0.25, 0.5, 0.5, 0.06, 0.3);
         frame(weak);
         walk(0.5, 0.5, 0.5);
@@ -82,15 +82,15 @@ class TrackRuleTest {
     }
 
     @Test
-    void aMissOfASecondEndsNoStay() {
+    void missingDetectionsForASecondDoNotEndAStay() {
         walk(0.8, 1, 1, 1);
-        empty(5);
+        emptyFrames(5);
         assertThat(last("press")).isEqualTo(json("{count: 1, seconds: 0.4}"));
 
         walk(0.8, 1);
         assertThat(last("press")).isEqualTo(json("{count: 1, seconds: 1.6}"));
 
-        empty(7);
+        emptyFrames(7);
         assertThat(last("press")).isEqualTo(json("{count: 0, seconds: 0.0}"));
     }
 
@@ -135,13 +135,13 @@ class TrackRuleTest {
                         out -> alarm.until(out.time() - RuleBench.ZERO).old(out.time() - RuleBench.ZERO, out.kanban()));
         walk(0.8, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7);
         time += 60_000;
-        empty(2);
+        emptyFrames(2);
         walk(0.8, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7, 0.7);
         forward.run();
         assertThat(alarm.take()).extracting(RuleOutput::key).containsExactly("raised");
 
         time += 60_000;
-        empty(8);
+        emptyFrames(8);
         forward.run();
         assertThat(alarm.take()).extracting(RuleOutput::key).containsExactly("cleared");
     }
@@ -247,7 +247,7 @@ class TrackRuleTest {
         }
     }
 
-    private void empty(int frames) {
+    private void emptyFrames(int frames) {
         IntStream.range(0, frames).forEach(_ -> frame());
     }
 

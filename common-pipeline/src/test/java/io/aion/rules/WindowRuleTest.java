@@ -14,7 +14,7 @@ class WindowRuleTest {
     private static final String SUM = "window: {every: 10s, fields: {v: [sum]}}";
 
     @Test
-    void itIsAlignedToTheClockAndClosesIfNothingMoreComes() {
+    void windowIsAlignedToTheClockAndClosesWithoutFurtherKanban() {
         RuleBench bench = new RuleBench(
                         "window: {every: 10s, by: m.id, fields: {v: [min, max, mean, sum, count, first, last]}}")
                 .live(3_000, "{m: {id: a}, v: 0.2}")
@@ -92,7 +92,7 @@ class WindowRuleTest {
     }
 
     @Test
-    void aChangedRuleClosesWhatWasOpen() {
+    void changedRuleClosesItsOpenWindow() {
         RuleBench bench = new RuleBench(SUM)
                 .live(1_000, "{v: 1}")
                 .change("window: {every: 10s, fields: {v: [sum, max]}}")
@@ -104,7 +104,7 @@ class WindowRuleTest {
     }
 
     @Test
-    void theValuesOfByAreLimitedAndClosedOnesMakeRoom() {
+    void groupsAreLimitedAndClosedGroupsFreeTheirEntries() {
         RuleBench bench = new RuleBench("window: {every: 10s, by: m, fields: {v: [sum]}}");
         for (int m = 0; m < RuleState.MAX_ENTRIES; m++) {
             bench.old(0, Kanban.of(Map.of("m", m, "v", 1)));

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 class WorkBudgetTest {
 
     @Test
-    void aSplitOfAWideReadingIsRefusedWithItsCure() {
+    void splitOfAWideReadingIsRefusedWithAHint() {
         assertThatThrownBy(() -> run("split: parts", wide(1_000))).hasMessageContainingAll("4 MiB", "'drop'");
         assertThat(run("split: parts", wide(100)).take()).hasSize(1_000);
     }
 
     @Test
-    void whatWherePassesOverTakesNoBytes() {
+    void elementsFilteredByWhereDoNotCountAgainstTheSizeLimit() {
         assertThat(run("split: parts, where: parts = 7", wide(1_000)).take("parts"))
                 .containsExactly(7L);
     }
@@ -32,7 +32,7 @@ class WorkBudgetTest {
     }
 
     @Test
-    void allElementsShareTheSteps() {
+    void allElementsShareOneStepLimit() {
         assertThatThrownBy(() -> run("split: parts, where: '$count([1..100000]) = 0'", wide(0)))
                 .hasMessageContaining("5000000 steps");
         assertThatThrownBy(() -> run("split: parts, where: parts < 0", wide(100_000)))
@@ -54,7 +54,7 @@ class WorkBudgetTest {
     }
 
     @Test
-    void whatAnExpressionHasDroppedDoesNotCount() {
+    void discardedIntermediateResultsDoNotCount() {
         assertThat(run("set: {x: \"$sum([1..30].$length($pad('', 1000000)))\"}", wide(0))
                         .take("x"))
                 .containsExactly(30_000_000L);
@@ -64,7 +64,7 @@ class WorkBudgetTest {
         return new RuleBench("compute: {" + settings + "}").old(0, kanban);
     }
 
-    /** So many tags, and a list of 1,000 numbers. */
+    /** Returns a kanban with the given number of tags and a list of 1,000 numbers. */
     private static Kanban wide(int tags) {
         Map<String, Object> fields = new HashMap<>();
         IntStream.range(0, tags).forEach(i -> fields.put("t" + i, i));

@@ -59,7 +59,7 @@ class WrongClockTest {
     }
 
     @Test
-    void oneReadingWithAWrongZoneBlindsNothing() {
+    void readingWithAWrongZoneDoesNotAffectLaterReadings() {
         RuleBench window = new RuleBench("window: {every: 10m, time: at, fields: {v: [count]}}").live(0, at(0));
         RuleBench silence = new RuleBench("alarm: {silence: 10m, time: at}").live(0, at(0));
 
@@ -84,7 +84,7 @@ class WrongClockTest {
     }
 
     @Test
-    void aScheduleGoesOnAfterAClockThatWasAhead() {
+    void scheduleResumesAfterAClockThatWasAhead() {
         assertThat(sent("* * * * *", MINUTE, YEARS, 2 * MINUTE + 1, 3 * MINUTE))
                 .containsExactly(MINUTE, YEARS, 3 * MINUTE);
     }
@@ -95,7 +95,7 @@ class WrongClockTest {
                 .containsExactly(10 * MINUTE, 1_450 * MINUTE);
     }
 
-    /** The times of a schedule's kanban while the clock shows these times in turn. */
+    /** Sets the clock to each time in turn, and returns the times of the kanban that the schedule sends. */
     private static List<Long> sent(String cron, long... clock) {
         Rule rule = RuleBench.rule("schedule: {cron: '" + cron + "'}");
         RuleState state = new RuleState();

@@ -25,7 +25,7 @@ class MaskerTest {
     }
 
     @Test
-    void findsASecretInTheSpellingsOfOtherLanguages() {
+    void findsASecretInEscapedAndEncodedForms() {
         for (String spelling : List.of(
                 "ü/a&b \"c\\d",
                 "\\u00fc/a&b \\\"c\\\\d",

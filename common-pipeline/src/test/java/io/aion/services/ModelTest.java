@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the keys become in the model; every default once. */
+/** Tests how the keys of services.yml map to the model, including every default. */
 class ModelTest {
 
     @Test
-    void everyDefault() {
-        assertThat(only("microservices:\n  a:\n"))
+    void omittedKeysGetTheirDefaults() {
+        assertThat(serviceA("microservices:\n  a:\n"))
                 .isEqualTo(new Microservice(
                         "a",
                         List.of(),
@@ -64,7 +64,7 @@ class ModelTest {
     }
 
     @Test
-    void everyKey() {
+    void everyKeyIsReadIntoTheModel() {
         Microservice all = file(new String(
                         SampleFiles.in("right").stream()
                                 .filter(sample -> sample.name().contains("every-key"))
@@ -120,7 +120,7 @@ class ModelTest {
     }
 
     @Test
-    void aRateIsInBytesASecond() {
+    void rateIsInBytesPerSecond() {
         assertThat(file("devices: {a: {maxRate: 1.5M}, b: {}}\nmicroservices: {s: {}}")
                         .devices()
                         .values())
@@ -130,22 +130,22 @@ class ModelTest {
 
     @Test
     void environmentIsTakenAsItIsWritten() {
-        Microservice a = only("microservices: {a: {env: {V: 1.10, O: 0755, B: yes, Q: \"no\", N: , D: 2024-01-01}}}");
+        Microservice a = serviceA("microservices: {a: {env: {V: 1.10, O: 0755, B: yes, Q: \"no\", N: , D: 2024-01-01}}}");
         assertThat(a.env())
                 .isEqualTo(Map.of("V", "1.10", "O", "0755", "B", "yes", "Q", "no", "N", "", "D", "2024-01-01"));
     }
 
     @Test
-    void numbersOfTheOriginal() {
-        assertThat(only("microservices: {a: {interval: 1e3}}").interval()).contains(Duration.ofSeconds(1));
-        assertThat(only("microservices: {a: {interval: 60_000}}").interval()).contains(Duration.ofMinutes(1));
-        assertThat(only("microservices: {a: {interval: 0x3E8}}").interval()).contains(Duration.ofSeconds(1));
-        assertThat(only("microservices: {a: {scale: 2.0}}").scale()).isEqualTo(2);
-        assertThat(only("microservices: {a: {scale: 010}}").scale()).isEqualTo(8);
+    void numberFormatsOfTheOriginalAionAreAccepted() {
+        assertThat(serviceA("microservices: {a: {interval: 1e3}}").interval()).contains(Duration.ofSeconds(1));
+        assertThat(serviceA("microservices: {a: {interval: 60_000}}").interval()).contains(Duration.ofMinutes(1));
+        assertThat(serviceA("microservices: {a: {interval: 0x3E8}}").interval()).contains(Duration.ofSeconds(1));
+        assertThat(serviceA("microservices: {a: {scale: 2.0}}").scale()).isEqualTo(2);
+        assertThat(serviceA("microservices: {a: {scale: 010}}").scale()).isEqualTo(8);
     }
 
     @Test
-    void whatIsMergedDoesNotWinOverWhatStandsThere() {
+    void explicitKeysOverrideMergedKeys() {
         Microservice b = file("""
                 microservices:
                   a: &a {scale: 2, always: yes, env: &env {X: 1, Y: 2}}
@@ -169,7 +169,7 @@ class ModelTest {
     }
 
     @Test
-    void aNameThatNoMicroserviceHasLeadsToTheOneThatIsMeant() {
+    void unknownServiceNameGetsASuggestion() {
         ServicesFile file = ServicesParser.parse(
                         "microservices: {camera: {}, store: {scale: 2}}".getBytes(StandardCharsets.UTF_8), "f")
                 .file()
@@ -180,8 +180,8 @@ class ModelTest {
     }
 
     @Test
-    void queuesNamedInTheEnvironment() {
-        Microservice a = only("""
+    void namedQueuesAreReadFromTheEnvironment() {
+        Microservice a = serviceA("""
                 microservices:
                   a:
                     env:
@@ -196,14 +196,14 @@ class ModelTest {
         assertThat(queues.workQueue()).contains("in");
         assertThat(queues.outputQueues()).containsExactly("out", "log");
         assertThat(queues.toString()).doesNotContain("u:p");
-        assertThat(NamedQueues.of(only("microservices: {a: {env: {QUEUE_ORIGIN: ''}}}")))
+        assertThat(NamedQueues.of(serviceA("microservices: {a: {env: {QUEUE_ORIGIN: ''}}}")))
                 .isEmpty();
         assertThat(NamedQueues.virtualHost("amqp://h")).contains("/");
         assertThat(NamedQueues.virtualHost("http://h/x")).isEmpty();
         assertThat(NamedQueues.virtualHost("amqp://${secret:x}@h/x")).isEmpty();
     }
 
-    private static Microservice only(String text) {
+    private static Microservice serviceA(String text) {
         return file(text).microservice("a").orElseThrow();
     }
 

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The right and wrong files of {@code src/test/resources/services}. Each begins with what is expected of it, a comment for
- * each fault: {@code # error 3:12 text that the fault contains}. What is not announced must not be found.
+ * Loads the valid ("right") and invalid ("wrong") files in {@code src/test/resources/services}. Each file starts with a
+ * comment for each expected fault: {@code # error 3:12 text that the fault contains}. The parser must report no other
+ * faults.
  */
 public final class SampleFiles {
 

@@ -23,7 +23,10 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** A file means the same in each form in which people, editors and shells save it, or the message names the form. */
+/**
+ * Tests the encodings and line endings in which editors and shells save a file. The parser must read each the same way,
+ * or name the encoding in its error.
+ */
 class SavedFormsTest {
 
     private static final String FILE = """
@@ -35,7 +38,7 @@ class SavedFormsTest {
             """;
 
     @Test
-    void everyRightFileIsReadInEachOfItsForms() {
+    void everyValidFileParsesTheSameInEachEncodingAndLineEnding() {
         for (Sample sample : SampleFiles.in("right")) {
             String text = new String(sample.content(), UTF_8).replace("\uFEFF", "");
             ParsedServices plain = ServicesParser.parse(text.getBytes(UTF_8), "f");
@@ -78,7 +81,7 @@ class SavedFormsTest {
     }
 
     @Test
-    void utf16IsKeptAsUtf8AndUtf8AsItIs() {
+    void utf16IsConvertedToUtf8AndUtf8IsUnchanged() {
         byte[] utf8 = FILE.getBytes(UTF_8);
         assertThat(TextEncoding.toUtf8(("\uFEFF" + FILE).getBytes(UTF_16LE))).isEqualTo(utf8);
         assertThat(TextEncoding.toUtf8(FILE.getBytes(UTF_16BE))).isEqualTo(utf8);
@@ -93,9 +96,11 @@ class SavedFormsTest {
         }
     }
 
-    /** Of those that know other tools: the other name decides, not the nearest spelling. */
+    /**
+     * Users may write a key's name from another tool. That synonym decides the suggestion, not the nearest spelling.
+     */
     @Test
-    void whatOtherToolsCallAKeyIsSuggestedByThatName() {
+    void synonymFromAnotherToolSuggestsAionsKey() {
         for (Shape.Group group : ServicesKeys.GROUPS) {
             for (Key key : group.keys()) {
                 for (String other : key.synonyms()) {

@@ -53,7 +53,7 @@ class SecretsTest {
         assertThat(Secrets.mask(text)).isEqualTo("db.password=\n2026-01-02 started\npassword=***\nisn't\n");
     }
 
-    /** As of a web address whose ${secret:name} was taken out. */
+    /** This happens when a ${secret:name} is removed from a URL. */
     @Test
     void anEmptyParameterHidesNothingOfTheNextOne() {
         assertThat(Secrets.mask("/send?access_token=&room=5")).isEqualTo("/send?access_token=&room=5");

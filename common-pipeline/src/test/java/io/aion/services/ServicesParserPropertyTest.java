@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever is in a file, the answer is a {@link ParsedServices} in bounded time. */
+/** Checks that the parser returns a {@link ParsedServices} in bounded time for any input. */
 @Tag("more")
 class ServicesParserPropertyTest {
 
     @Test
-    void aMutatedFileIsAnsweredNeverThrown() {
+    void parserNeverThrowsOnAMutatedFile() {
         List<Sample> samples = new ArrayList<>(SampleFiles.in("right"));
         samples.addAll(SampleFiles.in("wrong"));
         samples.removeIf(sample -> sample.content().length > 4_000);
@@ -31,7 +31,7 @@ class ServicesParserPropertyTest {
             for (int i = random.nextInt(4); i >= 0; i--) {
                 content = mutated(content, samples, random);
             }
-            if (!parsedSoundly(content)) {
+            if (!parseAndCheck(content)) {
                 wrong.incrementAndGet();
             }
         });
@@ -40,8 +40,8 @@ class ServicesParserPropertyTest {
         }
     }
 
-    /** Whether it was right. */
-    private static boolean parsedSoundly(byte[] content) {
+    /** Parses the content, asserts that the result is consistent, and returns whether the file is valid. */
+    private static boolean parseAndCheck(byte[] content) {
         String text = new String(content, StandardCharsets.UTF_8);
         try {
             ParsedServices parsed = ServicesParser.parse(content, "f");
@@ -74,14 +74,14 @@ class ServicesParserPropertyTest {
             case 0 -> lines.remove(line);
             case 1 -> lines.add(random.nextInt(lines.size()), old);
             case 2 -> lines.set(line, " ".repeat(random.nextInt(9)) + old.strip());
-            case 3 -> lines.set(line, old.replaceFirst(":.*", Matcher.quoteReplacement(": " + odd(random))));
-            case 4 -> lines.set(line, old.isEmpty() ? odd(random) : letter(old, random));
+            case 3 -> lines.set(line, old.replaceFirst(":.*", Matcher.quoteReplacement(": " + unusualValue(random))));
+            case 4 -> lines.set(line, old.isEmpty() ? unusualValue(random) : replaceOneCharacter(old, random));
             case 5 -> {
                 byte[] other = samples.get(random.nextInt(samples.size())).content();
                 lines.addAll(line, List.of(new String(other, StandardCharsets.UTF_8).split("\n", -1)));
             }
-            case 6 -> lines.set(line, old + odd(random));
-            case 7 -> lines.set(line, old.replaceFirst("(\\w+):", Matcher.quoteReplacement(odd(random) + ":")));
+            case 6 -> lines.set(line, old + unusualValue(random));
+            case 7 -> lines.set(line, old.replaceFirst("(\\w+):", Matcher.quoteReplacement(unusualValue(random) + ":")));
             default -> {
                 byte[] bytes = Arrays.copyOf(content, content.length);
                 if (bytes.length > 0) {
@@ -93,13 +93,13 @@ class ServicesParserPropertyTest {
         return String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String letter(String line, Random random) {
+    private static String replaceOneCharacter(String line, Random random) {
         int at = random.nextInt(line.length());
         return line.substring(0, at) + (char) (32 + random.nextInt(95)) + line.substring(at + 1);
     }
 
-    private static String odd(Random random) {
-        List<String> odd = List.of(
+    private static String unusualValue(Random random) {
+        List<String> values = List.of(
                 "~",
                 "",
                 "[]",
@@ -148,6 +148,6 @@ class ServicesParserPropertyTest {
                 "name",
                 "1.5Gi",
                 "9".repeat(400));
-        return odd.get(random.nextInt(odd.size()));
+        return values.get(random.nextInt(values.size()));
     }
 }

@@ -20,25 +20,25 @@ import org.junit.jupiter.api.TestFactory;
 class ServicesParserTest {
 
     @TestFactory
-    Stream<DynamicTest> aWrongFileIsNamedWithItsPlacesAndChangesNothing() {
+    Stream<DynamicTest> invalidFileIsRejectedWithTheExpectedFaults() {
         List<Sample> samples = SampleFiles.in("wrong");
         assertThat(samples).hasSizeGreaterThanOrEqualTo(40);
         return samples.stream()
                 .map(sample -> dynamicTest(sample.name(), () -> {
                     ParsedServices parsed = ServicesParser.parse(sample.content(), "services.yml");
                     assertThat(parsed.file()).isEmpty();
-                    exactly(sample, parsed);
+                    assertExpectedFaults(sample, parsed);
                 }));
     }
 
     @TestFactory
-    Stream<DynamicTest> aRightFileRaisesNoFalseAlarm() {
+    Stream<DynamicTest> validFileIsAcceptedWithOnlyTheExpectedWarnings() {
         List<Sample> samples = SampleFiles.in("right");
         assertThat(samples).hasSizeGreaterThanOrEqualTo(30);
         return samples.stream()
                 .map(sample -> dynamicTest(sample.name(), () -> {
                     ParsedServices parsed = ServicesParser.parse(sample.content(), "services.yml");
-                    exactly(sample, parsed);
+                    assertExpectedFaults(sample, parsed);
                     assertThat(parsed.file()).isPresent();
                 }));
     }
@@ -55,13 +55,13 @@ class ServicesParserTest {
     }
 
     @Test
-    void aFileOverTheLimitIsNamed() {
+    void oversizedFileIsRejected() {
         ParsedServices large = ServicesParser.parse(new byte[YamlText.MAX_BYTES + 1], "f");
         assertThat(large.faults()).hasSize(1).first().asString().contains("at most 1048576 are allowed");
     }
 
     @Test
-    void aFileOfAThousandFaultsNamesTheFirstOnesAndThatThereAreMore() {
+    void parserReportsTheFirstErrorsAndCountsTheRest() {
         StringBuilder text = new StringBuilder("microservices:\n");
         for (int i = 0; i < 1_000; i++) {
             text.append("  s").append(i).append(": {scale: 0}\n");
@@ -73,7 +73,7 @@ class ServicesParserTest {
     }
 
     @Test
-    void warningsDoNotMakeAFileWrongHoweverMany() {
+    void anyNumberOfWarningsLeavesAFileValid() {
         StringBuilder text = new StringBuilder("microservices:\n");
         for (int i = 0; i < 600; i++) {
             text.append("  s").append(i).append(": {description: x}\n");
@@ -88,7 +88,7 @@ class ServicesParserTest {
     }
 
     @Test
-    void aSecretIsInNoMessage() {
+    void messagesContainNoSecrets() {
         String text = """
                 microservices:
                   a:
@@ -104,9 +104,9 @@ class ServicesParserTest {
         assertThat(parsed.faults().toString()).doesNotContain("hunter2");
     }
 
-    /** Passwords often begin so; YAML takes the sign for its own. */
+    /** Passwords often start with such a character, which YAML treats as syntax. */
     @Test
-    void aTextThatBeginsWithASignOfYamlIsNamedAndNotShown() {
+    void valueStartingWithAYamlIndicatorIsReportedButNotShown() {
         for (String sign : List.of("*", "!", "|", ">", "- ", "%", "@", "`")) {
             String text = "microservices: \n  a:\n    env:\n      KEY: " + sign + "hunter2\n";
             ParsedServices parsed = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "f");
@@ -118,7 +118,7 @@ class ServicesParserTest {
         }
     }
 
-    private static void exactly(Sample sample, ParsedServices parsed) {
+    private static void assertExpectedFaults(Sample sample, ParsedServices parsed) {
         for (Fault fault : parsed.faults()) {
             assertThat(sample.expected()).as("announced: %s", fault).anyMatch(expected -> expected.announces(fault));
         }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SpellingTest {
 
     @Test
-    void distanceCountsEditsAndExchanges() {
+    void distanceCountsEditsAndTranspositions() {
         assertThat(Spelling.distance("scale", "scale")).isZero();
         assertThat(Spelling.distance("sclae", "scale")).isEqualTo(1);
         assertThat(Spelling.distance("scal", "scale")).isEqualTo(1);
@@ -17,7 +17,7 @@ class SpellingTest {
     }
 
     @Test
-    void theNearestIsFoundAndTheFarIsNot() {
+    void nearestFindsOnlySimilarWords() {
         List<String> keys = List.of("scale", "startup", "nextService", "serviceAccount");
         assertThat(Spelling.nearest("next_service", keys)).contains("nextService");
         assertThat(Spelling.nearest("strtup", keys)).contains("startup");
@@ -26,7 +26,7 @@ class SpellingTest {
     }
 
     @Test
-    void aSlipIsNearerThanASuggestion() {
+    void typoRequiresACloserMatchThanASuggestion() {
         assertThat(Spelling.isTypoOf("nextServise", "nextService")).isTrue();
         assertThat(Spelling.isTypoOf("SCALE", "scale")).isTrue();
         assertThat(Spelling.isTypoOf("volumeMountPaths", "volumeMountPathList")).isFalse();

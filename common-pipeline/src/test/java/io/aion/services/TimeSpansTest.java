@@ -37,7 +37,7 @@ class TimeSpansTest {
     }
 
     @Test
-    void doubtfulTextsAreRefused() {
+    void invalidOrAmbiguousDurationsAreRejected() {
         for (String text : List.of("", "s", "-1s", "1,500s", "1h30m", "1y", "1.s", "9999999999s")) {
             assertThat(TimeSpans.tryParse(text, "s")).as(text).isEmpty();
         }

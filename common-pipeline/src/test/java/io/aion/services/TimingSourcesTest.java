@@ -14,7 +14,7 @@ class TimingSourcesTest {
     private static final String WINDOW = "window: {every: 5s, fields: {kw: [max]}}";
 
     @Test
-    void aReaderTimesTheSecondRuleOnlyIfBothPassOnEachReading() {
+    void readerIsATimingSourceOnlyIfBothRulesForwardEachReading() {
         assertThat(sourcesBehind(CONVERT, CONVERT)).containsExactly("second", "first", "press");
         assertThat(sourcesBehind(CONVERT, FILTER)).containsExactly("second", "first");
         assertThat(sourcesBehind(FILTER, CONVERT)).containsExactly("second", "first");

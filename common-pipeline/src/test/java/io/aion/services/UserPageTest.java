@@ -51,7 +51,7 @@ class UserPageTest {
     }
 
     @Test
-    void byDefaultAPageNeedsASignInOnThisMachineAndMayDoNothing() {
+    void pageDefaultsToSignInOnLocalhostWithNoPermissions() {
         List<String> none = List.of();
         assertThat(file("  desk: {port: 8100}").pages().values())
                 .containsExactly(new UserPage(
@@ -102,7 +102,7 @@ class UserPageTest {
     }
 
     @Test
-    void allFaultsComeAtOnce() {
+    void allErrorsAreReportedTogether() {
         ParsedServices parsed = parse("""
                   a: {port: 8100, sends: [receptoin, screen]}
                   b: {port: 8100, folder: ../secrets}

@@ -27,10 +27,10 @@ class MicroserviceAppenderTest {
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
-    /** Of each right file, what there was and one more; or it says that it can't. */
+    /** For each valid file, the appender either adds one microservice and keeps the rest, or returns empty. */
     @Test
-    void whatWasThereStays() {
-        int done = 0;
+    void appendingKeepsTheExistingContent() {
+        int appended = 0;
         for (Sample sample : SampleFiles.in("right")) {
             ServicesFile before =
                     ServicesParser.parse(sample.content(), "f").file().orElseThrow();
@@ -50,14 +50,14 @@ class MicroserviceAppenderTest {
                 assertThat(after.microservices()).hasSize(before.microservices().size() + 1);
                 assertThat(after.microservice(name).orElseThrow().command()).containsExactly("./run");
                 assertThat(after.devices()).isEqualTo(before.devices());
-                done++;
+                appended++;
             }
         }
-        assertThat(done).as("files that have their microservices last").isGreaterThan(20 * NAMES.size());
+        assertThat(appended).as("files that have their microservices last").isGreaterThan(20 * NAMES.size());
     }
 
     @Test
-    void itTakesTheIndentationAndLineEndsOfTheFile() {
+    void appenderUsesTheIndentationAndLineEndingsOfTheFile() {
         assertThat(added("microservices:\n    a:\n        always: yes"))
                 .hasValue("microservices:\n    a:\n        always: yes\n    b:\n      always: yes\n");
         assertThat(added("microservices:\r\n  a:\r\n# end\r\n"))
@@ -67,7 +67,7 @@ class MicroserviceAppenderTest {
     }
 
     @Test
-    void itTakesTheEncodingOfTheFile() {
+    void appenderUsesTheEncodingOfTheFile() {
         String file = "\uFEFFmicroservices:\r\n  a:\r\n";
         Optional<byte[]> result = MicroserviceAppender.append(
                 file.getBytes(StandardCharsets.UTF_16LE), "b", List.of("b:", "  always: yes"));
@@ -76,7 +76,7 @@ class MicroserviceAppenderTest {
     }
 
     @Test
-    void whereLinesAtTheEndAreNotEnoughItDoesNothing() {
+    void appenderReturnsEmptyIfAppendingLinesIsNotEnough() {
         assertThat(List.of(
                         "microservices: {a: {}}\n",
                         "{microservices: {a: {}}}\n",
@@ -88,13 +88,13 @@ class MicroserviceAppenderTest {
                         "microservices:\n  a:\n...\n",
                         "microservices:\n  b:\n",
                         "microservices: [a]\n",
-                        // The text would have a line end more.
+                        // Appending would add a line break to the block scalar.
                         "microservices:\n  a:\n    env:\n      A: |\n        text"))
                 .allSatisfy(file -> assertThat(added(file)).isEmpty());
     }
 
     @Test
-    void namesAreThoseOfTheFile() {
+    void namesFollowTheRulesOfServicesYml() {
         assertThat(List.of("watch", "a", "load-watch", "3d", "A.b_c", "x".repeat(59)))
                 .allSatisfy(name ->
                         assertThat(MicroserviceAppender.nameProblem(name)).isEmpty());

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class MovedEdgesTest {
 
-    /** Each word is a microservice: its letter, those of its targets, and after a slash its earlier name. */
+    /**
+     * Each row has the pipeline before, the pipeline after, and the expected result. A word is a microservice: its
+     * letter, the letters of its targets, and after a slash its former name.
+     */
     private static final String CASES = """
             ab bc c      | abc b c      | [a] [b]
             abc b c      | ab bc c      | [a] [b]
@@ -29,7 +32,7 @@ class MovedEdgesTest {
             """;
 
     @Test
-    void aFileWaitsIfTheSameFlowsComeFromAnotherSender() {
+    void changeWaitsIfAServiceGetsTheSameFlowsFromAnotherSender() {
         CASES.lines().map(line -> line.split(" *\\| ", -1)).forEach(row -> check(row[0], row[1], row[2]));
     }
 

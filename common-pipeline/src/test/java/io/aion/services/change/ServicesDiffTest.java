@@ -26,7 +26,7 @@ class ServicesDiffTest {
             """;
 
     @Test
-    void theSameFileWrittenOtherwiseHasNoChange() {
+    void equivalentFileHasNoChanges() {
         String other = BEFORE.replace("{scale: 1}", "{startup: no}").replace("always: yes", "always: on");
         assertThat(between(BEFORE, other)).isEmpty();
     }
@@ -99,7 +99,7 @@ class ServicesDiffTest {
     }
 
     @Test
-    void aNameThatIsUsedAgainIsNoLongerAnEarlierOne() {
+    void reusedNameIsNoLongerAFormerName() {
         ServicesFile renamed = file("microservices: {b: {renamedFrom: a}}");
         ServicesFile both = file("microservices: {a: {}, b: {}}").withRenamesOf(renamed);
 
@@ -112,7 +112,7 @@ class ServicesDiffTest {
     }
 
     @Test
-    void whatARuleWouldLoseIsNamed() {
+    void warningNamesTheStateThatARuleWouldLose() {
         String keep = "a: {readyMade: {compute: {by: m, keep: {order: null, lot: null}}}}";
         String alarm = "a: {scale: 2, readyMade: {alarm: {by: m, when: hot}}}";
 

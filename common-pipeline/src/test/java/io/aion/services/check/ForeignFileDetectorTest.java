@@ -15,41 +15,41 @@ class ForeignFileDetectorTest {
     private static final String DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: camera\n";
 
     @Test
-    void aFileOfAnotherKindIsRefusedWithWhatItSeemsToBe() {
-        refused("{\"sensor\": \"oven\", \"celsius\": 212}", "JSON data");
-        refused("[\n  {\"celsius\": 212}\n]", "JSON data");
-        refused("{\"celsius\": 212}\n{\"celsius\": 213}\n", "JSON data");
-        refused(DEPLOYMENT, "a Kubernetes manifest");
-        refused(DEPLOYMENT + "---\n" + DEPLOYMENT, "a Kubernetes manifest");
-        refused("{\"apiVersion\": \"v1\", \"kind\": \"Pod\"}", "a Kubernetes manifest");
-        refused(
+    void errorForAnotherKindOfFileNamesItsLikelyType() {
+        assertRefused("{\"sensor\": \"oven\", \"celsius\": 212}", "JSON data");
+        assertRefused("[\n  {\"celsius\": 212}\n]", "JSON data");
+        assertRefused("{\"celsius\": 212}\n{\"celsius\": 213}\n", "JSON data");
+        assertRefused(DEPLOYMENT, "a Kubernetes manifest");
+        assertRefused(DEPLOYMENT + "---\n" + DEPLOYMENT, "a Kubernetes manifest");
+        assertRefused("{\"apiVersion\": \"v1\", \"kind\": \"Pod\"}", "a Kubernetes manifest");
+        assertRefused(
                 "apiVersion: v1\nkind: ConfigMap\ndata:\n  services.yml: |\n    microservices:\n      a:\n",
                 "a Kubernetes manifest");
-        refused("name: shop\nservices:\n  web:\n    image: nginx\n    command: [nginx]\n", "a Compose file");
-        refused("rules:\n  - service: camera\n    olderThan: 7d\n", "a data-sweeper.yml");
-        refused("sweepTargets:\n  - name: image\n", "a data-sweeper.yml");
-        refused("rules:\n  - {name: no label, pattern: no label}\n", "an avis-rules.yml");
-        refused("#!/bin/sh\nexec python3 main.py\n", "a script");
-        refused("- camera\n- recorder\n", "a list");
-        refused("time,celsius\n12:00,212\n", "plain text");
-        refused("server:\n  port: 8080\n", "for another program");
+        assertRefused("name: shop\nservices:\n  web:\n    image: nginx\n    command: [nginx]\n", "a Compose file");
+        assertRefused("rules:\n  - service: camera\n    olderThan: 7d\n", "a data-sweeper.yml");
+        assertRefused("sweepTargets:\n  - name: image\n", "a data-sweeper.yml");
+        assertRefused("rules:\n  - {name: no label, pattern: no label}\n", "an avis-rules.yml");
+        assertRefused("#!/bin/sh\nexec python3 main.py\n", "a script");
+        assertRefused("- camera\n- recorder\n", "a list");
+        assertRefused("time,celsius\n12:00,212\n", "plain text");
+        assertRefused("server:\n  port: 8080\n", "for another program");
     }
 
     @Test
     void aFileWithoutItsFirstLineIsRefused() {
         String missing = "the line 'microservices:' seems to be missing";
-        refused("camera:\n  always: yes\n", missing);
-        refused("deviceName: a\n  camera:\n    always: yes\n", missing);
-        refused("devices:\n  far: {addr: far}\n  camera:\n    always: yes\n", missing);
-        refused("# microservices:\n  camera: {command: [./run]}\n", missing);
+        assertRefused("camera:\n  always: yes\n", missing);
+        assertRefused("deviceName: a\n  camera:\n    always: yes\n", missing);
+        assertRefused("devices:\n  far: {addr: far}\n  camera:\n    always: yes\n", missing);
+        assertRefused("# microservices:\n  camera: {command: [./run]}\n", missing);
     }
 
     @Test
     void anEmptyFileIsRefused() {
         for (String text : List.of("", "\n\n", "---\n", "\uFEFF")) {
-            refused(text, "the file is empty (to run nothing, write 'microservices: {}')");
+            assertRefused(text, "the file is empty (to run nothing, write 'microservices: {}')");
         }
-        refused("# microservices:\n#   camera:\n", "only comments");
+        assertRefused("# microservices:\n#   camera:\n", "only comments");
     }
 
     @Test
@@ -61,8 +61,8 @@ class ForeignFileDetectorTest {
                     .as(start.substring(0, length))
                     .isEmpty();
         }
-        refused("deviceName: press\n", "unfinished");
-        refused("deviceName: press\nmicroservices:\n", "unfinished");
+        assertRefused("deviceName: press\n", "unfinished");
+        assertRefused("deviceName: press\nmicroservices:\n", "unfinished");
     }
 
     @Test
@@ -73,7 +73,7 @@ class ForeignFileDetectorTest {
     }
 
     @Test
-    void whatAnEarlierVersionHasAcceptedKeepsItsMeaning() {
+    void fileAcceptedByAnEarlierVersionKeepsItsMeaning() {
         for (String text : List.of("", "# nothing\n", "microservices:\n", DEPLOYMENT)) {
             assertThat(ServicesParser.parseAccepted(bytes(text), "f").file()).contains(ServicesFile.empty());
         }
@@ -86,7 +86,7 @@ class ForeignFileDetectorTest {
                 .containsOnlyKeys("a", "env");
     }
 
-    private static void refused(String text, String said) {
+    private static void assertRefused(String text, String expectedMessage) {
         ParsedServices parsed = ServicesParser.parse(bytes(text), "f");
         assertThat(parsed.file()).as(text).isEmpty();
         assertThat(parsed.faults())
@@ -94,7 +94,7 @@ class ForeignFileDetectorTest {
                 .filteredOn(fault -> fault.severity() == Fault.Severity.ERROR)
                 .singleElement()
                 .asString()
-                .contains(said);
+                .contains(expectedMessage);
     }
 
     private static byte[] bytes(String text) {

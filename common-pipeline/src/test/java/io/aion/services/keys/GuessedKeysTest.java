@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** Tests unknown keys that users may guess, such as {@code if} or {@code schedule}. */
 class GuessedKeysTest {
 
     @Test
-    void aKeyThatWouldChangeTheWayOfKanbanIsAnErrorThatSaysHowAionDoesIt() {
+    void unknownKeyThatImpliesRoutingIsAnErrorWithAdvice() {
         Map.of(
                         "nextService: {default: [{name: b, if: x > 1}]}", "compute: {where",
                         "nextService: {default: [{name: b, weight: 3}]}", "name, pattern, device and priority",
@@ -34,7 +35,7 @@ class GuessedKeysTest {
     }
 
     @Test
-    void oneWordOfALongerKeyIsEnough() {
+    void guessedKeyIsRecognizedAsAWordOfALongerKey() {
         for (String entry :
                 List.of("runWhen: x > 1", "only_if: x > 1", "cron-expression: 0 6 * * *", "throttleMs: 9")) {
             assertThat(ServicesParser.parse(file(entry), "services.yml").file())
@@ -56,7 +57,7 @@ class GuessedKeysTest {
     }
 
     @Test
-    void aRevisionThatHasSuchAKeyStillOpensAlsoOnAMaster() {
+    void acceptedRevisionWithAGuessedKeyStillParsesAndSplits() {
         byte[] content = file("targetNode: press\n    schedule: 0 6 * * *");
         List<Worker> workers = List.of(Worker.ofOriginal("press", "office").orElseThrow());
 

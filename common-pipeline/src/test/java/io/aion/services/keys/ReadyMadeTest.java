@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The key {@code readyMade}, and the schemas that it is made of. */
+/** Tests the key {@code readyMade}, and the schemas of the built-in microservices that define it. */
 class ReadyMadeTest {
 
     private static final Path FOLDER = Path.of("..", "microservices");
@@ -40,7 +40,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void theExampleOfEachPassesTheParserItsOwnSchemaAndThatOfEditors() throws IOException {
+    void eachExamplePassesTheParserItsOwnSchemaAndTheEditorSchema() throws IOException {
         assertThat(ReadyMadeCatalog.names()).contains("folder", "mail", "mqtt", "sql", "webhook");
         Schema editors = SCHEMAS.getSchema(ServicesSchema.json());
         for (String name : ReadyMadeCatalog.names()) {
@@ -58,7 +58,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void aLengthOfTimeTakesAUnitAndTheProgramGetsTheNumber() throws IOException {
+    void durationAcceptsAUnitAndReachesTheProgramAsANumber() throws IOException {
         String file = file("s7: {host: plc, every: 1.5s, maxAge: 2m, read: {a: MW0}, write: {a: MW0}}");
         assertThat(service(file).readyMade().orElseThrow().toJson(Map.of()))
                 .contains("\"every\":1500,", "\"maxAge\":120,");
@@ -81,7 +81,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void machinesTakeThePlaceOfTheHostAndTheirListTravels() throws IOException {
+    void machinesReplaceTheHostAndTheirListCountsAsANamedFile() throws IOException {
         String listed = file("s7: {machines: {a: {host: 10.0.0.1, slot: 2}, b: {host: plc-2}}, read: {n: MW0}}");
         assertThat(faults(listed)).isEmpty();
         assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(listed, InputFormat.YAML))
@@ -106,7 +106,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void itRunsFromTheStartUnlessTheFileSaysOtherwise() {
+    void readyMadeRunsAtStartupByDefault() {
         Microservice service = service(file("folder: {path: a}"));
         assertThat(service.startup() && service.always()).isTrue();
         assertThat(service(file("folder: {path: a}") + "    startup: no\n").startup())
@@ -114,7 +114,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void allFaultsComeAtOnceWithLineAndCure() {
+    void allErrorsAreReportedWithLineAndHint() {
         assertThat(faults("""
                 microservices:
                   a:
@@ -227,7 +227,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void settingsThatWouldEndEachStartAreRefused() {
+    void settingsThatWouldFailEveryStartAreRejected() {
         String plc = "mitsubishi: {host: h, port: 1, series: %s, read: {a: X18, b: X17 BOOL}, write: {c: Y1A}}";
         assertThat(faults(file(plc.formatted("FX5")))).hasSize(2).allMatch(fault -> fault.contains("are octal"));
         assertThat(faults(file(plc.formatted("Q")))).isEmpty();
@@ -238,18 +238,18 @@ class ReadyMadeTest {
     }
 
     @Test
-    void aPatternIsJudgedAsPythonReadsIt() {
+    void patternIsValidatedByPythonsSyntax() {
         String lines = "lines: {serial: /dev/a, pattern: '%s', numbers: [net_g]}";
         assertThat(List.of("(?<net_g>.", "(?<net_g>[0-9)", "*(?<net_g>.)", "(?<net_g>\\p{L})", "(?<net>.)"))
                 .allSatisfy(broken ->
                         assertThat(parse(file(lines.formatted(broken))).file()).isEmpty());
         assertThat(List.of("{(?P<net_g>[][(]{,3})}(?P=net_g)", "\\0\\((?<net_g>\\d{2})(?<!x)(?<重さ>.)$"))
-                .allSatisfy(right ->
-                        assertThat(faults(file(lines.formatted(right)))).isEmpty());
+                .allSatisfy(valid ->
+                        assertThat(faults(file(lines.formatted(valid)))).isEmpty());
     }
 
     @Test
-    void anApplyBringsThePicturesAndTheModelOfInspect() {
+    void picturesAndModelOfInspectCountAsNamedFiles() {
         assertThat(NamedFiles.of(service(file("inspect: {pictures: good, model: models/dino}"))))
                 .containsExactly("good", "models/dino");
     }

@@ -31,19 +31,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * {@code docs/reference/services-yml.md} has tables made of the parser's table. The parser reads each example of a services.yml, there and in all
- * other pages.
+ * Checks that the tables in {@code docs/reference/services-yml.md} match the parser's keys, and that the parser reads
+ * every services.yml example in the docs.
  */
 class ServicesManualTest {
 
     private static final Path DOCS = Path.of("..", "docs");
     private static final Path MANUAL = DOCS.resolve("reference/services-yml.md");
-    /** A block and the messages it is shown to give, if any. */
+    /** Matches a YAML example and, if present, the messages that the page shows for it. */
     private static final Pattern BLOCK = Pattern.compile(
             "```yaml\n((?:deviceName|devices|microservices):.*?)```(?:\n+```text\n(.*?)```)?", Pattern.DOTALL);
 
     @Test
-    void itsTablesAreTheParsersTable() throws IOException {
+    void referenceTablesMatchTheParsersKeys() throws IOException {
         for (Group group : ServicesKeys.GROUPS) {
             Generated.part(MANUAL, group.title(), table(group));
         }
@@ -52,21 +52,21 @@ class ServicesManualTest {
     @Test
     void thePageOfEachReadyMadeHasItsSettings() throws IOException {
         for (Key key : ReadyMadeKeys.GROUP.keys()) {
-            settings(DOCS.resolve("ready-made/" + key.name() + ".md"), key);
+            checkSettingsTables(DOCS.resolve("ready-made/" + key.name() + ".md"), key);
         }
     }
 
-    private static void settings(Path page, Key key) throws IOException {
+    private static void checkSettingsTables(Path page, Key key) throws IOException {
         if ((key.shape() instanceof ListOf list ? list.itemShape() : key.shape()) instanceof Group group) {
             Generated.part(page, group.title(), table(group));
             for (Key inner : group.keys()) {
-                settings(page, inner);
+                checkSettingsTables(page, inner);
             }
         }
     }
 
     @TestFactory
-    Stream<DynamicTest> examplesDoWhatThePageSays() throws IOException {
+    Stream<DynamicTest> examplesProduceTheDocumentedMessages() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         try (Stream<Path> docs = Files.walk(DOCS)) {
             for (Path page : Stream.concat(Stream.of(Path.of("..", "README.md")), docs)
@@ -84,14 +84,14 @@ class ServicesManualTest {
         Matcher blocks = BLOCK.matcher(Files.readString(page));
         while (blocks.find()) {
             String yaml = blocks.group(1);
-            String said = blocks.group(2) == null ? "" : blocks.group(2);
+            String expected = blocks.group(2) == null ? "" : blocks.group(2);
             tests.add(dynamicTest(page + " " + yaml.lines().limit(3).toList(), () -> {
                 SplitFile parsed = OfflineFile.read(yaml.getBytes(StandardCharsets.UTF_8), "services.yml", Set.of())
                         .splitFile();
                 assertThat(String.join(
                                 "\n",
                                 parsed.faults().stream().map(Fault::toString).toList()))
-                        .isEqualTo(said.strip());
+                        .isEqualTo(expected.strip());
             }));
         }
         return tests;
@@ -103,7 +103,7 @@ class ServicesManualTest {
             table.append("| `")
                     .append(key.name())
                     .append("` | ")
-                    .append(what(key.shape()))
+                    .append(describeShape(key.shape()))
                     .append(" | ")
                     .append(key.defaultText())
                     .append(" | ")
@@ -113,7 +113,7 @@ class ServicesManualTest {
         return table.toString();
     }
 
-    private static String what(Shape shape) {
+    private static String describeShape(Shape shape) {
         return switch (shape) {
             case Bool bool -> "yes or no";
             case WholeNumber whole ->
@@ -136,13 +136,13 @@ class ServicesManualTest {
                                 group.keys().stream()
                                         .map(key -> "`" + key.name() + "`")
                                         .toList())
-                        + "}, or " + what(map.textAlternative());
+                        + "}, or " + describeShape(map.textAlternative());
             case MapOf map
             when map.valueShape() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
             case MapOf map ->
-                "name -> " + what(map.valueShape())
-                        + (map.textAlternative() == null ? "" : ", or " + what(map.textAlternative()));
+                "name -> " + describeShape(map.valueShape())
+                        + (map.textAlternative() == null ? "" : ", or " + describeShape(map.textAlternative()));
             case Group group
             when group == ReadyMadeKeys.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
             case Group group -> "see " + group.title();

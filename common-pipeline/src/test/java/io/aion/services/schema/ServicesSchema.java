@@ -29,16 +29,16 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
- * The JSON Schema (draft 2020-12) of {@code services.yml}, for editors; made of the same table as the parser. It lies in the
- * jar as {@value #RESOURCE}. It knows single values, not how they fit together: what it accepts the parser may still refuse.
- * A key it does not know it marks; for the parser that is a warning.
+ * Generates the JSON Schema (draft 2020-12) of {@code services.yml} for editors, from the parser's table of keys. The
+ * jar contains it as {@value #RESOURCE}. The schema checks single values only, so the parser may reject a file that the
+ * schema accepts. The schema marks an unknown key, for which the parser gives a warning.
  */
 public final class ServicesSchema {
 
-    /** Where it lies on the class path. */
+    /** The location of the schema on the class path. */
     public static final String RESOURCE = "io/aion/services/services.schema.json";
 
-    /** Names the schema; nothing is fetched from there. */
+    /** Identifies the schema. Nothing is fetched from this URN. */
     private static final String ID = "urn:aion:services.yml";
 
     private static final Map<Group, String> NAMES = names();
@@ -51,7 +51,7 @@ public final class ServicesSchema {
             MicroserviceKeys.RESOURCES,
             MicroserviceKeys.RESOURCE_AMOUNTS,
             MicroserviceKeys.PERSONAL_DATA);
-    /** YAML 1.2, which editors speak, reads {@code yes} as a text. */
+    /** Editors use YAML 1.2, which reads {@code yes} as a string. */
     private static final List<String> BOOLEANS = List.of(
             "True", "TRUE", "False", "FALSE", "yes", "Yes", "YES", "no", "No", "NO", "on", "On", "ON", "off", "Off",
             "OFF", "y", "Y", "n", "N");
@@ -62,7 +62,7 @@ public final class ServicesSchema {
         this.json = json;
     }
 
-    /** The schema as text. */
+    /** Returns the schema as JSON text. */
     public static String json() {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(new Indented(), text)) {
@@ -240,7 +240,7 @@ public final class ServicesSchema {
         return names;
     }
 
-    /** Two spaces and a plain line end, whatever the machine. */
+    /** Indents with two spaces and ends lines with LF on every platform. */
     private static final class Indented extends ObjectWriteContext.Base {
         @Override
         public PrettyPrinter getPrettyPrinter() {

@@ -25,7 +25,7 @@ class ServicesSchemaTest {
     private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
             .getSchema(ServicesSchema.json());
 
-    /** YAML 1.1 only (merge keys, numbers with '_', directives), or more aliases than the other parser takes. */
+    /** Samples that need YAML 1.1 (merge keys, numbers with '_', directives) or exceed the validator's alias limit. */
     private static final Set<String> NOT_FOR_EDITORS = Set.of(
             "06-numbers-as-the-original-takes-them.yml",
             "17-anchors-and-merge.yml",
@@ -34,7 +34,7 @@ class ServicesSchemaTest {
             "35-closing-marker.yml",
             "30-comments-and-document-start.yml");
 
-    /** What only a look at several values shows, or what is no YAML at all. */
+    /** Parts of the names of samples whose error involves several values, or that are not valid YAML. */
     private static final List<String> BEYOND_A_SCHEMA = List.of(
             "twice",
             "unknown",
@@ -62,12 +62,12 @@ class ServicesSchemaTest {
             "77-rate");
 
     @Test
-    void theShippedFileIsMadeOfTheTable() throws IOException {
+    void shippedSchemaMatchesTheGeneratedOne() throws IOException {
         Generated.whole(Path.of("src/main/resources").resolve(ServicesSchema.RESOURCE), ServicesSchema.json());
     }
 
     @TestFactory
-    Stream<DynamicTest> itAcceptsTheRightFilesAndMarksWhatTheParserWarnsOf() {
+    Stream<DynamicTest> schemaAcceptsValidFilesAndMarksTheParsersWarnings() {
         return SampleFiles.in("right").stream()
                 .filter(sample -> !NOT_FOR_EDITORS.contains(sample.name()))
                 .map(sample -> dynamicTest(sample.name(), () -> {
@@ -80,7 +80,7 @@ class ServicesSchemaTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> itRefusesWhatIsWrongInASingleValue() {
+    Stream<DynamicTest> schemaRejectsErrorsInSingleValues() {
         List<Sample> samples = SampleFiles.in("wrong").stream()
                 .filter(sample -> BEYOND_A_SCHEMA.stream().noneMatch(sample.name()::contains))
                 .toList();
@@ -91,7 +91,7 @@ class ServicesSchemaTest {
     }
 
     @Test
-    void aValueOfTheDeviceMayStandWhereAionFillsItIn() {
+    void devicePlaceholderIsAllowedOnlyWhereAionSubstitutesIt() {
         assertThat(errors("""
                         microservices:
                           press:

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** Tests how a master splits its services.yml into one part for each worker. */
 class ServicesSplitterTest {
 
     private static final List<Worker> PLANT = List.of(worker("press-1"), worker("press-2"), worker("Pack_1"));
@@ -110,7 +111,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void aPartMeansWhatWasWritten() {
+    void workersPartKeepsTheMeaningOfTheOriginalYaml() {
         String service = """
                 x-env: &env {A: yes, 'B': 010, C: '', D: , E: "a\\tb\\n", F: "# no", G: 1e3, H: 日本語 😀, on: ~, I: '- x'}
                 microservices:
@@ -136,7 +137,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void whatOneWorkerLacksIsAnErrorOfItsPartAlone() {
+    void missingValueOrSecretFailsOnlyThatWorkersPart() {
         Worker bare = new Worker("press-3", "a2V5", new MasterAddress("hq", "10.0.0.1", 11_012), Set.of(), false);
 
         SplitFile split =
@@ -196,7 +197,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void aNameThatIsNoWorkerStaysANode() {
+    void targetThatIsNotAWorkerRemainsANodeName() {
         String file = "microservices:\n  a: {targetNode: pres-1, env: {A: '${value:a}'}}\n";
 
         assertThat(split(file, List.of()))
@@ -224,7 +225,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void entriesOfTheWrongKindAreErrorsAndNoExceptions() {
+    void entriesOfTheWrongTypeProduceErrorsInsteadOfExceptions() {
         for (String wrong : List.of(
                 "devices: [a]",
                 "devices: {press-1: 3}",

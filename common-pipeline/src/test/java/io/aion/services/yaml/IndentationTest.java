@@ -17,23 +17,23 @@ class IndentationTest {
 
     private static final int LEVEL = 2;
 
-    /** Samples with keys that say nothing, because they are unknown or have no value. */
+    /** Samples with unknown or empty keys, from which the parser cannot infer the intended indentation. */
     private static final Set<String> WITHOUT_EVIDENCE =
             Set.of("16-unknown-keys-of-other-tools.yml", "33-values-left-empty.yml");
 
-    /** It follows a block of text, and becomes its last line. */
+    /** This line follows a block scalar. Indented further, it becomes the scalar's last line. */
     private static final String UNDECIDABLE = "      HASH: a#b";
 
-    /** Each line of each valid sample moves by one level: alone, and with the lines below it. */
+    /** Shifts each line of each valid sample by one level: alone, and together with its nested lines. */
     @Test
-    void aShiftByOneLevelChangesNothingOrIsNamed() {
-        List<String> unnamed = new ArrayList<>();
+    void shiftByOneLevelChangesNothingOrIsReported() {
+        List<String> unreported = new ArrayList<>();
         int shifts = 0;
         for (Sample sample : SampleFiles.in("right")) {
             if (WITHOUT_EVIDENCE.contains(sample.name())) {
                 continue;
             }
-            ParsedServices right = ServicesParser.parse(sample.content(), "f");
+            ParsedServices original = ServicesParser.parse(sample.content(), "f");
             List<String> lines = new String(sample.content(), StandardCharsets.UTF_8)
                     .replace("\uFEFF", "")
                     .lines()
@@ -42,15 +42,15 @@ class IndentationTest {
                 for (List<String> shifted : shifts(lines, first)) {
                     shifts++;
                     ParsedServices parsed = parse(String.join("\n", shifted) + "\n");
-                    boolean named = parsed.faults().toString().contains("indentation");
-                    if (!named && !parsed.file().equals(right.file()) && !UNDECIDABLE.equals(lines.get(first))) {
-                        unnamed.add(sample.name() + ":" + (first + 1) + " '" + shifted.get(first) + "'");
+                    boolean reported = parsed.faults().toString().contains("indentation");
+                    if (!reported && !parsed.file().equals(original.file()) && !UNDECIDABLE.equals(lines.get(first))) {
+                        unreported.add(sample.name() + ":" + (first + 1) + " '" + shifted.get(first) + "'");
                     }
                 }
             }
         }
         assertThat(shifts).isGreaterThan(700);
-        assertThat(unnamed).isEmpty();
+        assertThat(unreported).isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ class YamlFormTest {
             new Group("the file", List.of(Key.of("dryRun", new Bool(), "no", "nothing is deleted")), true);
 
     @Test
-    void aSwitchWithoutAValueIsNoNo() {
+    void booleanWithoutAValueIsAnErrorInsteadOfFalse() {
         assertThat(read("dryRun: # yes"))
                 .singleElement()
                 .satisfies(fault -> assertThat(fault)
