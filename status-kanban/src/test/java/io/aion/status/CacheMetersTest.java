@@ -15,7 +15,7 @@ class CacheMetersTest {
     private final CacheMeters meters = new CacheMeters(() -> answer, registry);
 
     @Test
-    void whileRedisDoesNotAnswerNothingIsClaimed() {
+    void gaugesAreNaNWhileRedisDoesNotAnswer() {
         answer = Optional.of(new CacheUsage(1_000, 2_000, 3, 4));
         meters.refresh();
         assertThat(gauge(AionMeter.CACHE_USED)).isEqualTo(1_000);
@@ -28,7 +28,7 @@ class CacheMetersTest {
     }
 
     @Test
-    void aRedisThatWasStartedAnewDoesNotTurnTheCounterBack() {
+    void evictionCounterKeepsRisingAcrossARedisRestart() {
         for (long evicted : new long[] {5, 8, 2, 2, 3}) {
             answer = Optional.of(new CacheUsage(1, 2, evicted, 0));
             meters.refresh();

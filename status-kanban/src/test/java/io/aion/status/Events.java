@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of a stream of server-sent events, each as its lines. */
+/** Reads a stream of server-sent events, and returns each event as its lines. */
 final class Events implements AutoCloseable {
 
     private final BufferedReader in;

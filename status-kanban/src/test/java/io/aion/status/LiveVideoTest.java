@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** On a real Redis, with AION in database 1 and the microservices in database 0. */
+/** Uses a real Redis, with AION in database 1 and the microservices in database 0. */
 @OnServers
 class LiveVideoTest {
 

@@ -13,21 +13,21 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Its pod sees only some parts of the home. */
+/** The pod of status-kanban mounts only some folders of AION's home. Checks that they are sufficient. */
 class PodMountsTest {
 
-    /** Otherwise windows close before the kanban of a spill come, and the board does not count those as waiting. */
+    /** Otherwise windows close before spilled kanban arrive, and the live status does not count them as waiting. */
     @Test
-    void itSeesTheSpillsThatTheServiceBrokerNotes(@TempDir Path node, @TempDir Path pod) throws IOException {
+    void podCanReadTheSpillFileOfTheServiceBroker(@TempDir Path node, @TempDir Path pod) throws IOException {
         Matcher mount = Pattern.compile("name: home, mountPath: /var/lib/aion/(\\w+), subPath: (\\w+)")
                 .matcher(Files.readString(Path.of("../k8s/base/status-kanban/deployment.yaml")));
         while (mount.find()) {
             Files.createSymbolicLink(pod.resolve(mount.group(1)), node.resolve(mount.group(2)));
         }
-        SpillFile.State noted = new SpillFile.State(List.of(), true);
+        SpillFile.State written = new SpillFile.State(List.of(), true);
 
-        new SpillFile(new AionHome(node)).write(noted);
+        new SpillFile(new AionHome(node)).write(written);
 
-        assertThat(new SpillFile(new AionHome(pod)).read()).isEqualTo(noted);
+        assertThat(new SpillFile(new AionHome(pod)).read()).isEqualTo(written);
     }
 }

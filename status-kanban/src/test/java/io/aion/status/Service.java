@@ -19,7 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The whole service, and its HTTP interface as a caller with the token finds it. */
+/** Runs the whole status-kanban application, and calls its HTTP API with the token. */
 final class Service implements AutoCloseable {
 
     static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -42,14 +42,14 @@ final class Service implements AutoCloseable {
                         "--aion.rabbitmq.url=" + wires.host().amqp(),
                         "--aion.rabbitmq.management-url=" + wires.host().management(),
                         "--aion.redis.url=" + TestRedis.get().url(),
-                        // A slow machine is not what is tested here.
+                        // Long timeouts keep a slow machine from failing the tests.
                         "--aion.status-kanban.gateway.confirm-within=20s",
                         "--aion.status-kanban.gateway.patience=60s",
                         "--aion.status-kanban.static-kanban.timeout=10s",
                         "--aion.status-kanban.grpc.port=0");
     }
 
-    /** Its services.yml, before it starts. */
+    /** Writes the services.yml. Call this before starting the service. */
     static void prepare(Path home, String services) throws IOException {
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("services.yml"), services);
     }
@@ -80,7 +80,7 @@ final class Service implements AutoCloseable {
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
-    /** The same without waiting for the answer. */
+    /** Sends a POST request without waiting for the response. */
     CompletableFuture<HttpResponse<String>> later(String path, String body) throws IOException {
         HttpRequest request = request(path)
                 .header("Content-Type", "application/json")

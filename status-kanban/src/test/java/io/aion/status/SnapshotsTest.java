@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The earlier states of rules, as a trial gets them. */
+/** Tests the snapshots of earlier rule states, which a dry run reads. */
 @OnRabbitMq
 @Tag("more")
 class SnapshotsTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class StaticErasureTest {
 
     @Test
-    void aPersonGoesFromEachTopicAndAMicroserviceByItsFiles() {
+    void erasureFindsAPersonInEveryTopicAndAMicroserviceByItsFiles() {
         Instant later = Instant.now().plusSeconds(60);
         StaticStore store = new StaticStore(
                 TestTemplates.of(TestRedis.get().url()),

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Static kanban over HTTP, as a person and as a microservice uses them. */
+/** Tests static kanban over HTTP, as a person and as a microservice use them. */
 @OnRabbitMq
 @Timeout(120)
 @Tag("more")
@@ -53,7 +53,7 @@ class StaticKanbanTest {
     }
 
     @Test
-    void staticKanbanOverHttp() throws Exception {
+    void apiAddsListsStreamsAndDeletesStaticKanban() throws Exception {
         String id = Service.json(service.post("/api/static/plan", "{\"metadata\":{\"n\":1}}"))
                 .path("id")
                 .asString();
@@ -79,33 +79,33 @@ class StaticKanbanTest {
         assertThat(Service.json(service.get("/api/static/plan"))).hasSize(1);
     }
 
-    /** As a microservice uses them: without the token. */
+    /** A microservice's client sends no token. */
     @Test
-    void staticKanbanOfAMicroservice() throws Exception {
+    void clientKeepsFollowsAndDeletesStaticKanban() throws Exception {
         String topic = "recipes of line 1/2?".replace("/", "-");
         List<StaticKanban.Kept> followed = new CopyOnWriteArrayList<>();
-        try (StaticKanban kept = new StaticKanban(service.uri("/"))) {
-            String first = kept.keep(topic, Kanban.of(Map.of("n", 1)).withFiles("/data", List.of("a.jpg")));
+        try (StaticKanban client = new StaticKanban(service.uri("/"))) {
+            String first = client.keep(topic, Kanban.of(Map.of("n", 1)).withFiles("/data", List.of("a.jpg")));
             Thread follower = Thread.ofVirtual().start(() -> {
                 try {
-                    kept.follow(topic, followed::add);
+                    client.follow(topic, followed::add);
                 } catch (IOException | InterruptedException e) {
-                    // It is ended with the client below.
+                    // The test interrupts this thread below.
                 }
             });
             await().atMost(SOON).until(() -> followed.size() == 1);
-            String second = kept.keep(topic, Kanban.of(Map.of("n", 2)));
+            String second = client.keep(topic, Kanban.of(Map.of("n", 2)));
             await().atMost(SOON).until(() -> followed.size() == 2);
-            assertThat(followed).isEqualTo(kept.list(topic));
+            assertThat(followed).isEqualTo(client.list(topic));
             assertThat(followed).extracting(StaticKanban.Kept::id).containsExactly(first, second);
             assertThat(followed.getFirst().kanban())
                     .isEqualTo(Kanban.of(Map.of("n", 1)).withFiles("/data", List.of("a.jpg")));
-            kept.delete(topic, first);
-            kept.delete(topic, second);
-            kept.delete(topic, second);
-            assertThat(kept.list(topic)).isEmpty();
+            client.delete(topic, first);
+            client.delete(topic, second);
+            client.delete(topic, second);
+            assertThat(client.list(topic)).isEmpty();
             assertThatIOException()
-                    .isThrownBy(() -> kept.keep("x".repeat(300), Kanban.empty()))
+                    .isThrownBy(() -> client.keep("x".repeat(300), Kanban.empty()))
                     .withMessageContaining("returned HTTP 400")
                     .withMessageContaining("255 bytes");
             follower.interrupt();
@@ -114,7 +114,7 @@ class StaticKanbanTest {
     }
 
     @Test
-    void whatIsNoIdOfOneIsSaid() throws Exception {
+    void invalidIdIsRejectedWith400() throws Exception {
         Service.assertProblem(service.get("/api/static/plan?after=x"), 400, "not the id");
     }
 }

@@ -15,7 +15,7 @@ class StatusKanbanPropertiesTest {
     private static final String PREFIX = "aion.status-kanban";
 
     @Test
-    void itsDefaultsAreTheBindingOnes() {
+    void propertiesHaveTheExpectedDefaults() {
         StatusKanbanProperties properties = bind(Map.of());
         assertThat(properties.grpc().port()).isEqualTo(11010);
         assertThat(properties.grpc().maxMessage().toBytes()).isEqualTo(4 * 1024 * 1024);
@@ -30,7 +30,7 @@ class StatusKanbanPropertiesTest {
     }
 
     @Test
-    void whatCannotBeIsNamedWithItsProperty() {
+    void errorForAnInvalidValueNamesTheProperty() {
         assertRefused("gateway.window", "0");
         assertRefused("gateway.window", "2000");
         assertRefused("gateway.window-bytes", "0");

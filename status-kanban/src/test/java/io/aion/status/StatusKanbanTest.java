@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The whole service as its users see it. */
+/** Tests the whole service through its gRPC and HTTP interfaces. */
 @OnRabbitMq
 @Timeout(120)
 class StatusKanbanTest {
@@ -105,7 +105,7 @@ class StatusKanbanTest {
     }
 
     @Test
-    void theBoardIsToldTwiceASecond() throws Exception {
+    void boardEventsAreSentTwiceASecond() throws Exception {
         long begun = System.nanoTime();
         HttpResponse<InputStream> events =
                 Service.HTTP.send(service.request("/api/board/events").GET().build(), BodyHandlers.ofInputStream());
@@ -125,7 +125,7 @@ class StatusKanbanTest {
     }
 
     @Test
-    void itsSubscribersHaveALimit() throws Exception {
+    void boardSubscribersAreLimited() throws Exception {
         List<InputStream> open = new ArrayList<>();
         int status = 200;
         while (status == 200 && open.size() < 50) {
@@ -138,8 +138,8 @@ class StatusKanbanTest {
         assertThat(open)
                 .as("16 and the one too many; another test may just be leaving")
                 .hasSizeBetween(15, 17);
-        for (InputStream one : open) {
-            one.close();
+        for (InputStream body : open) {
+            body.close();
         }
         await().atMost(SOON).until(() -> {
             HttpResponse<InputStream> again =
@@ -150,17 +150,17 @@ class StatusKanbanTest {
     }
 
     @Test
-    void faultsSayWhatIsWrong() throws Exception {
+    void errorResponsesExplainTheProblem() throws Exception {
         Service.assertProblem(service.post("/api/services/x/1/kanban", "{}"), 404, "services.yml has no service 'x'");
         Service.assertProblem(service.post("/api/services/d/1/kanban", "{}"), 404, "receives kanban");
         Service.assertProblem(service.post("/api/services/a/2/kanban", "{}"), 404, "numbered 1 to 1");
         Service.assertProblem(service.post("/api/services/a/1/kanban", "{"), 400, "JSON");
-        HttpResponse<String> stranger = Service.HTTP.send(
+        HttpResponse<String> unauthenticated = Service.HTTP.send(
                 HttpRequest.newBuilder(service.uri("/api/services/a/1/kanban"))
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))
                         .build(),
                 BodyHandlers.ofString());
-        assertThat(stranger.statusCode()).isEqualTo(401);
+        assertThat(unauthenticated.statusCode()).isEqualTo(401);
     }
 
     @Test
@@ -180,7 +180,7 @@ class StatusKanbanTest {
     }
 
     @Test
-    void whenItStopsWhatWasHandedOutGoesBackAndSubscribersEnd() throws Exception {
+    void shutdownRequeuesDeliveredKanbanAndEndsEventStreams() throws Exception {
         wires.put("c", 0, 3);
         Service other = new Service(home, wires);
         ManagedChannel channel = channel(other);
@@ -205,9 +205,9 @@ class StatusKanbanTest {
         wires.purge(Names.beforeQueue("c", 1));
     }
 
-    private static ManagedChannel channel(Service of) {
+    private static ManagedChannel channel(Service target) {
         return NettyChannelBuilder.forAddress(
-                        "127.0.0.1", of.bean(GrpcServer.class).port())
+                        "127.0.0.1", target.bean(GrpcServer.class).port())
                 .usePlaintext()
                 .build();
     }

@@ -18,7 +18,7 @@ import java.util.PriorityQueue;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
 
-/** A source and a receiver with cycles of 10 ms, on a simulated clock. */
+/** Tests the on-time figures of a source and a receiver with 10 ms cycles, on a simulated clock. */
 class BoardCyclesTest {
 
     private static final long MS = 1_000;
@@ -29,7 +29,7 @@ class BoardCyclesTest {
     private final Board board = new Board(Board.MemoryLimits.DEFAULT);
     private final PriorityQueue<FinishedKanban> log =
             new PriorityQueue<>(Comparator.comparingLong(FinishedKanban::sentAt));
-    /** What the processes waited for, by the second at whose end it is sampled. */
+    /** The waits of the processes, keyed by the second at whose end they are sampled. */
     private final Map<Integer, ProcessWaits> waits = new HashMap<>();
 
     private ProcessWaits usual = new ProcessWaits(0, 0, "");
@@ -38,10 +38,10 @@ class BoardCyclesTest {
     private long handlerFree;
 
     BoardCyclesTest() {
-        file("10ms", "99.9%");
+        applyCycle("10ms", "99.9%");
     }
 
-    private void file(String cycle, String goal) {
+    private void applyCycle(String cycle, String goal) {
         String text = """
                 microservices:
                   sensor: {cycle: %1$s, onTime: %2$s, nextService: {default: [{name: control}]}}
@@ -61,8 +61,8 @@ class BoardCyclesTest {
         return id;
     }
 
-    /** Sends a kanban, which the handler takes after the hop or when it is free. */
-    private void pass(long at, long hop, long work) {
+    /** Sends a kanban. The handler starts after the hop, or later if it is still busy. */
+    private void deliver(long at, long hop, long work) {
         String id = send(at);
         long entered = Math.max(START + at + hop, handlerFree);
         handlerFree = entered + work;
@@ -75,13 +75,13 @@ class BoardCyclesTest {
         }
     }
 
-    private void passAll(int count, IntToLongFunction hop, IntToLongFunction work) {
+    private void deliverAll(int count, IntToLongFunction hop, IntToLongFunction work) {
         for (int n = 0; n < count; n++) {
-            pass(n * CYCLE, hop.applyAsLong(n), work.applyAsLong(n));
+            deliver(n * CYCLE, hop.applyAsLong(n), work.applyAsLong(n));
         }
     }
 
-    /** The board reads the log 100 ms late. */
+    /** Advances to second {@code end}. The board reads the log 100 ms late. */
     private void runUntil(int end) {
         while (second < end) {
             long now = START + ++second * SECOND;
@@ -114,7 +114,7 @@ class BoardCyclesTest {
     @Test
     void jitterWithinACycleIsOnTime() {
         for (int n = 0; n < 1_000; n++) {
-            pass(n * CYCLE + (n * 7 + 5) % 9 * MS, MS, 100);
+            deliver(n * CYCLE + (n * 7 + 5) % 9 * MS, MS, 100);
         }
         runUntil(13);
         assertThat(board.cycles().states()).hasSize(2).allSatisfy(state -> {
@@ -145,8 +145,8 @@ class BoardCyclesTest {
     }
 
     @Test
-    void aSourceThatStandsStillMissesCyclesWhileItsReceiverHasNone() {
-        passAll(100, _ -> MS, _ -> MS);
+    void stalledSourceMissesCyclesButItsReceiverDoesNot() {
+        deliverAll(100, _ -> MS, _ -> MS);
         runUntil(21);
         assertThat(sensor().causes()).singleElement().returns("standstill", CauseCount::cause);
         assertThat(sensor().late()).isBetween(1_000L, 2_000L);
@@ -169,14 +169,14 @@ class BoardCyclesTest {
 
     @Test
     void theStartOfAProgramIsNotLate() {
-        passAll(1_000, n -> n == 0 ? 3 * SECOND : MS, _ -> MS);
+        deliverAll(1_000, n -> n == 0 ? 3 * SECOND : MS, _ -> MS);
         runUntil(13);
         assertThat(control().onTime()).isEqualTo(100);
     }
 
     @Test
     void aLogThatIsReadLateMakesNoCycleLate() {
-        passAll(3_000, _ -> MS, _ -> MS);
+        deliverAll(3_000, _ -> MS, _ -> MS);
         for (int tick = 1; tick <= 62; tick++) {
             long now = START + tick * SECOND;
             while (!log.isEmpty() && log.peek().sentAt() < START + tick * SECOND / 2) {
@@ -189,7 +189,7 @@ class BoardCyclesTest {
 
     @Test
     void kanbanBehindALateOneShareItsCause() {
-        passAll(1_000, n -> n == 800 ? 35 * MS : MS, n -> n == 600 ? 52 * MS : MS);
+        deliverAll(1_000, n -> n == 800 ? 35 * MS : MS, n -> n == 600 ? 52 * MS : MS);
         runUntil(13);
         assertThat(control().causes()).containsExactly(new CauseCount("handler", 5), new CauseCount("queue", 3));
         assertThat(delays(control()).longestCause()).isEqualTo("handler");
@@ -199,7 +199,7 @@ class BoardCyclesTest {
     @Test
     void aHandlerThatIsTooSlowStaysTheCauseAsItsBacklogGrows() {
         usual = new ProcessWaits(50 * MS, 0, "camera");
-        passAll(6_000, _ -> MS, _ -> 30 * MS);
+        deliverAll(6_000, _ -> MS, _ -> 30 * MS);
         runUntil(60);
         assertThat(control().onTime()).isZero();
         assertThat(control().causes()).singleElement().returns("handler", CauseCount::cause);
@@ -209,7 +209,7 @@ class BoardCyclesTest {
 
     @Test
     void kanbanThatAReceiverDoesNotTakeAreLate() {
-        passAll(100, _ -> MS, _ -> MS);
+        deliverAll(100, _ -> MS, _ -> MS);
         sendAll(100, n -> SECOND + n * CYCLE);
         runUntil(20);
         assertThat(control().causes()).containsExactly(new CauseCount("standstill", 100));
@@ -229,7 +229,7 @@ class BoardCyclesTest {
         waits.put(12, new ProcessWaits(70 * MS, 5 * MS, "camera"));
         waits.put(6, new ProcessWaits(115 * MS, 0, "camera"));
         waits.put(9, new ProcessWaits(60 * MS, 50 * MS, ""));
-        passAll(1_400, _ -> MS, n -> n > 500 && n % 300 == 250 ? 52 * MS : MS);
+        deliverAll(1_400, _ -> MS, n -> n > 500 && n % 300 == 250 ? 52 * MS : MS);
         runUntil(17);
         assertThat(control().causes())
                 .containsExactlyInAnyOrder(
@@ -251,7 +251,7 @@ class BoardCyclesTest {
 
     @Test
     void lateCyclesLeaveTheWindowAfterAnHour() {
-        file("1s", "100%");
+        applyCycle("1s", "100%");
         sendAll(3_700, n -> n * SECOND + (n >= 10 ? 1_500 * MS : 0));
         runUntil(125);
         assertThat(sensor().lateByStep()).hasSize(60).endsWith(1L, 0L, 0L);
@@ -261,14 +261,14 @@ class BoardCyclesTest {
     }
 
     @Test
-    void anotherGoalKeepsTheCountsAndAnotherLengthDoesNot() {
+    void newGoalKeepsTheCountsAndNewCycleLengthResetsThem() {
         sendAll(800, n -> n * 12_500L);
         runUntil(12);
-        file("10ms", "75%");
+        applyCycle("10ms", "75%");
         runUntil(13);
         assertThat(sensor().late()).isPositive();
         assertThat(sensor().belowGoal()).isFalse();
-        file("20ms", "75%");
+        applyCycle("20ms", "75%");
         assertThat(sensor().cycles()).isZero();
     }
 }

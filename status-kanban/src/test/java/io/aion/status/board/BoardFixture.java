@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A board for tests, and a hand to tell it what the log and RabbitMQ say. */
+/** Provides a {@link Board} (the live status), and methods that feed it log entries and queue depths. */
 abstract class BoardFixture {
 
     static final long SECOND = 1_000_000;
@@ -17,7 +17,7 @@ abstract class BoardFixture {
 
     final Board board = new Board(new Board.MemoryLimits(10, 1_000, 100, Duration.ofSeconds(15)));
     final Map<Instance, Long> waiting = new HashMap<>(Map.of(B, 0L, new Instance("c", 1), 0L));
-    /** Kanban that have left each queue. */
+    /** The number of kanban that have left each queue. */
     long left;
 
     private int next;
@@ -39,7 +39,7 @@ abstract class BoardFixture {
                 new FinishedKanban(id, parent, List.of(parent), service, 1, "default", left, entered, left), START);
     }
 
-    /** @param dead given up since the first count */
+    /** Reports the queue depths, with {@code dead} new dead letters since the first report. */
     void depths(long dead) {
         depths(dead, START);
     }

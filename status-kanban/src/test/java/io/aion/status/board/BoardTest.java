@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BoardTest extends BoardFixture {
 
     @Test
-    void theWaitForAProgramToStartIsShownOnlyUntilThereIsAHop() {
+    void startupWaitIsShownAsLatencyOnlyUntilARealHopIsMeasured() {
         handle("b", send("a", START), START + SECOND, START + SECOND);
         String queued = send("a", START + SECOND / 2);
         assertThat(board.snapshot(START).totals())
@@ -38,7 +38,7 @@ class BoardTest extends BoardFixture {
     }
 
     @Test
-    void theTimeForWhichAKanbanWasParkedIsNoHop() {
+    void timeInTheDeadLetterQueueDoesNotCountAsHopLatency() {
         String k = send("a", START);
         board.recordResend(B, k, k, START + 360 * SECOND);
         handle("b", k, START + 360 * SECOND + 2_000, START + 361 * SECOND);
@@ -47,7 +47,7 @@ class BoardTest extends BoardFixture {
     }
 
     @Test
-    void severalOutputsOfOneKanbanAreOneIn() {
+    void kanbanWithSeveralOutputsCountsAsOneInput() {
         String k = send("a", START);
         handle("b", k, START + 1, START + 2);
         handle("b", k, START + 1, START + 3);
@@ -66,7 +66,7 @@ class BoardTest extends BoardFixture {
     }
 
     @Test
-    void countsRepeatedOnceAndReorderedOnes() {
+    void totalsCountDuplicateAndReorderedKanban() {
         board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
         board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", START + 5, 0, 0), START);
         board.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", START + 4, 0, 0), START);
@@ -77,7 +77,6 @@ class BoardTest extends BoardFixture {
         assertThat(totals.reordered()).isEqualTo(1);
     }
 
-    /** Nobody whom the file names as a next service gets it. */
     @Test
     void linesOfUnknownInstancesHaveALimit() {
         for (int number = 1; number < 1_000; number++) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Small files for tests. */
+/** Builds small services.yml models for tests. */
 final class Chains {
 
     private Chains() {}

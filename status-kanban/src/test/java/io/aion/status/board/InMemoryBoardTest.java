@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** In memory, a kanban can be missing from its queue or from the log. The board tells the two apart. */
+/**
+ * An in-memory kanban can be missing from its queue (lost) or from the log (unlogged). The board distinguishes the two.
+ */
 class InMemoryBoardTest extends BoardFixture {
 
     private static final long LATER = START + 16 * SECOND;
@@ -28,20 +30,20 @@ class InMemoryBoardTest extends BoardFixture {
     }
 
     @Test
-    void whatARestartOfRabbitMqTookIsLost() {
+    void kanbanDroppedByARabbitMqRestartIsLost() {
         send("a", START);
         assertThat(lostAndUnlogged()).containsExactly(1L, 0L);
     }
 
     @Test
-    void whatAKilledSourceHadNotLoggedIsUnlogged() {
+    void kanbanThatAKilledSourceDidNotLogIsUnlogged() {
         handle("b", "in its last batch", START, START);
         assertThat(board.snapshot(START + SECOND).totals().unlogged()).isZero();
         assertThat(lostAndUnlogged()).containsExactly(0L, 1L);
     }
 
     @Test
-    void aLateBatchAndAKanbanSentByHandAreNeither() {
+    void lateBatchAndManualSendAreNeitherLostNorUnlogged() {
         handle("b", "late", START, START);
         board.recordFinished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
         board.recordDirectSend("b", "by hand");
@@ -50,7 +52,7 @@ class InMemoryBoardTest extends BoardFixture {
     }
 
     @Test
-    void aQueueThatIsLongerThanTheBoardRemembersIsNeither() {
+    void backlogLongerThanTheBoardsMemoryIsNeitherLostNorUnlogged() {
         Stream.generate(() -> send("a", START)).limit(300).toList().forEach(id -> handle("b", id, START, START));
         assertThat(lostAndUnlogged()).containsExactly(0L, 0L);
     }

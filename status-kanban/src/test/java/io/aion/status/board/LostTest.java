@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the board calls lost, and what not. */
+/**
+ * Tests which kanban the board (the live status) counts as lost: those that were sent, but are neither handled, queued
+ * nor dead-lettered after a grace period of 15 s.
+ */
 class LostTest extends BoardFixture {
 
     @Test
@@ -24,7 +27,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWasSentToANamedQueueIsCountedAndExpectedNowhere() {
+    void kanbanSentToANamedQueueIsCountedAndNotLost() {
         board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "my.queue", "", true, START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isZero();
@@ -33,7 +36,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatLeftForAnotherDeviceIsExpectedNowhere() {
+    void kanbanSentToAnotherDeviceIsNotLost() {
         handle("b", send("a", START), START, START);
         board.recordFinished(
                 new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
@@ -78,7 +81,7 @@ class LostTest extends BoardFixture {
                 parse(file.formatted("{readyMade: {sql: {url: 'sqlite:b.db', table: b}}}")), START - 60 * SECOND);
         handle("b", send("a", START), START, START);
         board.updateRoutes(parse(file.formatted("{command: [plain]}")), START);
-        // The ready-made still handles one, and the plain program all later ones.
+        // The connector handles one more kanban, and the plain program handles all later ones.
         handle("b", send("a", START), START, START);
         long later = START + 70 * SECOND;
         for (String id : List.of("x", "y")) {
@@ -99,7 +102,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatIsNowhereAfterTheGraceIsLost() {
+    void kanbanMissingAfterTheGracePeriodIsLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         depths(0);
@@ -121,7 +124,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatAnOperatorDroppedIsNotLost() {
+    void kanbanDroppedByAnOperatorIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         send("a", START);
@@ -132,7 +135,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWaitsOrIsDeadIsNotLost() {
+    void queuedOrDeadLetteredKanbanIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         send("a", START);
@@ -146,7 +149,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWasSentBeforeTheFirstCountIsUnknownNotLost() {
+    void kanbanSentBeforeTheFirstDepthReportIsNotLost() {
         Board restarted = new Board(Board.MemoryLimits.DEFAULT);
         restarted.updateRoutes(chain(), START);
         long before = START - 30 * SECOND;
@@ -161,7 +164,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWaitsWhileRabbitMqDoesNotCountIsNotLost() {
+    void kanbanSentWhileQueueDepthsAreUnknownIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         depths(0);
@@ -177,7 +180,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void deadOnesThatWereSentAgainHideNothing() {
+    void resentDeadLettersDoNotHideALoss() {
         handle("b", send("a", START), START, START);
         String k = send("a", START);
         depths(1);
@@ -189,7 +192,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void saysWhenTheLostHaveBecomeMore() {
+    void lostAtRecordsWhenTheLossLastIncreased() {
         handle("b", send("a", START), START, START);
         depths(0);
         assertThat(board.snapshot(START + 16 * SECOND).totals().lostAt()).isNull();
@@ -210,7 +213,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void lostOnesAreNewsAlsoAfterAFalsePeak() {
+    void newLossIsReportedAfterAHigherFalseCount() {
         handle("b", send("a", START), START, START);
         String[] late = {send("a", START), send("a", START), send("a", START)};
         depths(0);
@@ -225,7 +228,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWasHandedOutSinceTheLastCountIsNotLost() {
+    void kanbanDeliveredSinceTheLastDepthReportIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         board.updateDepths(
@@ -241,7 +244,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void deadOnesOfOneThatNamesNoParentsHideNothing() {
+    void deadLettersOfAServiceThatReportsNoParentsDoNotHideALoss() {
         ServicesFile wider = Chains.file(Chains.service("a", "b", "c"), Chains.service("b"), Chains.service("c"));
         board.updateRoutes(wider, START - 30 * SECOND);
         handle("b", send("a", START), START, START);
@@ -252,7 +255,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWasGivenUpBeforeItNamedAParentIsNotLost() {
+    void kanbanDeadLetteredBeforeItsReceiverReportedAParentIsNotLost() {
         send("a", START);
         depths(1, START + 16 * SECOND);
         depths(1, START + 17 * SECOND);
@@ -261,7 +264,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatASilentMicroserviceWasHandedIsNotLost() {
+    void kanbanHandledWithoutAnOutputIsNotLost() {
         handle("b", send("a", START), START, START);
         String k = send("a", START);
         depths(0);
@@ -271,14 +274,14 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void oneThatNamesNoParentsIsUnknownNotLost() {
+    void kanbanForAServiceThatReportsNoParentsIsNotLost() {
         send("a", START);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
     }
 
     @Test
-    void aQueueThatIsNotCountedIsUnknownNotLost() {
+    void kanbanForAQueueOfUnknownDepthIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
         waiting.remove(B);
@@ -313,7 +316,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWaitsOnADetourIsNotLost() {
+    void kanbanIsNotLostWhileLossDetectionIsSuspended() {
         handle("b", send("a", START), START, START);
         send("a", START);
 
@@ -325,7 +328,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void whatWasDroppedBeforeItWasCountedAsDeadIsNotLost() {
+    void kanbanDroppedBeforeItWasCountedAsDeadIsNotLost() {
         handle("b", send("a", START), START, START);
 
         board.recordDropped(B, send("a", START));
@@ -334,7 +337,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void anEdgeThatGoesAndComesBackMakesNoFalseLoss() {
+    void removingAndRestoringAnEdgeCausesNoFalseLoss() {
         handle("b", send("a", START), START, START);
         send("a", START);
 
@@ -364,7 +367,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void aNewEdgeIsExpectedOnceItIsSurelyBound() {
+    void newEdgeCountsOnlyOnceItsQueueIsCertainlyBound() {
         handle("b", send("a", START), START, START);
         handle("c", "some", START, START);
         ServicesFile wider = Chains.file(Chains.service("a", "b", "c"), Chains.service("b"), Chains.service("c"));

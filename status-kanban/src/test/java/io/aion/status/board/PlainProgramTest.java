@@ -25,7 +25,7 @@ class PlainProgramTest extends BoardFixture {
     }
 
     @Test
-    void whatASinkTakesIsCountedOverARestartOfRabbitMq() {
+    void kanbanConsumedByASinkAreCountedAcrossARabbitMqRestart() {
         left = 12;
         depths(0);
         board.markDepthsUnknown();
@@ -45,7 +45,7 @@ class PlainProgramTest extends BoardFixture {
     }
 
     @Test
-    void onlyWhatLeftSinceTheBoardBeganCounts() {
+    void onlyKanbanConsumedSinceTheBoardStartedAreCounted() {
         Board restarted = new Board(Board.MemoryLimits.DEFAULT);
         restarted.updateRoutes(chain(), START);
         left = 500;

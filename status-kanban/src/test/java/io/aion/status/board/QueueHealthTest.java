@@ -7,7 +7,7 @@ import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import org.junit.jupiter.api.Test;
 
-/** What the board knows of a queue without anybody watching it. */
+/** Tests how the board detects growing and stuck queues while no user is watching it. */
 class QueueHealthTest extends BoardFixture {
 
     private long now = START;
@@ -16,7 +16,7 @@ class QueueHealthTest extends BoardFixture {
     void kanbanOfARemovedMicroserviceCount() {
         waiting.put(new Instance("gone", 2), 245L);
         waiting.put(new Instance("empty", 1), 0L);
-        pass(5);
+        advance(5);
 
         BoardState state = board.snapshot(now);
         assertThat(state.totals().waiting()).isEqualTo(245);
@@ -25,69 +25,69 @@ class QueueHealthTest extends BoardFixture {
     }
 
     @Test
-    void theFirstLookShowsSinceWhenAQueueGrows() {
+    void firstSnapshotShowsSinceWhenAQueueHasGrown() {
         grow(55, 10);
-        assertThat(b().growingSince()).isNull();
+        assertThat(lineOfB().growingSince()).isNull();
 
         grow(245, 10);
-        assertThat(b().growingSince()).isEqualTo(IsoTimes.formatMicros(START + 5 * SECOND));
-        assertThat(b().growth()).isEqualTo(2);
+        assertThat(lineOfB().growingSince()).isEqualTo(IsoTimes.formatMicros(START + 5 * SECOND));
+        assertThat(lineOfB().growth()).isEqualTo(2);
     }
 
     @Test
     void aFullQueueHasNotRecoveredButAShorterOneHas() {
         grow(300, 100);
         grow(300, 0);
-        assertThat(b().growingSince()).isNotNull();
+        assertThat(lineOfB().growingSince()).isNotNull();
 
         grow(60, -1);
-        assertThat(b().growingSince()).isNull();
+        assertThat(lineOfB().growingSince()).isNull();
     }
 
     @Test
     void aBurstAndAShortQueueAreNoGrowth() {
-        pass(70);
+        advance(70);
         grow(10, 500);
         grow(120, 0);
-        assertThat(b().growingSince()).isNull();
+        assertThat(lineOfB().growingSince()).isNull();
 
         waiting.put(B, 0L);
         for (int step = 0; step < 8; step++) {
             grow(5, 1);
-            pass(10);
+            advance(10);
         }
-        assertThat(b().growingSince()).isNull();
+        assertThat(lineOfB().growingSince()).isNull();
     }
 
     @Test
     void aHandlerThatNeverEndsIsStuckAfterAMinuteWithItsFirstKanban() {
         board.recordManualSend(B, "first", "first");
         waiting.put(B, 1L);
-        pass(60);
+        advance(60);
         assertThat(board.stuckQueues(now)).isEmpty();
 
-        pass(5);
+        advance(5);
         assertThat(board.stuckQueues(now))
                 .containsExactly(new StuckQueue("b", 1, 60_000, 60_000, 1, 1, "first", "first", ""));
     }
 
     @Test
-    void namesTheKanbanAfterThoseThatWereHandledOrGivenUp() {
+    void stuckQueueNamesTheKanbanAfterTheHandledAndDeadLetteredOnes() {
         handle("b", send("a", START), START + 1, START + 2);
         send("a", START);
         String hangs = send("a", START);
         send("a", START);
         waiting.put(B, 2L);
-        pass(70);
+        advance(70);
 
         assertThat(board.stuckQueues(now)).extracting(StuckQueue::kanban).containsExactly(hangs);
     }
 
     @Test
-    void namesNoKanbanIfOlderOnesWaitThanItKnows() {
+    void stuckQueueNamesNoKanbanIfUnknownOlderOnesAreWaiting() {
         send("a", START);
         waiting.put(B, 5L);
-        pass(70);
+        advance(70);
 
         assertThat(board.stuckQueues(now)).extracting(StuckQueue::kanban).containsExactly("");
     }
@@ -101,13 +101,13 @@ class QueueHealthTest extends BoardFixture {
             } else {
                 left++;
             }
-            pass(55);
+            advance(55);
             assertThat(board.stuckQueues(now)).isEmpty();
         }
     }
 
     @Test
-    void anOutageShowsAfterTenSecondsAlsoWithoutKanbanUntilItEndsOrIsNotRepeated() {
+    void outageShowsAfterTenSecondsEvenWithoutKanbanUntilItEndsOrExpires() {
         reportOutage("away", 1);
         reportOutage("", 1);
         reportOutage("away", 1);
@@ -116,13 +116,13 @@ class QueueHealthTest extends BoardFixture {
         reportOutage("refused", 19);
         assertThat(board.stuckQueues(now))
                 .containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
-        assertThat(b().progress()).isNull();
+        assertThat(lineOfB().progress()).isNull();
         reportOutage("", 1);
         assertThat(board.stuckQueues(now)).isEmpty();
 
         reportOutage("away", 3);
         assertThat(board.stuckQueues(now)).hasSize(1);
-        pass(20);
+        advance(20);
         assertThat(board.stuckQueues(now)).isEmpty();
     }
 
@@ -134,7 +134,7 @@ class QueueHealthTest extends BoardFixture {
             for (int report = 0; report < 3; report++) {
                 board.recordProgress(new ProgressReport(
                         new Instance("a", 1), Progress.OUTAGE, Progress.OUTAGE, 0, "a later service is too slow", now));
-                pass(5);
+                advance(5);
             }
             assertThat(board.stuckQueues(now))
                     .extracting(StuckQueue::outage)
@@ -147,59 +147,59 @@ class QueueHealthTest extends BoardFixture {
         handle("b", send("a", START), START - 300 * SECOND, START);
         handle("b", send("a", START), START, START + 1);
         waiting.put(B, 4L);
-        pass(900);
+        advance(900);
         assertThat(board.stuckQueues(now)).isEmpty();
 
-        pass(5);
+        advance(5);
         assertThat(board.stuckQueues(now)).hasSize(1);
     }
 
     @Test
-    void ofAProgramThatWritesNothingToTheLogTheQueueTellsHowLongItTakes() {
+    void queueCountsGiveTheHandlingTimeOfAProgramThatLogsNothing() {
         waiting.put(B, 4L);
-        pass(100);
+        advance(100);
         left++;
-        pass(250);
+        advance(250);
 
         assertThat(board.stuckQueues(now)).isEmpty();
     }
 
     @Test
-    void theTimeStartsAgainAfterAnOutageOfRabbitMqButNotAfterOneMissingCount() {
+    void stuckTimerRestartsAfterARabbitMqOutageButNotAfterOneMissedReport() {
         waiting.put(B, 4L);
-        pass(70);
+        advance(70);
         now += 5 * SECOND;
-        pass(5);
+        advance(5);
         assertThat(board.stuckQueues(now)).hasSize(1);
 
         board.markDepthsUnknown();
         assertThat(board.snapshot(now + 90 * SECOND).totals().uncountedSince()).isEqualTo(IsoTimes.formatMicros(now));
         now += 90 * SECOND;
         assertThat(board.stuckQueues(now)).isEmpty();
-        pass(60);
+        advance(60);
         assertThat(board.stuckQueues(now)).isEmpty();
         assertThat(board.snapshot(now).totals().uncountedSince()).isNull();
     }
 
-    private BoardState.Line b() {
+    private BoardState.Line lineOfB() {
         return line(board.snapshot(now), "b");
     }
 
     private void reportOutage(String reason, int times) {
         for (int time = 0; time < times; time++) {
             board.recordProgress(new ProgressReport(B, Progress.OUTAGE, Progress.OUTAGE, 0, reason, now));
-            pass(5);
+            advance(5);
         }
     }
 
-    private void pass(int seconds) {
+    private void advance(int seconds) {
         grow(seconds, 0);
     }
 
-    private void grow(int seconds, long eachCount) {
+    private void grow(int seconds, long growthPerReport) {
         for (int second = 0; second < seconds; second += 5) {
             now += 5 * SECOND;
-            waiting.merge(B, eachCount, Long::sum);
+            waiting.merge(B, growthPerReport, Long::sum);
             depths(0, now);
         }
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentKanbanIndexTest {
     @Test
-    void itKnowsExactlyTheMostRecentOnesAndTheFlowsOfTheNewest() {
+    void indexKeepsTheMostRecentIdsAndTheFlowsOfTheNewest() {
         RecentKanbanIndex sent = new RecentKanbanIndex(2_000);
         for (int i = 1; i <= 5_000; i++) {
             sent.add("k" + i, i, "f" + i);

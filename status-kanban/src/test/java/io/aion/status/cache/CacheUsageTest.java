@@ -9,24 +9,24 @@ import org.junit.jupiter.api.Test;
 
 class CacheUsageTest {
 
-    private static CacheUsage use(String info) throws IOException {
+    private static CacheUsage parseUsage(String info) throws IOException {
         Properties lines = new Properties();
         lines.load(new StringReader(info));
         return CacheUsage.of(lines);
     }
 
     @Test
-    void readsWhatRedisSaysOfItself() throws IOException {
+    void usageIsParsedFromRedisInfo() throws IOException {
         String info = "# Memory\r\nused_memory:1134912\r\nused_memory_human:1.08M\r\nmaxmemory:134217728\r\n"
                 + "# Stats\r\nevicted_keys:17\r\n# Keyspace\r\ndb0:keys=5,expires=3,avg_ttl=3599\r\ndb1:keys=9,expires=0,avg_ttl=0\r\n";
 
-        assertThat(use(info)).isEqualTo(new CacheUsage(1_134_912, 134_217_728, 17, 2));
+        assertThat(parseUsage(info)).isEqualTo(new CacheUsage(1_134_912, 134_217_728, 17, 2));
     }
 
     @Test
-    void anEmptyDatabaseHasNoLine() throws IOException {
-        assertThat(use("used_memory:10\nmaxmemory:0\n")).isEqualTo(new CacheUsage(10, 0, 0, 0));
-        assertThat(use("")).isEqualTo(new CacheUsage(0, 0, 0, 0));
-        assertThat(use("maxmemory:many\ndb0:none\n")).isEqualTo(new CacheUsage(0, 0, 0, 0));
+    void missingOrInvalidLinesCountAsZero() throws IOException {
+        assertThat(parseUsage("used_memory:10\nmaxmemory:0\n")).isEqualTo(new CacheUsage(10, 0, 0, 0));
+        assertThat(parseUsage("")).isEqualTo(new CacheUsage(0, 0, 0, 0));
+        assertThat(parseUsage("maxmemory:many\ndb0:none\n")).isEqualTo(new CacheUsage(0, 0, 0, 0));
     }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Templates as status-kanban configures them. Their pools close idle connections by themselves. */
+/** Creates Redis templates as status-kanban does. Their pools close idle connections automatically. */
 public final class TestTemplates {
     private TestTemplates() {}
 

@@ -23,23 +23,23 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** The gateway on a real RabbitMQ and Redis, and clients of it. */
+/** Runs the gRPC gateway against a real RabbitMQ and Redis, and creates clients for it. */
 final class Gateway implements AutoCloseable {
 
-    /** So patient that only what a test is about happens, however slow the machine is. */
+    /** Limits with timeouts so long that none expires, even on a slow machine. */
     static final DeliveryLimits RULES = new DeliveryLimits(
             64, 16_000_000, Duration.ofSeconds(60), Duration.ofMinutes(5), 64, Duration.ofMinutes(2));
 
-    /** As the service has it by default; for tests of what becomes of kanban that are not confirmed in time. */
+    /** The default confirm timeout of the service, for tests of kanban that are not confirmed in time. */
     static final Duration SHORT = Duration.ofMillis(800);
 
-    /** How the server looks after connections; the first is quick, so that tests are, the second what the service has by default. */
+    /** The server's keepalive settings. {@code QUICK} keeps tests fast, and {@code DEFAULT} matches the service. */
     record Pings(Duration permitEvery, Duration after, Duration timeout) {
         static final Pings QUICK = new Pings(Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(1));
         static final Pings DEFAULT = new Pings(Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofSeconds(5));
     }
 
-    private static final Duration PATIENT = Duration.ofSeconds(20);
+    private static final Duration LONG_CONFIRM_TIMEOUT = Duration.ofSeconds(20);
     private static final StaticStore.StorageLimits STATICS = new StaticStore.StorageLimits(100, 100, 10_000_000);
 
     final WallClock clock = new WallClock();
@@ -51,15 +51,15 @@ final class Gateway implements AutoCloseable {
     private final StaticTopics topics;
     private final GatewayConnections links;
     final GatewayInstances instances;
-    private final UnlistedSenders strangers;
+    private final UnlistedSenders unlistedSenders;
     private final GrpcServer server;
 
     Gateway(Wires wires, DeliveryLimits rules, String servicesYml) throws IOException {
-        this(wires, rules, PATIENT, Pings.QUICK, servicesYml, TestRedis.get().url(), STATICS);
+        this(wires, rules, LONG_CONFIRM_TIMEOUT, Pings.QUICK, servicesYml, TestRedis.get().url(), STATICS);
     }
 
     Gateway(Wires wires, Pings pings, String servicesYml) throws IOException {
-        this(wires, RULES, PATIENT, pings, servicesYml, TestRedis.get().url(), STATICS);
+        this(wires, RULES, LONG_CONFIRM_TIMEOUT, pings, servicesYml, TestRedis.get().url(), STATICS);
     }
 
     Gateway(Wires wires, Duration confirmWithin, String servicesYml) throws IOException {
@@ -74,7 +74,7 @@ final class Gateway implements AutoCloseable {
     }
 
     Gateway(Wires wires, String servicesYml, String redis, StaticStore.StorageLimits limits) throws IOException {
-        this(wires, RULES, PATIENT, Pings.QUICK, servicesYml, redis, limits);
+        this(wires, RULES, LONG_CONFIRM_TIMEOUT, Pings.QUICK, servicesYml, redis, limits);
     }
 
     private Gateway(
@@ -103,7 +103,7 @@ final class Gateway implements AutoCloseable {
         links = new GatewayConnections(new BrokerAddress(wires.host().amqp()), settings, clock);
         instances =
                 new GatewayInstances(links, settings, () -> "here", (instance, id, flow, entered) -> silently.add(id));
-        strangers = new UnlistedSenders(links);
+        unlistedSenders = new UnlistedSenders(links);
         store = new StaticStore(TestTemplates.of(redis), UUID.randomUUID().toString(), limits);
         topics = new StaticTopics(store, 20, Duration.ofMillis(500));
         server = new GrpcServer(
@@ -115,7 +115,7 @@ final class Gateway implements AutoCloseable {
                         pings.after(),
                         pings.timeout()),
                 new KanbanGrpcService(
-                        instances, new OutputDispatcher(instances, strangers, view, settings), store, topics),
+                        instances, new OutputDispatcher(instances, unlistedSenders, view, settings), store, topics),
                 List.of());
         topics.start();
         server.start();
@@ -152,7 +152,7 @@ final class Gateway implements AutoCloseable {
         return new Microservice(channel(), name);
     }
 
-    /** In a pod of its own: on a connection from this address. */
+    /** Connects from the given local address, to simulate a microservice in its own pod. */
     Microservice microservice(String name, String address) {
         return new Microservice(
                 opened(NettyChannelBuilder.forAddress("127.0.0.1", port())
@@ -172,7 +172,7 @@ final class Gateway implements AutoCloseable {
         topics.close();
         instances.close();
         server.close();
-        strangers.close();
+        unlistedSenders.close();
         links.close();
         Files.delete(file);
     }

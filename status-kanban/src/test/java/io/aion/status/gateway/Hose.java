@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Connections through which, once frozen, nothing comes any more, while both ends stay open: no end and no reset is told, as
- * where a cable is pulled.
+ * A TCP proxy that simulates a pulled cable. Once frozen, it drops all data and keeps both ends open, without a FIN or
+ * a reset.
  */
 final class Hose implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-    private volatile boolean forthFrozen;
-    private volatile boolean backFrozen;
+    private volatile boolean requestsFrozen;
+    private volatile boolean responsesFrozen;
 
     Hose(int to) throws IOException {
         Thread.ofVirtual().start(() -> accept(to));
@@ -29,13 +29,13 @@ final class Hose implements AutoCloseable {
     }
 
     void freeze() {
-        forthFrozen = true;
-        backFrozen = true;
+        requestsFrozen = true;
+        responsesFrozen = true;
     }
 
-    /** What clients send arrives; what they are answered does not. */
+    /** Drops the server's responses, but still forwards the clients' requests. */
     void freezeAnswers() {
-        backFrozen = true;
+        responsesFrozen = true;
     }
 
     private void accept(int to) {
@@ -45,21 +45,21 @@ final class Hose implements AutoCloseable {
                 Socket target = new Socket("127.0.0.1", to);
                 sockets.add(from);
                 sockets.add(target);
-                Thread.ofVirtual().start(() -> pass(from, target, true));
-                Thread.ofVirtual().start(() -> pass(target, from, false));
+                Thread.ofVirtual().start(() -> forward(from, target, true));
+                Thread.ofVirtual().start(() -> forward(target, from, false));
             }
         } catch (IOException e) {
             // Closed.
         }
     }
 
-    private void pass(Socket from, Socket to, boolean forth) {
+    private void forward(Socket from, Socket to, boolean isRequest) {
         byte[] buffer = new byte[8192];
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                if (!(forth ? forthFrozen : backFrozen)) {
+                if (!(isRequest ? requestsFrozen : responsesFrozen)) {
                     out.write(buffer, 0, read);
                     out.flush();
                 }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 
-/** A microservice of the original: receives a stream, answers by calls. */
+/** Simulates a microservice of the original AION, which receives a gRPC stream and answers with unary calls. */
 final class Microservice implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -45,7 +45,7 @@ final class Microservice implements AutoCloseable {
         return receive(InitializeType.START_SERVICE, Integer.MAX_VALUE);
     }
 
-    /** @param wanted how many it reads before it stops reading, without going away */
+    /** Opens the stream. After {@code wanted} kanban, the client stops reading but stays connected. */
     Microservice receive(InitializeType type, int wanted) {
         return receive(type, wanted, 1);
     }
@@ -100,7 +100,7 @@ final class Microservice implements AutoCloseable {
                 .build();
     }
 
-    /** The status that a call ends with. */
+    /** Runs a call, and returns its gRPC status. */
     static Status statusOf(ThrowingCallable call) {
         try {
             call.call();
@@ -112,7 +112,7 @@ final class Microservice implements AutoCloseable {
         }
     }
 
-    /** Whether its stream ends, soon. */
+    /** Waits for the stream to end, and returns whether it ended in time. */
     boolean ended() throws InterruptedException {
         return ended.await(SOON.toSeconds(), TimeUnit.SECONDS);
     }
@@ -122,12 +122,12 @@ final class Microservice implements AutoCloseable {
         return failure;
     }
 
-    /** Its process is gone: the connection is cut without a word. */
+    /** Cuts the connection without notice, as if the process had been killed. */
     void kill() {
         channel.shutdownNow();
     }
 
-    /** Reads on. */
+    /** Requests more kanban from the stream. */
     void request(int more) {
         ClientCallStreamObserver<InitializeService> open = call;
         if (open != null) {

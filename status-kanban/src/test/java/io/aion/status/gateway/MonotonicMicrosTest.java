@@ -13,18 +13,18 @@ import org.junit.jupiter.api.Test;
 class MonotonicMicrosTest {
 
     @Test
-    void momentsFollowNoSettingOfTheClockAndDatesDo() {
+    void settingTheClockChangesWallTimesButNotMonotonicTimes() {
         WallClock clock = new WallClock();
-        MonotonicMicros moments = new MonotonicMicros(clock);
-        long entered = moments.now();
+        MonotonicMicros monotonic = new MonotonicMicros(clock);
+        long entered = monotonic.now();
         clock.set(Duration.ofDays(365));
-        long left = moments.now();
+        long left = monotonic.now();
         assertThat(left - entered).isBetween(0L, Duration.ofHours(1).toNanos() / 1_000);
 
-        Trail trail = moments.withWallTimes(new Trail("id", "flow", List.of("parent"), "b", 1, 0, entered, left, ""));
+        Trail trail = monotonic.withWallTimes(new Trail("id", "flow", List.of("parent"), "b", 1, 0, entered, left, ""));
         assertThat(trail.left() - trail.entered()).isEqualTo(left - entered);
         assertThat(Micros.toInstant(trail.entered())).isCloseTo(clock.instant(), within(1, ChronoUnit.HOURS));
         Trail first = Trail.first("id", "b", 1, 0);
-        assertThat(moments.withWallTimes(first)).isEqualTo(first);
+        assertThat(monotonic.withWallTimes(first)).isEqualTo(first);
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Where a kanban goes whose sender has written a {@code nextDeviceName}. */
+/** Tests the routing of a kanban whose sender sets {@code nextDeviceName}. */
 @OnRabbitMq
 class NamedDeviceTest {
 
@@ -32,7 +32,7 @@ class NamedDeviceTest {
     private final Wires wires = new Wires("a", "b");
     private final Gateway gateway = new Gateway(wires, Gateway.RULES, DEVICES + SERVICES);
     private final String local = wires.tap("a", Names.afterKey("alert", 1));
-    private final String far = wires.tap("a", Names.deviceBindingKey("edge.2"));
+    private final String remote = wires.tap("a", Names.deviceBindingKey("edge.2"));
     private final String all = wires.tap("a", "#");
 
     NamedDeviceTest() throws Exception {}
@@ -44,19 +44,19 @@ class NamedDeviceTest {
     }
 
     @Test
-    void oneOfTheFileIsItsTarget() throws Exception {
+    void kanbanForAConfiguredDeviceIsRoutedToThatDevice() throws Exception {
         send("edge.2");
-        List<Wires.Taken> left = wires.take(far);
-        assertThat(left).hasSize(1);
-        assertThat(left.getFirst().kanban().nextDeviceName()).isEqualTo("edge.2");
-        assertThat(left.getFirst().kanban().connectionKey()).isEqualTo("alert");
-        assertThat(left.getFirst().trail().service()).isEqualTo("a");
-        assertThat(left.getFirst().trail().number()).isEqualTo(1);
+        List<Wires.Taken> forwarded = wires.take(remote);
+        assertThat(forwarded).hasSize(1);
+        assertThat(forwarded.getFirst().kanban().nextDeviceName()).isEqualTo("edge.2");
+        assertThat(forwarded.getFirst().kanban().connectionKey()).isEqualTo("alert");
+        assertThat(forwarded.getFirst().trail().service()).isEqualTo("a");
+        assertThat(forwarded.getFirst().trail().number()).isEqualTo(1);
         assertThat(wires.take(local)).isEmpty();
     }
 
     @Test
-    void thisDeviceAndOneThatIsNowhereAreLocal() throws Exception {
+    void kanbanForThisOrAnUnknownDeviceStaysLocal() throws Exception {
         send("");
         send("here");
         send("nowhere");
@@ -67,7 +67,7 @@ class NamedDeviceTest {
     }
 
     @Test
-    void oneThatTheFileHasSinceAMomentIsKnown() throws Exception {
+    void deviceJustAddedToTheFileIsRecognized() throws Exception {
         send("new");
         assertThat(wires.take(local)).hasSize(1);
         FileTime before = Files.getLastModifiedTime(gateway.file());

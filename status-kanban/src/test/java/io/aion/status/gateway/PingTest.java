@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** A connection whose client pings stays. */
+/** Tests that the server keeps a connection open when its client sends HTTP/2 pings. */
 @OnRabbitMq
 class PingTest {
 
@@ -32,9 +32,9 @@ class PingTest {
             frame(out, 4, 0, new byte[0]);
             List<Integer> types = new CopyOnWriteArrayList<>();
             Thread reader = Thread.ofVirtual().start(() -> read(socket, types));
-            // The server of the tests permits one in 50 ms, as the real one does in 5 s; the original's clients send
-            // one
-            // in 10 s. Each is sent when the one before was answered: else they might reach a slow server all at once.
+            // The test server permits a ping every 50 ms. The real one permits one every 5 s, and the original AION's
+            // clients send one every 10 s. Each ping waits for the previous reply, because a slow server might
+            // otherwise receive them all at once.
             for (int ping = 1; ping <= 10; ping++) {
                 int sent = ping;
                 frame(out, PING, 0, new byte[8]);
@@ -67,7 +67,7 @@ class PingTest {
                 in.skipNBytes(5L + length);
             }
         } catch (IOException e) {
-            // The test has closed it.
+            // The test has closed the socket.
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a receive stream is handed, and what comes back when it ends. */
+/** Tests which kanban a receive stream gets, and which are redelivered when it ends. */
 @OnRabbitMq
 class ReceiveTest {
 
@@ -44,7 +44,7 @@ class ReceiveTest {
     }
 
     @Test
-    void eachKanbanOnceInOrderAndGoneWhenAnswered() throws Exception {
+    void eachKanbanArrivesOnceInOrderAndIsRemovedWhenAnswered() throws Exception {
         wires.put("b", 0, 200);
         try (Microservice b = gateway.microservice("b").receive()) {
             for (int n = 0; n < 200; n++) {
@@ -112,7 +112,7 @@ class ReceiveTest {
     }
 
     @Test
-    void aLostConnectionToRabbitMqIsNotNoticed() throws Exception {
+    void clientDoesNotNoticeALostRabbitMqConnection() throws Exception {
         wires.put("b", 0, 20);
         try (Microservice b = gateway.microservice("b").receive()) {
             for (int n = 0; n < 10; n++) {
@@ -133,7 +133,7 @@ class ReceiveTest {
     }
 
     @Test
-    void aMicroserviceThatStartsWithoutKanbanIsHandedOne() throws Exception {
+    void microserviceThatStartsWithoutKanbanGetsAStartKanban() throws Exception {
         OffsetDateTime before = OffsetDateTime.now(ZoneOffset.ofHours(9)).minusSeconds(1);
         try (Microservice b =
                 gateway.microservice("b").receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE)) {
@@ -152,7 +152,7 @@ class ReceiveTest {
     }
 
     @Test
-    void poisonIsParkedAndTheNextGoodOneArrives() throws Exception {
+    void invalidKanbanAreDeadLetteredAndTheNextValidOneArrives() throws Exception {
         AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .build();
@@ -169,7 +169,7 @@ class ReceiveTest {
                 "b",
                 json,
                 ("{\"metadata\":{\"x\":\"" + "x".repeat(5_000_000) + "\"}}").getBytes(StandardCharsets.UTF_8));
-        // RabbitMQ's clients take it, the parsers of gRPC's clients do not.
+        // AMQP clients accept this nesting depth, but the parsers of gRPC clients do not.
         wires.raw(
                 "b",
                 json,
@@ -185,7 +185,7 @@ class ReceiveTest {
     }
 
     @Test
-    void aKanbanOverWhichAMicroserviceAlwaysDiesIsParked() throws Exception {
+    void kanbanThatAlwaysCrashesItsMicroserviceIsDeadLettered() throws Exception {
         wires.put("b", 0, 3);
         for (int attempt = 0; attempt < 5; attempt++) {
             try (Microservice dying = gateway.microservice("b").receive()) {
@@ -204,7 +204,7 @@ class ReceiveTest {
     }
 
     @Test
-    void soIsOneWithoutAnId() throws Exception {
+    void kanbanWithoutAnIdThatAlwaysCrashesItsMicroserviceIsDeadLettered() throws Exception {
         AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .build();
@@ -222,7 +222,7 @@ class ReceiveTest {
     }
 
     @Test
-    void aRepeatedKanbanComesAlone() throws Exception {
+    void redeliveredKanbanArrivesAlone() throws Exception {
         wires.put("b", 0, 3);
         try (Microservice dying = gateway.microservice("b").receive()) {
             assertThat(dying.nextN()).isZero();

@@ -8,7 +8,10 @@ import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Whose output it is that names instance 1, as the original's clients do by default. */
+/**
+ * Tests which instance gets credited with an output that names instance 1, as the original AION's clients do by
+ * default.
+ */
 class ReceiversTest {
 
     private static final Instance ONE = new Instance("a", 1);
@@ -17,7 +20,7 @@ class ReceiversTest {
     private final Receivers receivers = new Receivers();
 
     @Test
-    void theInstanceOfThePodThatSends() throws Exception {
+    void defaultNumberResolvesToTheInstanceOfTheSendingPod() throws Exception {
         add(ONE, 1);
         add(TWO, 2);
         assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(TWO);
@@ -28,7 +31,7 @@ class ReceiversTest {
     }
 
     @Test
-    void theNamedOneWhereAddressesDoNotTellThemApart() throws Exception {
+    void namedInstanceIsKeptIfTheAddressIsAmbiguousOrUnknown() throws Exception {
         add(ONE, 1);
         add(TWO, 1);
         assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
@@ -41,7 +44,7 @@ class ReceiversTest {
     }
 
     @Test
-    void theNamedOneWhileItDoesNotReceive() throws Exception {
+    void namedInstanceIsKeptWhileItHasNoReceiveStream() throws Exception {
         Receiver one = add(ONE, 1);
         add(TWO, 2);
         add(TWO, 2);

@@ -19,7 +19,7 @@ import io.grpc.stub.ClientCalls;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong with a call is told, and the next good one is taken. */
+/** Tests that the gateway explains why it rejects a call, and accepts the next valid one. */
 class RefusedCallTest extends TwoServices {
 
     RefusedCallTest() throws Exception {}
@@ -34,7 +34,7 @@ class RefusedCallTest extends TwoServices {
     }
 
     @Test
-    void wrongCallsAreNamed() {
+    void errorForAnInvalidCallNamesTheProblem() {
         assertInvalid(
                 () -> gateway.calls()
                         .sendKanban(
@@ -70,7 +70,7 @@ class RefusedCallTest extends TwoServices {
     }
 
     @Test
-    void poisonIsRefusedAndTheNextGoodOneTaken() {
+    void oversizedOrDeeplyNestedKanbanIsRejectedAndTheNextIsAccepted() {
         try (Microservice a = gateway.microservice("a")) {
             a.answer(1);
             Status large = statusOf(() -> a.answer(Microservice.kanban(1).toBuilder()
@@ -94,7 +94,7 @@ class RefusedCallTest extends TwoServices {
     }
 
     @Test
-    void theCallOfOldClientsSaysWhatToUse() {
+    void errorForTheLegacyCallNamesItsReplacements() {
         MethodDescriptor<Request, Request> old = MethodDescriptor.<Request, Request>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName("kanbanpb.Kanban/MicroserviceConn")

@@ -27,13 +27,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a kanban that is sent, and what its sender is told. */
+/** Tests where a sent kanban goes, and which response its sender gets. */
 class SendTest extends TwoServices {
 
     SendTest() throws Exception {}
 
     @Test
-    void isOnRabbitMqWithEveryFieldWhenItIsAnswered() throws Exception {
+    void kanbanIsInRabbitMqWithEveryFieldWhenTheCallReturns() throws Exception {
         String tap = wires.tap("a", Map.of());
         StatusKanban sent = Microservice.kanban(5).toBuilder()
                 .setStartAt("2022-01-01T00:00:00.000+09:00")
@@ -54,7 +54,7 @@ class SendTest extends TwoServices {
     }
 
     @Test
-    void anOutputOfTheSecondPodAnswersItsOwnKanbanAlsoIfItNamesTheFirst() throws Exception {
+    void outputOfTheSecondPodBelongsToItsInstanceEvenIfItNamesTheFirst() throws Exception {
         String tap = wires.tap("a", Map.of());
         try (Microservice one = gateway.microservice("a", "127.0.0.2");
                 Microservice two = gateway.microservice("a", "127.0.0.3")) {
@@ -72,7 +72,7 @@ class SendTest extends TwoServices {
     }
 
     @Test
-    void namesTheKanbanItAnswersAsItsParent() throws Exception {
+    void outputHasTheAnsweredKanbanAsItsParent() throws Exception {
         String tap = wires.tap("b", Map.of());
         List<String> ids = wires.put("b", 0, 2);
         try (Microservice b = gateway.microservice("b").receive()) {
@@ -112,20 +112,20 @@ class SendTest extends TwoServices {
         }
         List<Wires.Taken> taken = wires.take(tap);
         assertThat(taken).hasSize(800);
-        List<Long> ofThird = taken.stream()
+        List<Long> fromOneCaller = taken.stream()
                 .map(one -> (Long) one.kanban().metadata().get("n"))
                 .filter(n -> n / 1000 == 3)
                 .toList();
-        assertThat(ofThird).isSorted().hasSize(100);
+        assertThat(fromOneCaller).isSorted().hasSize(100);
     }
 
     @Test
-    void anUnknownSenderIsAnsweredAndItsKanbanParked() throws Exception {
+    void kanbanOfAnUnknownSenderIsAcceptedAndGoesToTheUnroutedQueue() throws Exception {
         assertThat(gateway.microservice("nobody").answer(3).getStatus()).isEqualTo(ResponseStatus.SUCCESS);
         assertThat(gateway.microservice("nobody").answer(4).getStatus()).isEqualTo(ResponseStatus.SUCCESS);
-        List<Wires.Taken> parked = wires.take(Names.UNROUTED);
-        assertThat(parked).extracting(one -> one.trail().service()).containsExactly("nobody", "nobody");
-        assertThat(parked.getLast().kanban().metadata()).containsEntry("n", 4L);
+        List<Wires.Taken> unrouted = wires.take(Names.UNROUTED);
+        assertThat(unrouted).extracting(one -> one.trail().service()).containsExactly("nobody", "nobody");
+        assertThat(unrouted.getLast().kanban().metadata()).containsEntry("n", 4L);
     }
 
     @Test
@@ -146,7 +146,7 @@ class SendTest extends TwoServices {
                 .setMetadata(Struct.newBuilder()
                         .putFields(
                                 "x",
-                                // As JSON twice as long.
+                                // Escaping doubles the length of these quotes in JSON.
                                 Value.newBuilder()
                                         .setStringValue("\"".repeat(3_900_000))
                                         .build()))

@@ -23,13 +23,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A RabbitMQ that hangs, or is very busy. */
+/** Tests the gateway when RabbitMQ hangs or is very busy. */
 @OnRabbitMq
 class SilentRabbitMqTest {
 
-    /** All streams share one connection. Its loss would give every other microservice its unanswered kanban again. */
+    /**
+     * All streams share one connection. Losing it would redeliver the unanswered kanban of every other microservice.
+     */
     @Test
-    void aStreamThatEndsLeavesTheConnectionToTheOthers() throws Exception {
+    void endingAStreamKeepsTheSharedConnectionOpen() throws Exception {
         try (Wires wires = new Wires("a")) {
             String url = wires.host().amqp();
             int port = URI.create(url).getPort();
@@ -51,9 +53,11 @@ class SilentRabbitMqTest {
         }
     }
 
-    /** With 10 s for each, as RabbitMQ's client waits, status-kanban would be killed before it has closed the last. */
+    /**
+     * RabbitMQ's client waits 10 s for each close, so status-kanban would be killed before it closed the last sender.
+     */
     @Test
-    void sendersCloseWithoutItsAnswer() throws Exception {
+    void sendersCloseWithoutWaitingForRabbitMq() throws Exception {
         Clock clock = Clock.systemUTC();
         try (Wires wires = new Wires("a")) {
             String url = wires.host().amqp();

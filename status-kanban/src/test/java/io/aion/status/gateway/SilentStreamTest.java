@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A stream on which nothing comes stays open, and then delivers: for 25 s, and with {@code -Daion.long=true} for 20 minutes.
- * Clients ping as those of the original do, and the server's times are those of production.
+ * Tests that an idle stream stays open and then delivers. It idles for 25 s, or for 20 minutes with {@code
+ * -Daion.long=true}. Clients ping as those of the original AION do, and the server uses its production timeouts.
  */
 @OnRabbitMq
 @Tag("more")
 class SilentStreamTest {
 
-    /** Of the shorter kind: two pings of Go's client, one of Python's, and more than the server waits before it asks itself. */
+    /** 25 s cover two pings of the Go client, one of the Python client, and the server's own ping interval. */
     private static final Duration SILENCE =
             Boolean.getBoolean("aion.long") ? Duration.ofMinutes(20) : Duration.ofSeconds(25);
 
@@ -33,31 +33,31 @@ class SilentStreamTest {
     private static final String YML = "microservices: {b: {always: yes}, c: {always: yes}}";
 
     @Test
-    void directly() throws Exception {
+    void idleStreamStaysOpen() throws Exception {
         try (Wires wires = new Wires("b", "c");
                 Gateway gateway = new Gateway(wires, Gateway.Pings.DEFAULT, YML)) {
-            staySilent(wires, gateway.port());
+            assertIdleStreamsDeliver(wires, gateway.port());
         }
     }
 
     @Test
-    void throughEnvoy() throws Exception {
+    void idleStreamStaysOpenThroughEnvoy() throws Exception {
         try (Wires wires = new Wires("b", "c");
                 Gateway gateway = new Gateway(wires, Gateway.Pings.DEFAULT, YML)) {
             Optional<TestEnvoy> started = TestEnvoy.inFrontOf(gateway.port());
             Assumptions.assumeTrue(started.isPresent(), "no Envoy; why is said above");
             try (TestEnvoy envoy = started.get()) {
-                staySilent(wires, envoy.port());
+                assertIdleStreamsDeliver(wires, envoy.port());
             }
         }
     }
 
-    private static void staySilent(Wires wires, int port) throws Exception {
+    private static void assertIdleStreamsDeliver(Wires wires, int port) throws Exception {
         List<ManagedChannel> channels = new ArrayList<>();
         // Go pings every 10 s, also without a call; Python every 20 s.
         try (Microservice b = new Microservice(channel(port, 10, channels), "b");
                 Microservice c = new Microservice(channel(port, 20, channels), "c")) {
-            // With a kanban to start with: one that comes says that the stream is open.
+            // Request a start kanban, because its arrival proves that the stream is open.
             b.receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE)
                     .next();
             c.receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE)

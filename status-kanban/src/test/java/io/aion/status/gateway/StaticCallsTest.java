@@ -16,7 +16,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import org.junit.jupiter.api.Test;
 
-/** Static kanban as microservices of the original see them. */
+/** Tests the gRPC calls for static kanban that microservices of the original AION use. */
 @OnRabbitMq
 class StaticCallsTest {
 
@@ -24,7 +24,7 @@ class StaticCallsTest {
     private static final Topic TOPIC = Topic.newBuilder().setName("t").build();
 
     @Test
-    void keptDeletedAndSubscribed() throws Exception {
+    void staticKanbanCanBeStoredSubscribedToAndDeleted() throws Exception {
         try (Wires wires = new Wires();
                 Gateway gateway = new Gateway(wires, Gateway.RULES, YML)) {
             assertThat(keep(gateway, 1)).isEqualTo(ResponseStatus.SUCCESS);
@@ -50,7 +50,7 @@ class StaticCallsTest {
     }
 
     @Test
-    void aLimitIsResourceExhausted() throws Exception {
+    void exceedingALimitReturnsResourceExhausted() throws Exception {
         try (Wires wires = new Wires();
                 Gateway gateway =
                         new Gateway(wires, YML, TestRedis.get().url(), new StaticStore.StorageLimits(1, 1, 1_000))) {
@@ -63,7 +63,7 @@ class StaticCallsTest {
     }
 
     @Test
-    void withoutRedisTheRestGoesOn() throws Exception {
+    void onlyStaticCallsFailWithoutRedis() throws Exception {
         try (Wires wires = new Wires("b");
                 Gateway gateway =
                         new Gateway(wires, YML, "redis://127.0.0.1:1", new StaticStore.StorageLimits(1, 1, 1_000))) {

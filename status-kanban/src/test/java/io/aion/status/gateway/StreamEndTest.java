@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The gateway tells a stream that its client has closed from one that broke. Only the latter leads to a restart. */
+/**
+ * The gateway distinguishes a stream that its client closed from one that broke. Only a broken stream leads to a
+ * restart.
+ */
 @OnRabbitMq
 class StreamEndTest {
 

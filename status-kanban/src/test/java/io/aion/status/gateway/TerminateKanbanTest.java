@@ -11,13 +11,13 @@ import io.aion.topology.Names;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A microservice says that it ends. */
+/** Tests the terminate kanban, with which a microservice announces that it is stopping. */
 class TerminateKanbanTest extends TwoServices {
 
     TerminateKanbanTest() throws Exception {}
 
     @Test
-    void aTerminateKanbanOfGoEndsTheStreamAndTheRestGoesBack() throws Exception {
+    void goClientsTerminateKanbanEndsTheStreamAndRequeuesTheRest() throws Exception {
         wires.put("b", 0, 5);
         try (Microservice b = gateway.microservice("b").receive()) {
             for (int n = 0; n < 5; n++) {
@@ -34,7 +34,7 @@ class TerminateKanbanTest extends TwoServices {
     }
 
     @Test
-    void aTerminateKanbanOfPythonThatAnsweredNothingHasHandledItsFirst() throws Exception {
+    void pythonClientsTerminateKanbanWithoutAnAnswerSettlesTheFirstKanban() throws Exception {
         wires.put("b", 0, 2);
         try (Microservice b = gateway.microservice("b").receive(InitializeType.START_SERVICE, Integer.MAX_VALUE)) {
             b.next();
@@ -49,7 +49,7 @@ class TerminateKanbanTest extends TwoServices {
     }
 
     @Test
-    void afterAFailureThePythonClientsStreamEndsAndItsKanbanComeAgainUntilOneIsGivenUp() throws Exception {
+    void pythonClientsFailureEndsTheStreamAndRedeliversUntilTheKanbanIsDeadLettered() throws Exception {
         wires.put("b", 0, 1);
         for (int attempt = 1; attempt <= 5; attempt++) {
             try (Microservice b = gateway.microservice("b").receive()) {
@@ -68,7 +68,7 @@ class TerminateKanbanTest extends TwoServices {
     }
 
     @Test
-    void aClientThatFailsOverItsFirstKanbanNeedsNoOther() throws Exception {
+    void failureOnTheStartKanbanEndsTheStream() throws Exception {
         try (Microservice b =
                 gateway.microservice("b").receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE)) {
             b.next();
@@ -78,7 +78,7 @@ class TerminateKanbanTest extends TwoServices {
         }
     }
 
-    /** As the original's Python client sends it when its handler has thrown. */
+    /** Returns the kanban that the original AION's Python client sends when its handler has thrown. */
     private static StatusKanban failed() {
         return terminate(Value.newBuilder().setNumberValue(1).build()).toBuilder()
                 .setConnectionKey("")

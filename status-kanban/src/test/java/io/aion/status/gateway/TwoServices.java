@@ -3,7 +3,7 @@ package io.aion.status.gateway;
 import io.aion.testing.OnRabbitMq;
 import org.junit.jupiter.api.AfterEach;
 
-/** Two microservices at a gateway: {@code a}, of which there are two, passes on to the first {@code b}. */
+/** Provides a gateway with two microservices. Both instances of {@code a} send to the first instance of {@code b}. */
 @OnRabbitMq
 abstract class TwoServices {
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What RabbitMQ does not confirm in time is told to be unavailable. */
+/** Tests that a send returns UNAVAILABLE if RabbitMQ does not confirm it in time. */
 @OnRabbitMq
 class UnconfirmedTest {
 
@@ -40,13 +40,13 @@ class UnconfirmedTest {
     }
 
     @Test
-    void aFullQueueIsUnavailableInTimeAndTheSameSentAgainKeepsItsIdentity() throws Exception {
+    void fullQueueReturnsUnavailableInTimeAndARetryKeepsTheKanbanId() throws Exception {
         wires.host().policy("full", "^tap\\.", Map.of("max-length", 1, "overflow", "reject-publish"));
         String tap = wires.tap("b", Map.of("x-queue-type", "quorum"));
         List<String> ids = wires.put("b", 0, 1);
         try (Microservice b = gateway.microservice("b").receive()) {
             b.next();
-            // A quorum queue notices a moment late that it is full, so that some are taken first.
+            // A quorum queue notices late that it is full, so it accepts a few kanban first.
             List<Integer> refused = new ArrayList<>();
             await().atMost(SOON).untilAsserted(() -> {
                 int n = refused.size() + 1;
@@ -80,10 +80,10 @@ class UnconfirmedTest {
     }
 
     @Test
-    void aFullQueueOfOneInstanceStopsNoOther() throws Exception {
+    void fullQueueOfOneInstanceBlocksNoOther() throws Exception {
         wires.host().policy("full", "^tap\\.", Map.of("max-length", 1, "overflow", "reject-publish"));
         String tap = wires.tap("b", Map.of("x-queue-type", "quorum"));
-        // A slow confirm is unavailable too. A quorum queue is full when it is over its limit.
+        // A slow confirm also returns UNAVAILABLE, so check the depth too. A quorum queue is full above its limit.
         await().atMost(SOON)
                 .until(() -> statusOf(() -> gateway.microservice("b").answer(1)).getCode() != Status.Code.OK
                         && wires.ready(tap) > 1);
@@ -95,7 +95,7 @@ class UnconfirmedTest {
     }
 
     @Test
-    void aServiceThatTheFileHasOnlyJustNamedIsKnownAtOnce() throws Exception {
+    void serviceJustAddedToTheFileIsRecognizedImmediately() throws Exception {
         try (Wires more = new Wires();
                 Gateway other = new Gateway(more, Gateway.SHORT, YML)) {
             Files.writeString(other.file(), "microservices: {fresh: {always: yes}}");

@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Fields of a newer client, from one microservice on gRPC to the next. */
+/** Tests that unknown protobuf fields of a newer client pass from one gRPC microservice to the next. */
 @OnRabbitMq
 class UnknownFieldsTest {
 
@@ -45,7 +45,7 @@ class UnknownFieldsTest {
     }
 
     @Test
-    void areKeptAsTheyCame() throws Exception {
+    void unknownFieldsAreForwardedUnchanged() throws Exception {
         UnknownFieldSet fields = UnknownFieldSet.newBuilder()
                 .addField(10, Field.newBuilder().addVarint(-1).build())
                 .addField(
@@ -68,19 +68,19 @@ class UnknownFieldsTest {
     }
 
     @Test
-    void areKeptUpToTheirLimit() throws Exception {
+    void unknownFieldsAreKeptUpToTheSizeLimit() throws Exception {
         try (Microservice b = gateway.microservice("b").receive()) {
-            // Its tag has one byte and its length three.
-            gateway.microservice("a").answer(of(LIMIT - 4));
+            // The field's tag takes one byte, and its length three.
+            gateway.microservice("a").answer(withUnknownBytes(LIMIT - 4));
             assertThat(b.next().getUnknownFields().getSerializedSize()).isEqualTo(LIMIT);
-            Status status = statusOf(() -> gateway.microservice("a").answer(of(LIMIT - 3)));
+            Status status = statusOf(() -> gateway.microservice("a").answer(withUnknownBytes(LIMIT - 3)));
             assertThat(status.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
             assertThat(status.getDescription()).contains("65537 bytes in fields that this AION version does not know");
         }
     }
 
     @Test
-    void ofAForeignClientSayNothingThatTheBodySays() throws Exception {
+    void unknownFieldsHeaderCannotOverrideTheBodyAndIsIgnoredIfInvalid() throws Exception {
         try (Microservice b = gateway.microservice("b").receive()) {
             put(
                     1,
@@ -99,7 +99,7 @@ class UnknownFieldsTest {
         }
     }
 
-    private static StatusKanban of(int bytes) {
+    private static StatusKanban withUnknownBytes(int bytes) {
         return kanban(1).toBuilder()
                 .setUnknownFields(UnknownFieldSet.newBuilder()
                         .addField(

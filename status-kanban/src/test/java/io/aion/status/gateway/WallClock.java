@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The clock of a device, which is set while the gateway runs. */
+/** Simulates a device clock that is adjusted while the gateway runs. */
 final class WallClock extends Clock {
 
     private volatile Duration ahead = Duration.ZERO;

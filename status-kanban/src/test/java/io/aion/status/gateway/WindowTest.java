@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a microservice is handed that is slow, silent, or no longer reads. */
+/** Tests the delivery window for a microservice that is slow, sends no answers ("silent"), or has stopped reading. */
 @OnRabbitMq
 class WindowTest {
 
@@ -41,7 +41,7 @@ class WindowTest {
     }
 
     @Test
-    void aSlowReceiverWithABacklogHasNothingPushedPastTheWindow() throws Exception {
+    void slowReceiverGetsNoMoreThanTheWindow() throws Exception {
         wires.put("b", 0, 300);
         try (Microservice slow = gateway.microservice("b").receive()) {
             await().atMost(SOON).until(() -> slow.received.size() == 64);
@@ -62,13 +62,13 @@ class WindowTest {
             await().atMost(SOON).until(() -> silent.received.size() == 500);
             assertThat(silent.received.stream().map(Microservice::n))
                     .containsExactlyElementsOf(IntStream.range(0, 500).boxed().toList());
-            // A kanban counts as handled, and is settled a moment after the next one was written.
+            // A kanban counts as handled and is settled shortly after the next one is written.
             await().atMost(SOON).until(() -> gateway.silently.size() == 500 - 64);
         }
     }
 
     @Test
-    void aSilentMicroserviceThatComesBackGetsWhatIsNewAtOnce() throws Exception {
+    void reconnectingSilentMicroserviceGetsNewKanbanPromptly() throws Exception {
         restart(new DeliveryLimits(
                 64, 16_000_000, Duration.ofSeconds(2), Duration.ofSeconds(30), 64, Duration.ofSeconds(10)));
         int sent = 0;
@@ -89,7 +89,7 @@ class WindowTest {
     }
 
     @Test
-    void theKanbanThatASilentMicroserviceDiesOfIsParkedAndNoOther() throws Exception {
+    void onlyTheKanbanThatCrashesASilentMicroserviceIsDeadLettered() throws Exception {
         restart(rules(Duration.ofSeconds(2), Duration.ofSeconds(4)));
         wires.put("b", 0, 6);
         while (wires.ready(Names.DEAD) == 0) {
@@ -107,7 +107,7 @@ class WindowTest {
     }
 
     @Test
-    void whatIsNotAnsweredCountsAsHandledAfterTheTime() throws Exception {
+    void unansweredKanbanCountsAsHandledAfterTheTimeout() throws Exception {
         restart(rules(Duration.ofMillis(500), Duration.ofSeconds(2)));
         List<String> ids = wires.put("b", 0, 3);
         try (Microservice silent = gateway.microservice("b").receive()) {
@@ -118,7 +118,7 @@ class WindowTest {
     }
 
     @Test
-    void aClockThatIsSetBackHoldsNothingUp() throws Exception {
+    void settingTheClockBackDoesNotDelayDelivery() throws Exception {
         restart(rules(Duration.ofMillis(500), Duration.ofSeconds(2)));
         wires.put("b", 0, 100);
         try (Microservice silent = gateway.microservice("b").receive()) {
@@ -129,7 +129,7 @@ class WindowTest {
     }
 
     @Test
-    void oneThatStopsReadingIsNotHandedMoreThanItsTransportTakes() throws Exception {
+    void receiverThatStopsReadingGetsOnlyWhatItsTransportBuffers() throws Exception {
         restart(rules(Duration.ZERO, Duration.ofSeconds(1)));
         String text = "x".repeat(200_000);
         for (int n = 0; n < 40; n++) {
@@ -150,7 +150,7 @@ class WindowTest {
     }
 
     @Test
-    void theWindowIsFullByBytesToo() throws Exception {
+    void windowIsAlsoLimitedByBytes() throws Exception {
         String text = "x".repeat(3_000_000);
         for (int n = 0; n < 8; n++) {
             wires.put(

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A virtual host with what the service broker makes for services, and a hand to put kanban in and take them out. */
+/**
+ * Provides a virtual host with the topology that the service broker declares for services, and methods to publish and
+ * take kanban.
+ */
 public final class Wires implements AutoCloseable {
 
     private static final Map<String, Object> ORDERED =
@@ -54,7 +57,7 @@ public final class Wires implements AutoCloseable {
         }
     }
 
-    /** After all connections were closed. */
+    /** Reconnects after all connections were closed. */
     public void connect() throws IOException {
         connection = host.connect();
         channel = connection.createChannel();
@@ -65,7 +68,7 @@ public final class Wires implements AutoCloseable {
         return host;
     }
 
-    /** What the service broker makes for one more service. */
+    /** Declares the exchanges and the queue of another service, as the service broker does. */
     public final void add(String service) throws IOException {
         channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
         channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
@@ -74,24 +77,24 @@ public final class Wires implements AutoCloseable {
         channel.queueBind(Names.beforeQueue(service, 1), Names.beforeExchange(service), "1");
     }
 
-    /** The service broker's step before it binds the queue. */
+    /** Declares the input exchange only, as the service broker does before it binds the queue. */
     public final void addDirectExchange(String service) throws IOException {
         channel.exchangeDeclare(
                 Names.beforeExchange(service), "direct", true, false, Map.of("alternate-exchange", Names.UNROUTED));
     }
 
-    /** Everything that {@code from} finishes goes to number 1 of {@code to}. */
+    /** Routes all outputs of {@code from} to instance 1 of {@code to}. */
     public Wires edge(String from, String to) throws IOException {
         return edge(from, "#", to);
     }
 
-    /** An edge for one routing key. Unlike {@code #}, it does not carry what the sender writes to the log. */
+    /** Adds an edge for one routing key. Unlike {@code #}, it excludes the sender's entries for the log. */
     public Wires edge(String from, String key, String to) throws IOException {
         channel.queueBind(Names.beforeQueue(to, 1), Names.afterExchange(from), key);
         return this;
     }
 
-    /** A queue beside the log that takes what a service finishes. */
+    /** Declares a queue that gets a copy of all outputs of a service, and returns its name. */
     public String tap(String service, Map<String, Object> arguments) throws IOException {
         String queue = "tap." + service;
         channel.queueDeclare(queue, true, false, false, arguments);
@@ -99,7 +102,7 @@ public final class Wires implements AutoCloseable {
         return queue;
     }
 
-    /** Kanban {@code {"n": from}} to {@code {"n": to - 1}} for a service; answers their ids. */
+    /** Sends the kanban {@code {"n": from}} to {@code {"n": to - 1}} to a service, and returns their ids. */
     public List<String> put(String service, int from, int to) throws Exception {
         List<String> ids = new ArrayList<>();
         for (int n = from; n < to; n++) {
@@ -136,7 +139,7 @@ public final class Wires implements AutoCloseable {
         channel.waitForConfirmsOrDie(30_000);
     }
 
-    /** A queue that takes what a service finishes with these routing keys. */
+    /** Declares a queue for the outputs of a service that match the routing keys, and returns its name. */
     public String tap(String service, String keys) throws IOException {
         String queue = "tap." + keys;
         channel.queueDeclare(queue, true, false, false, Map.of());
@@ -144,16 +147,16 @@ public final class Wires implements AutoCloseable {
         return queue;
     }
 
-    /** Everything that is in a queue now, taken out. */
+    /** Removes and returns all messages that are in a queue now. */
     public List<Taken> take(String queue) throws IOException {
         List<Taken> taken = new ArrayList<>();
-        for (GetResponse got = channel.basicGet(queue, true); got != null; got = channel.basicGet(queue, true)) {
+        for (GetResponse message = channel.basicGet(queue, true); message != null; message = channel.basicGet(queue, true)) {
             taken.add(new Taken(
-                    KanbanCodec.decode(got.getProps().getContentType(), got.getBody(), KanbanLimits.GRPC)
+                    KanbanCodec.decode(message.getProps().getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),
-                    TrailHeaders.read(got.getProps(), Clock.systemUTC()),
-                    String.valueOf(got.getProps().getHeaders()),
-                    new String(got.getBody(), StandardCharsets.UTF_8)));
+                    TrailHeaders.read(message.getProps(), Clock.systemUTC()),
+                    String.valueOf(message.getProps().getHeaders()),
+                    new String(message.getBody(), StandardCharsets.UTF_8)));
         }
         return taken;
     }

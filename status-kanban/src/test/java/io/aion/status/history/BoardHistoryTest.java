@@ -23,7 +23,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** On a real Redis. */
+/** Tests the board's history of the last day on a real Redis. */
 @OnServers
 class BoardHistoryTest {
 
@@ -47,7 +47,7 @@ class BoardHistoryTest {
     }
 
     @Test
-    void theNextDayTakesThePlaceOfThisOne() {
+    void nextDayOverwritesTheSamePeriodOfThePreviousDay() {
         Instant tomorrow = NOON.plus(Duration.ofDays(1));
         run(NOON, 30, 7);
         assertThat(read(tomorrow).services()).isEmpty();
@@ -69,7 +69,7 @@ class BoardHistoryTest {
         });
     }
 
-    /** An AION that starts, with a source that should send each second and does so at this pace. */
+    /** Simulates a run of AION in which a source with a cycle of 1 s sends every {@code micros} microseconds. */
     private void sendEachSecond(int count, long micros) {
         Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(
@@ -87,7 +87,7 @@ class BoardHistoryTest {
         }
     }
 
-    /** An AION that starts, and in which the reader handles so many kanban in 10 s. */
+    /** Simulates a run of AION in which the reader handles {@code handled} kanban in 10 s. */
     private void run(Instant at, int handled, long waitingAtEach) {
         Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Rules behind a camera. */
+/** Tests how rules behind a camera save the picture of an alarm and free the frames. */
 @OnRabbitMq
 class AlarmPictureTest extends HostedRules {
 

@@ -21,7 +21,7 @@ class FileLockOwnershipTest {
     @TempDir
     Path home;
 
-    /** The first owner, which runs in a process of its own until it is killed. */
+    /** Runs the first owner in its own process until it is killed. */
     public static void main(String[] arguments) throws IOException {
         try (FileLockOwnership ownership = new FileLockOwnership(new AionHome(Path.of(arguments[0])))) {
             ownership.whenOwner(() -> System.out.println(OWNS));

@@ -34,7 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** What the tests of the host share. */
+/** Provides the shared set-up for tests that run rules in a {@link RuleHost}. */
 abstract class HostedRules {
     static final Duration SOON = Duration.ofSeconds(60);
     static final long THEN = Instant.parse("2025-03-02T08:00:00Z").toEpochMilli();
@@ -72,14 +72,14 @@ abstract class HostedRules {
         return taken;
     }
 
-    /** As the service broker does with each valid file. */
+    /** Stores a revision, as the service broker does for each valid file. */
     void keepRevision(String microservices) throws IOException {
         Path revisions = Files.createDirectories(home.resolve("revisions"));
         Path written = Files.writeString(home.resolve("next"), "microservices:\n" + microservices);
         Files.move(written, revisions.resolve("20250302T%09dZ-000000000000.yml".formatted(++revision)));
     }
 
-    /** A host that has no rules until it follows a file. */
+    /** A rule host. It has no rules until {@link #follow} gives it a file. */
     final class Running implements AutoCloseable {
         final StringRedisTemplate redis;
         final BrokerAddress address;
@@ -114,7 +114,7 @@ abstract class HostedRules {
             assertThat(file.isLoaded()).isTrue();
         }
 
-        /** @param troubles each as a microservice and its cause */
+        /** Waits for exactly these health alerts, each given as "service CAUSE". */
         void awaitTrouble(String... troubles) {
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(host.troubles(List.of()).all())
@@ -126,7 +126,7 @@ abstract class HostedRules {
             return "aion:{rules:" + address.virtualHost() + "}:" + service + "-001";
         }
 
-        /** @param alarms text and start of each that is raised */
+        /** Waits until exactly these alarms are raised, each given as its text and start time. */
         void awaitAlarms(String service, String... alarms) {
             await().atMost(SOON)
                     .until(

@@ -11,7 +11,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The election itself is tested with the service broker, and both together by {@code scripts/system-test failover}. */
+/**
+ * Tests rule ownership with a fake election. The service broker's tests cover the election, and {@code
+ * scripts/system-test failover} covers both together.
+ */
 class LeaseOwnershipTest {
 
     private final List<String> events = new CopyOnWriteArrayList<>();

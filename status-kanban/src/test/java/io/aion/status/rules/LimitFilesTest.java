@@ -23,7 +23,7 @@ class LimitFilesTest extends HostedRules {
     private static final String BAR = "p, bar is above 5 2025-03-02T08:00:01.000Z";
 
     @Test
-    void aSavedFileTakesEffectAndAWrongOneEndsNoAlarmNotEvenAfterARestart() throws Exception {
+    void savedFileTakesEffectAndAnInvalidOneClearsNoAlarmEvenAfterARestart() throws Exception {
         try (Wires wires = new Wires("beyond")) {
             save("heat,80\nbar,5");
             try (Running host = new Running(wires, TestRedis.get())) {
@@ -44,7 +44,7 @@ class LimitFilesTest extends HostedRules {
 
                 save("bar,5");
                 host.awaitTrouble();
-                // The removed row's alarm outlasts it by 30 s, which later readings let pass.
+                // The alarm of a removed row lasts 30 s longer. Readings with later times advance the rule's clock.
                 AtomicLong time = new AtomicLong(System.currentTimeMillis()
                         - Instant.parse("2025-03-02T08:00:00Z").toEpochMilli());
                 await().untilAsserted(() -> {

@@ -26,12 +26,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One kanban can't stop the rules. */
+/** Tests that a single unusual kanban cannot stop the rules. */
 @OnRabbitMq
 class OddKanbanTest extends HostedRules {
 
     @Test
-    void aKanbanThatMultipliesAfterASplitIsParkedOnceAndStillRaisesTheAlarmBesideIt() throws Exception {
+    void kanbanThatMultipliesAfterASplitIsDeadLetteredOnceAndStillRaisesAParallelAlarm() throws Exception {
         try (Wires wires = new Wires("first", "each", "pairs", "padded", "high");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("high", "raised.1");
@@ -60,7 +60,7 @@ class OddKanbanTest extends HostedRules {
     }
 
     @Test
-    void aLargeBodyThatIsCutOffIsParkedAndTheNextLargeOneRaisesItsAlarm() throws Exception {
+    void truncatedLargeBodyIsDeadLetteredAndTheNextLargeOneRaisesItsAlarm() throws Exception {
         try (Wires wires = new Wires("high");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("high", "raised.1");
@@ -76,16 +76,16 @@ class OddKanbanTest extends HostedRules {
             assertThat(take(wires, raised, 1)).hasSize(1);
             try (Connection connection = wires.host().connect()) {
                 Channel channel = connection.createChannel();
-                GetResponse parked = await().until(() -> channel.basicGet(Names.DEAD, true), Objects::nonNull);
-                assertThat(parked.getProps().getHeaders().toString()).contains("not valid JSON");
+                GetResponse deadLetter = await().until(() -> channel.basicGet(Names.DEAD, true), Objects::nonNull);
+                assertThat(deadLetter.getProps().getHeaders().toString()).contains("not valid JSON");
             }
         }
     }
 
-    /** As with several changes of the file while RabbitMQ's disk is full. */
+    /** This happens when the file changes several times while RabbitMQ's disk is full. */
     @Test
     @Tag("more")
-    void stopsWhileTheLogTakesNothingAreNotTheFaultOfAKanban() throws Exception {
+    void restartsWhileTheLogIsFullDoNotDeadLetterAKanban() throws Exception {
         String rules = "  high: {readyMade: {alarm: {when: bar > 100}}}\n";
         try (Wires wires = new Wires("high");
                 Connection connection = wires.host().connect()) {
@@ -107,9 +107,9 @@ class OddKanbanTest extends HostedRules {
         }
     }
 
-    /** Only a kanban without a time makes the group ask the clock for one, and that fails here. */
+    /** Only a kanban without a time makes the group read the clock, and this test's clock then throws. */
     @Test
-    void aKanbanThatEndsItsGroupIsParkedAfterFiveAttemptsAndTheOthersCountOnce() throws Exception {
+    void kanbanThatCrashesItsGroupIsDeadLetteredAfterFiveAttemptsAndTheOthersCountOnce() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         InstantSource time = () -> {
             if (StackWalker.getInstance()
@@ -129,9 +129,9 @@ class OddKanbanTest extends HostedRules {
             host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum]}}}}\n");
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 101L));
-            assertThat(take(wires, Names.DEAD, 1)).singleElement().satisfies(parked -> {
-                assertThat(parked.trail().id()).isEqualTo("poison");
-                assertThat(parked.headers()).contains("5 times");
+            assertThat(take(wires, Names.DEAD, 1)).singleElement().satisfies(deadLetter -> {
+                assertThat(deadLetter.trail().id()).isEqualTo("poison");
+                assertThat(deadLetter.headers()).contains("5 times");
             });
             assertThat(attempts).hasValue(5);
             host.awaitTrouble();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
 
-/** A running total on a Redis that fails over, loses its replica or its data, or has a second writer. */
+/** Tests a running total on a Redis that fails over, loses its replica or its data, or has a second writer. */
 @OnRabbitMq
 @Tag("more")
 class RedisFailoverTest extends HostedRules {
@@ -92,7 +92,7 @@ class RedisFailoverTest extends HostedRules {
     }
 
     @Test
-    void aStateThatComesBackOlderRaisesAnAlert() throws Exception {
+    void stateRolledBackToAnOlderVersionRaisesAnAlert() throws Exception {
         try (Wires wires = new Wires("sum");
                 Running host = new Running(wires, TestRedis.get())) {
             String outputs = wires.tap("sum", "default.1");

@@ -52,11 +52,11 @@ class RoutesBeforeWorkTest extends HostedRules {
                 take(wires, receipts, 1);
                 host.awaitAlarms("hot");
 
-                String told = wires.tap("hot", "raised.1");
+                String raised = wires.tap("hot", "raised.1");
                 recordRoutes(LOWERED);
                 await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
                 put(wires, "hot", 2_000, Map.of("n", 87));
-                assertThat(take(wires, told, 1).getFirst().kanban().metadata()).containsEntry("n", 87L);
+                assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 87L);
             }
         }
     }
@@ -74,14 +74,14 @@ class RoutesBeforeWorkTest extends HostedRules {
             await().atMost(SOON)
                     .until(() -> host.host.troubles(List.of()).all().toString().contains("its routes"));
 
-            String told = wires.tap("hot", "raised.1");
+            String raised = wires.tap("hot", "raised.1");
             recordRoutes(LOWERED);
-            assertThat(take(wires, told, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
+            assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
         }
     }
 
     @Test
-    void aRecordFromBeforeTheEditsOfAnOlderReleaseHoldsNoRule() throws Exception {
+    void staleRoutesRecordFromAnOlderReleaseBlocksNoRule() throws Exception {
         keepRevision(OLD);
         recordRoutes(OLD);
         keepRevision(LOWERED);

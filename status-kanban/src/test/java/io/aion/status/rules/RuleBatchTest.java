@@ -13,7 +13,7 @@ import io.aion.topology.Names;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Rules that receive batches of readings. */
+/** Tests rules that receive batches of readings. */
 @OnRabbitMq
 class RuleBatchTest extends HostedRules {
     private static final String SUM = """

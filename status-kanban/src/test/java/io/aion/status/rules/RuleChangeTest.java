@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Changes of the file, and their rollbacks. */
+/** Tests how rules handle changes of services.yml, and their rollbacks. */
 @OnRabbitMq
 class RuleChangeTest extends HostedRules {
 
@@ -63,7 +63,7 @@ class RuleChangeTest extends HostedRules {
     }
 
     @Test
-    void theStateOfARemovedRuleCanBeErasedAndGoesAfterAWeek() throws Exception {
+    void stateOfARemovedRuleCanBeErasedAndExpiresAfterAWeek() throws Exception {
         try (Wires wires = new Wires("warm");
                 Running host = new Running(wires, TestRedis.get())) {
             host.follow(WARM);
@@ -91,7 +91,7 @@ class RuleChangeTest extends HostedRules {
     void aRemovedRuleAcknowledgesItsLastKanbanBeforeItEnds() throws Exception {
         try (Wires wires = new Wires("warm");
                 Running host = new Running(wires, TestRedis.get())) {
-            // Without an output, it is acknowledged only after the next regular commit.
+            // A kanban without an output is acknowledged only after the next regular commit.
             put(wires, "warm", 0, Map.of("badge", "B-17", "temp", 3));
             keepRevision(WARM);
             host.follow("  other: {}\n");
@@ -104,7 +104,7 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aRuleThatWasRemovedBeforeTheStartWorksOffItsQueueInOrder() throws Exception {
+    void ruleRemovedBeforeTheStartDrainsItsQueueInOrder() throws Exception {
         try (Wires wires = new Wires("between", "warm");
                 Running host = new Running(wires, TestRedis.get())) {
             String cleared = wires.tap("warm", "cleared.1");
@@ -146,7 +146,7 @@ class RuleChangeTest extends HostedRules {
                     + "  control: {readyMade: {alarm: {silence: 2s}}}\n");
             take(wires, control, 1);
 
-            // The service broker moves them, and newer ones follow.
+            // Simulate the service broker, which moves the backlog to the new queue. Newer kanban follow.
             putWarmAndCold(wires, "hot", 0, 10);
             wires.purge(Names.beforeQueue("warm", 1));
             putWarmAndCold(wires, senderStays ? "between" : "hot", 20, 30);
@@ -268,7 +268,7 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aWindowWaitsForSendersThatConnectAgain() throws Exception {
+    void windowWaitsForSendersThatReconnect() throws Exception {
         try (Wires wires = new Wires("sum");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("sum", "default.1");
@@ -294,13 +294,13 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aRepeatedOutputCountsOnceAfterARuleWasPutIn() throws Exception {
+    void repeatedOutputCountsOnceAfterARuleIsInserted() throws Exception {
         repeatAfterChange("count", List.of("between"), "B");
     }
 
     @Test
     @Tag("more")
-    void aRepeatedOutputCountsOnceAfterARuleWasTakenOut() throws Exception {
+    void repeatedOutputCountsOnceAfterARuleIsRemoved() throws Exception {
         repeatAfterChange("between", List.of("count"), "B");
     }
 

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rules that hand on to each other. No binding leads from one to the next here, so only the group can carry their kanban. */
+/**
+ * Tests a group of rules that pass kanban to each other in memory. No RabbitMQ binding connects the rules here, so only
+ * the group can carry their kanban.
+ */
 @OnRabbitMq
 class RuleGroupTest extends HostedRules {
 
@@ -90,7 +93,7 @@ class RuleGroupTest extends HostedRules {
     }
 
     @Test
-    void theStateAndTheWaitingKanbanOfTheLastReleaseGoOn() throws Exception {
+    void stateAndQueuedKanbanOfThePreviousReleaseAreStillUsed() throws Exception {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get());
                 InputStream stored = getClass().getResourceAsStream("window-a26fb969.json")) {
@@ -111,7 +114,9 @@ class RuleGroupTest extends HostedRules {
         }
     }
 
-    /** A camera waits for that. With the usual pause between commits, these frames would take minutes. */
+    /**
+     * A camera waits until its frame is freed. With the usual pause between commits, these frames would take minutes.
+     */
     @Test
     void aFrameIsFreedWithoutWaitingForMoreKanban() throws Exception {
         try (Wires wires = new Wires("first", "sum");
@@ -131,7 +136,7 @@ class RuleGroupTest extends HostedRules {
     }
 
     @Test
-    void manyKanbanShareACommitAndEachRuleStaysInTheLogAndInDead() throws Exception {
+    void manyKanbanShareACommitAndEachRuleStillAppearsInTheLogAndInDeadLetters() throws Exception {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get())) {
             String receipts = wires.tap("sum", Names.receiptKey(1));
@@ -156,7 +161,7 @@ class RuleGroupTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aFullQueueBehindOneRuleDoesNotSilenceItsNeighbour() throws Exception {
+    void fullQueueBehindOneRuleDoesNotBlockItsNeighbour() throws Exception {
         try (Wires wires = new Wires("first", "other", "high");
                 Running host = new Running(wires, TestRedis.get())) {
             String full = wires.tap("other", Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
@@ -185,7 +190,7 @@ class RuleGroupTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aSlowRuleSaysSoAndDoesNotSilenceItsNeighbour() throws Exception {
+    void slowRuleIsReportedAndDoesNotBlockItsNeighbour() throws Exception {
         try (Wires wires = new Wires("first", "other", "high");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("high", "raised.1");
@@ -199,7 +204,7 @@ class RuleGroupTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void anAlarmRingsAndSaysWhyWhileDeadIsFull() throws Exception {
+    void alarmIsRaisedAndReportsTroubleWhileTheDeadLetterQueueIsFull() throws Exception {
         try (Wires wires = new Wires("high");
                 Running host = new Running(wires, TestRedis.get());
                 Connection connection = wires.host().connect()) {
@@ -255,7 +260,7 @@ class RuleGroupTest extends HostedRules {
     }
 
     @Test
-    void aRuleThatGivesUpEachKanbanSaysSoUntilItJudgesOne() throws Exception {
+    void ruleThatRejectsEveryKanbanIsReportedUntilItAcceptsOne() throws Exception {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get())) {
             host.follow(SUM);

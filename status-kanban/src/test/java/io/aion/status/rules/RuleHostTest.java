@@ -24,12 +24,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 
-/** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
+/** Tests rules on a real RabbitMQ and Redis. All kanban here are a backlog that starts at {@link #THEN}. */
 @OnRabbitMq
 class RuleHostTest extends HostedRules {
 
     @Test
-    void rulesInARowDecideByTheKanbansOwnTime() throws Exception {
+    void chainedRulesUseTheTimeOfTheKanban() throws Exception {
         try (Wires wires = new Wires("scale", "short", "long");
                 Running host = new Running(wires, TestRedis.get())) {
             wires.edge("scale", "default.1", "short").edge("short", "default.1", "long");
@@ -60,7 +60,7 @@ class RuleHostTest extends HostedRules {
     }
 
     @Test
-    void anAlarmOutlivesARestartANewNameAndAnOutageOfRedis() throws Exception {
+    void alarmSurvivesARestartARenameAndARedisOutage() throws Exception {
         try (Wires wires = new Wires("high", "higher");
                 TestRedis redis = TestRedis.own()) {
             String before = wires.tap("high", "*.1");
@@ -70,7 +70,7 @@ class RuleHostTest extends HostedRules {
             try (Running host = new Running(wires, redis)) {
                 host.follow(HIGH);
 
-                // No further kanban comes, so the clock raises it.
+                // No further kanban arrives, so the timer raises the alarm.
                 assertThat(take(wires, before, 1)).singleElement().satisfies(raised -> {
                     assertThat(raised.kanban().connectionKey()).isEqualTo("raised");
                     assertThat(raised.kanban().metadata()).containsEntry("bar", 240L);
@@ -96,7 +96,7 @@ class RuleHostTest extends HostedRules {
     }
 
     @Test
-    void kanbanThatWaitForTheirCommitOutliveAnOutageOfRedis() throws Exception {
+    void uncommittedKanbanSurviveARedisOutage() throws Exception {
         try (Wires wires = new Wires("sum");
                 TestRedis redis = TestRedis.own();
                 Running host = new Running(wires, redis)) {
@@ -142,7 +142,7 @@ class RuleHostTest extends HostedRules {
     }
 
     @Test
-    void aBacklogBeforeAnEarlierMicroserviceIsNoSilence() throws Exception {
+    void backlogAtAnUpstreamMicroserviceDoesNotCountAsSilence() throws Exception {
         try (Wires wires = new Wires("slow", "silent", "control");
                 Running host = new Running(wires, TestRedis.get())) {
             String silent = wires.tap("silent", "raised.*");
@@ -162,7 +162,7 @@ class RuleHostTest extends HostedRules {
     }
 
     @Test
-    void anOutputThatIsNestedTooDeepIsParkedWithoutThatField() throws Exception {
+    void deeplyNestedOutputIsDeadLetteredWithoutThatField() throws Exception {
         try (Wires wires = new Wires("all");
                 Running host = new Running(wires, TestRedis.get())) {
             Object deep = 1;
@@ -173,15 +173,15 @@ class RuleHostTest extends HostedRules {
             put(wires, "all", 7_200_000, Map.of("v", 1));
             host.follow("  all: {readyMade: {window: {every: 1h, fields: {v: [list]}}}}\n");
 
-            Wires.Taken parked = take(wires, Names.DEAD, 1).getFirst();
-            assertThat(parked.headers()).contains("this output of the rule can't be sent", "nested deeper");
-            assertThat(parked.kanban().metadata()).containsOnlyKeys("window");
+            Wires.Taken deadLetter = take(wires, Names.DEAD, 1).getFirst();
+            assertThat(deadLetter.headers()).contains("this output of the rule can't be sent", "nested deeper");
+            assertThat(deadLetter.kanban().metadata()).containsOnlyKeys("window");
         }
     }
 
     @Test
     @Tag("more")
-    void anOutputThatRabbitMqRefusesIsParkedWithItsBodyInAFile() throws Exception {
+    void outputThatRabbitMqRejectsIsDeadLetteredWithItsBodyInAFile() throws Exception {
         try (TestBroker broker = TestBroker.own()) {
             broker.change(
                     "application:set_env(rabbit, max_message_size, 262144), persistent_term:put(max_message_size, 262144)");
@@ -190,9 +190,9 @@ class RuleHostTest extends HostedRules {
                 put(wires, "all", 0, Map.of("text", "a".repeat(200_000)));
                 host.follow("  all: {readyMade: {window: {every: 1s, fields: {text: [first, last]}}}}\n");
 
-                Wires.Taken parked = take(wires, Names.DEAD, 1).getFirst();
-                assertThat(parked.headers()).contains("this output of the rule was refused");
-                assertThat(Files.size(Path.of(parked.kanban().fileList().getFirst())))
+                Wires.Taken deadLetter = take(wires, Names.DEAD, 1).getFirst();
+                assertThat(deadLetter.headers()).contains("this output of the rule was refused");
+                assertThat(Files.size(Path.of(deadLetter.kanban().fileList().getFirst())))
                         .isGreaterThan(400_000);
             }
         }

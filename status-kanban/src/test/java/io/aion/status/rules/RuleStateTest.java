@@ -27,12 +27,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What changes the state of a rule besides its kanban: erasures, and the clock. */
+/** Tests how erasures and the clock change the state of a rule. */
 @OnRabbitMq
 class RuleStateTest extends HostedRules {
 
     @Test
-    void anErasureAndTheEndOfKeepReachTheState() throws Exception {
+    void erasureAndExpiredRetentionRemoveValuesFromTheState() throws Exception {
         try (Wires wires = new Wires("door", "lone", "recipes");
                 Running host = new Running(wires, TestRedis.get())) {
             host.follow("""

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** What a group leaves behind when it stops. */
+/** Tests that no kanban is lost or counted twice when a group of rules stops. */
 @OnRabbitMq
 class RuleStopTest extends HostedRules {
 
@@ -28,28 +28,28 @@ class RuleStopTest extends HostedRules {
               full: {}
             """;
 
-    private enum Away {
+    private enum Outage {
         NOTHING,
         REDIS,
         LOG
     }
 
     @Test
-    void anOutputThatAFullQueueRefusesCountsOnceAfterARuleWithoutAStateIsRenamed() throws Exception {
-        renameBeforeAFullQueue(Away.NOTHING);
+    void outputRejectedByAFullQueueCountsOnceAfterAStatelessRuleIsRenamed() throws Exception {
+        renameBeforeAFullQueue(Outage.NOTHING);
     }
 
     @Test
-    void itAlsoCountsOnceIfRedisIsAwayAtTheRename() throws Exception {
-        renameBeforeAFullQueue(Away.REDIS);
+    void rejectedOutputCountsOnceIfRedisIsDownDuringTheRename() throws Exception {
+        renameBeforeAFullQueue(Outage.REDIS);
     }
 
     @Test
-    void itAlsoCountsOnceIfTheLogTakesNothingAtTheRename() throws Exception {
-        renameBeforeAFullQueue(Away.LOG);
+    void rejectedOutputCountsOnceIfTheLogIsFullDuringTheRename() throws Exception {
+        renameBeforeAFullQueue(Outage.LOG);
     }
 
-    private void renameBeforeAFullQueue(Away away) throws Exception {
+    private void renameBeforeAFullQueue(Outage outage) throws Exception {
         try (Wires wires = new Wires("first", "second", "count");
                 TestRedis redis = TestRedis.own();
                 Running host = new Running(wires, redis)) {
@@ -60,11 +60,11 @@ class RuleStopTest extends HostedRules {
             host.follow(COUNTED.formatted("first: {"));
             Trail reading = put(wires, "first", 0, Map.of("n", 1));
             take(wires, sums, 1);
-            if (away == Away.REDIS) {
-                // Until then, a kill would repeat that sum.
+            if (outage == Outage.REDIS) {
+                // Wait until Redis has dropped the stored output, because a kill would otherwise repeat that sum.
                 await().until(() -> !host.redis.opsForHash().hasKey(host.key("count"), "output:1"));
                 redis.kill();
-            } else if (away == Away.LOG) {
+            } else if (outage == Outage.LOG) {
                 // The full queue refuses this receipt too.
                 String receipts = wires.tap("first", Names.receiptKey(1));
                 put(wires, "first", 0, Map.of("n", 0));
@@ -73,11 +73,11 @@ class RuleStopTest extends HostedRules {
 
             host.follow(COUNTED.formatted("second: {renamedFrom: first,"));
             await().until(() -> host.host.revision().startsWith("20250302T000000002Z"));
-            if (away == Away.REDIS) {
+            if (outage == Outage.REDIS) {
                 host.awaitTrouble("second NO_STATE", "count NO_STATE");
                 redis.restart();
             }
-            // The service broker moves what was not acknowledged.
+            // Simulate the service broker, which moves unacknowledged kanban to the new queue.
             wires.put("second", Kanban.of(Map.of("n", 1)), reading);
             put(wires, "second", 1, Map.of("n", 10));
 
@@ -114,7 +114,7 @@ class RuleStopTest extends HostedRules {
     }
 
     @Test
-    void aRuleThatLeavesItsGroupWhileRedisIsAwayDoesNotHandOnAKanbanTwice() throws Exception {
+    void ruleThatLeavesItsGroupWhileRedisIsDownForwardsNoKanbanTwice() throws Exception {
         String apart = COUNTED.formatted("first: {");
         try (Wires wires = new Wires("first", "count", "alone");
                 TestRedis redis = TestRedis.own();
@@ -131,7 +131,7 @@ class RuleStopTest extends HostedRules {
             host.follow(apart + "  alone: {readyMade: {compute: {where: n > 0}}}\n");
             put(wires, "alone", 0, Map.of("n", 1));
             take(wires, others, 1);
-            // As if it had not been acknowledged.
+            // Redeliver the reading, as if it had not been acknowledged.
             wires.put("first", Kanban.of(Map.of("n", 1)), reading);
             put(wires, "first", 1, Map.of("n", 10));
             redis.restart();
@@ -140,7 +140,7 @@ class RuleStopTest extends HostedRules {
         }
     }
 
-    /** A power cut right after the stop would take the commit. */
+    /** A power cut right after the stop would lose the commit. */
     @Test
     void aKanbanStaysInItsQueueUntilRedisHasSyncedIt() throws Exception {
         String file = "  count: {readyMade: {compute: {keep: {sum: 0}, set: {sum: sum + n}}}}\n";

@@ -23,10 +23,10 @@ class StalledVolumeTest extends HostedRules {
             """;
 
     @Test
-    void anAlarmRingsWhileTheRevisionsCannotBeRead() throws Exception {
+    void alarmIsRaisedWhileTheRevisionsCannotBeRead() throws Exception {
         try (Wires wires = new Wires("hot", "tell");
                 Running host = new Running(wires, TestRedis.get())) {
-            String told = wires.tap("hot", "raised.1");
+            String raised = wires.tap("hot", "raised.1");
             host.follow(RULES);
             host.awaitAlarms("hot");
             // Reading a named pipe blocks until somebody writes to it.
@@ -38,7 +38,7 @@ class StalledVolumeTest extends HostedRules {
 
                 put(wires, "hot", 0, Map.of("n", 85));
 
-                assertThat(take(wires, told, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
+                assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
                 assertThat(host.file.isStalled()).isTrue();
             } finally {
                 try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {

@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code TrialStateTest} in system-tests begins a trial and a replay from a real snapshot. */
+/**
+ * Tests which snapshots are kept. {@code TrialStateTest} in system-tests starts a dry run and a replay from a real
+ * snapshot.
+ */
 class SnapshotSummaryTest {
 
     private static final long HOUR = 3_600_000;
 
     @Test
-    void recentHoursAndEarlierDaysStay() {
+    void hourlySnapshotsOfRecentHoursAndDailyOnesOfEarlierDaysAreKept() {
         assertThat(hoursKeptOf100Days(1_000))
                 .hasSize(80)
                 .startsWith(66 * 24L, 67 * 24L)
@@ -20,7 +23,7 @@ class SnapshotSummaryTest {
     }
 
     @Test
-    void largeOnesLeaveRoomForEarlierDays() {
+    void largeSnapshotsLeaveSpaceForEarlierDays() {
         assertThat(hoursKeptOf100Days(1 << 20))
                 .containsExactly(96 * 24L, 97 * 24L, 98 * 24L, 99 * 24L, 2_396L, 2_397L, 2_398L, 2_399L);
     }

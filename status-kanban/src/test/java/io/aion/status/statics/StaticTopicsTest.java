@@ -53,7 +53,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void whatNoSubscriberCouldReadIsNotKept() {
+    void kanbanNestedTooDeeplyForSubscribersIsRejected() {
         Map<String, Object> metadata = Map.of("n", 1);
         for (int level = 0; level < 33; level++) {
             metadata = Map.of("in", metadata);
@@ -87,7 +87,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void whatAnotherProcessKeepsIsHeardToo() throws Exception {
+    void subscriberGetsEntriesAddedByAnotherProcess() throws Exception {
         Subscription subscription = topics.subscribe("t", StaticStore.START_ID);
         StaticStore other = open(TestRedis.get().url());
         other.add("t", kanban(7));
@@ -95,7 +95,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void whatIsKeptWhileTheWatcherIsNotLookingWakesASubscriber() throws Exception {
+    void entryAddedBeforeTheWatcherStartsWakesASubscriber() throws Exception {
         try (StaticTopics late = new StaticTopics(store, 5, Duration.ofMillis(500))) {
             Subscription subscription = late.subscribe("t", StaticStore.START_ID);
             FutureTask<List<Integer>> read = new FutureTask<>(() -> read(subscription, 1));
@@ -108,7 +108,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void isKeptUntilDeletedAndDeletingTwiceIsFine() {
+    void entryIsKeptUntilDeletedAndDeletingTwiceIsHarmless() {
         String id = store.add("t", kanban(1));
         assertThat(id).matches("\\d+-\\d+");
         assertThat(store.read("t", StaticStore.START_ID, 10))
@@ -122,7 +122,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void idsGoUpAlsoAfterATopicWasEmptied() {
+    void idsKeepIncreasingAfterATopicIsEmptied() {
         String first = store.add("t", kanban(1));
         store.delete("t", first);
         String second = store.add("t", kanban(2));
@@ -168,7 +168,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void whoSubscribesWhileItStopsIsToldToTryAgain() {
+    void subscribingDuringShutdownFailsAsUnavailable() {
         topics.close();
         assertThatThrownBy(() -> topics.subscribe("t", StaticStore.START_ID))
                 .isInstanceOf(StaticsUnavailableException.class)
@@ -176,37 +176,37 @@ class StaticTopicsTest {
     }
 
     @Test
-    void whatMicroservicesKeepWithoutAnEndMayLeaveNoRoom() {
+    void errorForAFullRedisPointsToKeysThatNeverExpire() {
         try (TestRedis redis = TestRedis.own();
                 Jedis microservice = new Jedis(URI.create(redis.url()))) {
-            StaticStore mine = open(redis.url());
+            StaticStore ownStore = open(redis.url());
             microservice.set("camera:last", "x".repeat(2_000));
             microservice.setex("camera:preview", 60, "x");
-            assertThat(mine.memoryUsage()).hasValueSatisfying(use -> {
+            assertThat(ownStore.memoryUsage()).hasValueSatisfying(use -> {
                 assertThat(use.keysWithoutExpiry()).isEqualTo(1);
                 assertThat(use.usedBytes()).isPositive();
             });
             microservice.configSet("maxmemory", "1");
-            assertThatThrownBy(() -> mine.add("t", kanban(1)))
+            assertThatThrownBy(() -> ownStore.add("t", kanban(1)))
                     .isInstanceOf(StaticsFullException.class)
                     .hasMessageContaining("keys that never expire");
             microservice.configSet("maxmemory", "0");
-            mine.add("t", kanban(1));
+            ownStore.add("t", kanban(1));
             redis.kill();
-            assertThat(mine.memoryUsage()).isEmpty();
+            assertThat(ownStore.memoryUsage()).isEmpty();
         }
     }
 
     @Test
-    void redisMayGoAndComeBack() throws Exception {
+    void entriesAndSubscriptionsSurviveARedisRestart() throws Exception {
         try (TestRedis redis = TestRedis.own()) {
-            StaticStore mine = open(redis.url());
-            StaticTopics listening = started(mine);
-            mine.add("t", kanban(1));
+            StaticStore ownStore = open(redis.url());
+            StaticTopics listening = started(ownStore);
+            ownStore.add("t", kanban(1));
             Subscription subscription = listening.subscribe("t", StaticStore.START_ID);
             assertThat(read(subscription, 1)).containsExactly(1);
             redis.kill();
-            assertThatThrownBy(() -> mine.add("t", kanban(2)))
+            assertThatThrownBy(() -> ownStore.add("t", kanban(2)))
                     .isInstanceOf(StaticsUnavailableException.class)
                     .hasMessageContaining("Redis");
             assertThatThrownBy(
@@ -216,9 +216,9 @@ class StaticTopicsTest {
                     .as("one that is established waits")
                     .isEmpty();
             redis.restart();
-            await().atMost(WAIT).ignoreExceptions().until(() -> mine.add("t", kanban(3)) != null);
+            await().atMost(WAIT).ignoreExceptions().until(() -> ownStore.add("t", kanban(3)) != null);
             assertThat(read(subscription, 1)).containsExactly(3);
-            assertThat(mine.read("t", StaticStore.START_ID, 10))
+            assertThat(ownStore.read("t", StaticStore.START_ID, 10))
                     .as("what was kept is still there")
                     .hasSize(2);
             listening.close();

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On real processes and clocks. */
+/** Tests the cycle watch with real processes and clocks. */
 class CycleWatchTest {
 
     @Test
-    void namesAClockThatJumps(@TempDir Path home) {
+    void watchReportsAClockJump(@TempDir Path home) {
         AtomicLong hours = new AtomicLong();
         InstantSource source = () -> Instant.now().plus(Duration.ofHours(hours.get()));
         Clock clock = source.withZone(ZoneOffset.UTC);
@@ -66,7 +66,7 @@ class CycleWatchTest {
     }
 
     @Test
-    void aShortCycleGetsShortSlicesAndAionLongOnesUntilItIsGone(@TempDir Path home) throws Exception {
+    void shortCycleGetsShortTimeSlicesAndAionLongOnesUntilTheCycleIsRemoved(@TempDir Path home) throws Exception {
         String own = Long.toString(ProcessHandle.current().pid());
         long usual = TimeSlices.getSlice(own);
         assumeTrue(usual > 0, "time slices need Linux 6.12");
@@ -158,7 +158,7 @@ class CycleWatchTest {
         System.gc();
         long before = collectedMillis();
         long read = GcPauses.totalMicros(Long.toString(ProcessHandle.current().pid()));
-        // The two are taken at slightly different points of a pause.
+        // The two figures are measured at slightly different points of a pause.
         assertThat(read).isPositive().isBetween(before * 1_000 / 10, (collectedMillis() + 100) * 1_000 * 10);
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real queues, and counts of the management that are older than they are. */
+/** Uses real queues, and a stub of RabbitMQ's management API that reports outdated counts. */
 @OnRabbitMq
 class DepthWatchTest {
 
@@ -54,7 +54,7 @@ class DepthWatchTest {
             LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
     private final HttpServer management =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger requestCount = new AtomicInteger();
 
     @TempDir
     private static Path home;
@@ -67,7 +67,7 @@ class DepthWatchTest {
     @BeforeEach
     void start() {
         management.createContext("/", exchange -> {
-            asked.incrementAndGet();
+            requestCount.incrementAndGet();
             byte[] body = counts.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -80,7 +80,7 @@ class DepthWatchTest {
 
     @AfterEach
     void stop() throws IOException {
-        note(SpillFile.State.NONE);
+        writeSpillState(SpillFile.State.NONE);
         depths.close();
         log.close();
         management.stop(0);
@@ -88,8 +88,8 @@ class DepthWatchTest {
     }
 
     @Test
-    void whatWasHandedOutSinceTheLastCountIsNotLost() {
-        counts = "[" + counted(Names.beforeQueue("b", 1), 1) + "]";
+    void kanbanDeliveredSinceTheLastCountIsNotLost() {
+        counts = "[" + queueJson(Names.beforeQueue("b", 1), 1) + "]";
         depths.start();
         await().atMost(SOON)
                 .until(() -> Long.valueOf(0)
@@ -99,13 +99,13 @@ class DepthWatchTest {
         finish("k3", "a", "k0");
         awaitCounts();
         assertThat(board.snapshotForViewer().totals().lost()).isZero();
-        counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
+        counts = "[" + queueJson(Names.beforeQueue("b", 1), 0) + "]";
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().lost() == 1);
     }
 
     @Test
-    void deadOnesStayWhileRabbitMqHasNotCountedThemAfterItsRestart() {
-        counts = "[" + counted(Names.DEAD, 3) + "]";
+    void deadLetterCountIsKeptWhileARestartedRabbitMqReportsNone() {
+        counts = "[" + queueJson(Names.DEAD, 3) + "]";
         depths.start();
         await().atMost(SOON)
                 .until(() -> Long.valueOf(3)
@@ -117,18 +117,18 @@ class DepthWatchTest {
 
     @Test
     void countsTheQueueOfAMicroserviceThatTheFileNoLongerHas() {
-        counts = "[" + counted(Names.beforeQueue("gone", 1), 245) + "]";
+        counts = "[" + queueJson(Names.beforeQueue("gone", 1), 245) + "]";
         depths.start();
 
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 245);
     }
 
     @Test
-    void kanbanInASpillWaitAndAreNotLost() throws IOException {
+    void spilledKanbanCountAsWaitingAndNotAsLost() throws IOException {
         String queue = Names.beforeQueue("b", 1);
         SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 50, 20, null, null, null);
-        note(new SpillFile.State(List.of(spill), false));
-        counts = "[" + counted(queue, 3) + "," + counted(Names.intakeQueue(queue), 20) + "]";
+        writeSpillState(new SpillFile.State(List.of(spill), false));
+        counts = "[" + queueJson(queue, 3) + "," + queueJson(Names.intakeQueue(queue), 20) + "]";
         depths.start();
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 73);
         finish("k2", "b", "k1");
@@ -139,10 +139,10 @@ class DepthWatchTest {
 
     @Test
     void nothingIsLostWhileSendersWait() throws IOException {
-        note(new SpillFile.State(List.of(), true));
-        counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
-        // As on a device: 5 s from count to count, and a grace of 15 s.
-        InstantSource byCounts = () -> Instant.EPOCH.plusSeconds(1_000 + 5L * asked.get());
+        writeSpillState(new SpillFile.State(List.of(), true));
+        counts = "[" + queueJson(Names.beforeQueue("b", 1), 0) + "]";
+        // Use a device's timing: 5 s between counts, and a grace period of 15 s.
+        InstantSource byCounts = () -> Instant.EPOCH.plusSeconds(1_000 + 5L * requestCount.get());
         LiveBoard slow = new LiveBoard(Board.MemoryLimits.DEFAULT, byCounts.withZone(ZoneOffset.UTC));
         slow.updateRoutes(FILE);
         try (DepthWatch watch = watch(slow)) {
@@ -155,15 +155,15 @@ class DepthWatchTest {
             awaitCounts();
             assertThat(slow.snapshotForViewer().totals().lost()).isZero();
 
-            note(SpillFile.State.NONE);
+            writeSpillState(SpillFile.State.NONE);
             await().atMost(SOON).until(() -> slow.snapshotForViewer().totals().lost() == 1);
         }
     }
 
-    private DepthWatch watch(LiveBoard of) {
+    private DepthWatch watch(LiveBoard liveBoard) {
         return new DepthWatch(
                 log,
-                of,
+                liveBoard,
                 URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
                 address,
                 new AionHome(home),
@@ -172,11 +172,11 @@ class DepthWatchTest {
                 200);
     }
 
-    private static void note(SpillFile.State state) throws IOException {
+    private static void writeSpillState(SpillFile.State state) throws IOException {
         new SpillFile(new AionHome(home)).write(state);
     }
 
-    private static String counted(String queue, int ready) {
+    private static String queueJson(String queue, int ready) {
         return "{\"name\": \"" + queue + "\", \"messages_ready\": " + ready + ", \"messages_unacknowledged\": 0}";
     }
 
@@ -185,9 +185,9 @@ class DepthWatchTest {
         board.recordFinished(new FinishedKanban(id, "f", List.of(parent), service, 1, "default", now, now, now));
     }
 
-    /** Until the board has what the management answers now. */
+    /** Waits until the board has the current counts of the management API. */
     private void awaitCounts() {
-        int before = asked.get();
-        await().atMost(SOON).until(() -> asked.get() >= before + 3);
+        int before = requestCount.get();
+        await().atMost(SOON).until(() -> requestCount.get() >= before + 3);
     }
 }

@@ -43,7 +43,7 @@ class FailoverRiskWatchTest {
     }
 
     @Test
-    void aTeamsUserLearnsOfADeadNodeAndCanSilenceACause() throws IOException {
+    void restrictedUserIsWarnedOfADeadNodeAndCanSilenceARisk() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
             String reply = REPLIES.getOrDefault(call.getRequestURI().getPath(), "");

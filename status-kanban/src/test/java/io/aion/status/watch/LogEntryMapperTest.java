@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LogEntryMapperTest {
 
     @Test
-    void whatATracedMicroserviceSentIsItsOwnWithTheQueueAsKey() {
+    void tracedMessageBelongsToItsSenderWithTheQueueAsKey() {
         for (String key : List.of("to.face%2Eid.012.my%2Equeue", "to.face%2Eid.012.my%2Equeue.vision")) {
             List<FinishedKanban> read = read("traced", key);
             assertThat(read)
@@ -22,7 +22,7 @@ class LogEntryMapperTest {
     }
 
     @Test
-    void whatNamedAnotherDeviceIsItsSendersAndLeftForIt() {
+    void kanbanForAnotherDeviceKeepsItsSenderAndTargetDevice() {
         assertThat(read("after.face%2Eid", "x%2Ey.12.device.edge%2E2"))
                 .containsExactly(new FinishedKanban("", "", List.of(), "face.id", 12, "x.y", "edge.2", false, 0, 0, 0));
         assertThat(read("after.a", "default.1"))

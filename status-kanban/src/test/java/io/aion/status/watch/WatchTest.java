@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The board on a real log stream and real queues. */
+/** Tests the board (the live status) with a real log stream and real queues. */
 @OnRabbitMq
 class WatchTest {
 
@@ -73,7 +73,7 @@ class WatchTest {
     }
 
     @Test
-    void beginsALittleBackAndGoesOnWhereItWas() throws Exception {
+    void watchReadsRecentEntriesAndResumesAfterALostConnection() throws Exception {
         board.updateRoutes(FILE);
         finish(50);
         log.start();
@@ -92,7 +92,7 @@ class WatchTest {
     }
 
     @Test
-    void aReceiptCountsEachKanbanThatWasHandledAndExpectsNothing() throws Exception {
+    void receiptCountsItsKanbanAsInputsButNotAsOutputs() throws Exception {
         board.updateRoutes(FILE);
         log.start();
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
@@ -112,7 +112,7 @@ class WatchTest {
     }
 
     @Test
-    void showsHowFarAKanbanIsUntilItIsHandled() throws Exception {
+    void boardShowsProgressUntilTheKanbanIsHandled() throws Exception {
         board.updateRoutes(FILE);
         board.setMasker(new Masker(List.of("tiger"))::maskMessage);
         log.start();
@@ -146,7 +146,7 @@ class WatchTest {
     }
 
     @Test
-    void showsWhatWaitsWhatIsDeadAndWhatIsUnrouted() throws Exception {
+    void boardShowsWaitingDeadAndUnroutedCounts() throws Exception {
         board.updateRoutes(FILE);
         log.start();
         depths.start();
@@ -168,7 +168,7 @@ class WatchTest {
     }
 
     @Test
-    void aLogThatIsMadeLaterIsWaitedForAndAKanbanOfAStrangeClientIsCounted() throws Exception {
+    void watchWaitsForAMissingLogAndCountsKanbanOfThirdPartyClients() throws Exception {
         wires.delete(Names.LOG_STREAM);
         log.start();
         await().during(Duration.ofMillis(300)).until(() -> !log.isReading());

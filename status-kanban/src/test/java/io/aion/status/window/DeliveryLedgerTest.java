@@ -8,6 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how the ledger matches a gRPC microservice's outputs ("answers") to the kanban delivered to it. A "silent"
+ * microservice sends no answers, and a "suspect" is a kanban that may be crashing the microservice.
+ */
 class DeliveryLedgerTest {
 
     private static final long STREAM = 1;
@@ -19,8 +23,8 @@ class DeliveryLedgerTest {
 
     @Test
     void aConfirmedAnswerHandlesTheOldest() {
-        hand("k1", 0);
-        hand("k2", 0);
+        deliver("k1", 0);
+        deliver("k2", 0);
 
         PendingOutput<String> output = answer("o", SECOND);
         assertThat(output.trail().parents()).containsExactly("k1");
@@ -31,9 +35,9 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void entersTheNextWhenThePreviousWasAnswered() {
-        hand("k1", 10);
-        hand("k2", 20);
+    void nextKanbanStartsWhenThePreviousIsAnswered() {
+        deliver("k1", 10);
+        deliver("k2", 20);
         ledger.recordConfirm(answer("o", SECOND), SECOND + 5);
         Trail second = answer("p", 3 * SECOND).trail();
         assertThat(second.entered()).isEqualTo(SECOND + 5);
@@ -41,9 +45,9 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void answersOnTheirWayAtTheSameTimeHaveDifferentParents() {
-        hand("k1", 0);
-        hand("k2", 0);
+    void concurrentAnswersHaveDifferentParents() {
+        deliver("k1", 0);
+        deliver("k2", 0);
         PendingOutput<String> first = answer("o", 1);
         PendingOutput<String> second = answer("p", 1);
         assertThat(second.trail().parents()).containsExactly("k2");
@@ -53,7 +57,7 @@ class DeliveryLedgerTest {
 
     @Test
     void anUnconfirmedAnswerHandlesNothingAndKeepsItsIdentityWhenSentAgain() {
-        hand("k1", 0);
+        deliver("k1", 0);
         PendingOutput<String> lost = answer("o", 1);
         ledger.recordUnconfirmed(lost);
         assertThat(ledger.outstandingCount()).isEqualTo(1);
@@ -64,7 +68,7 @@ class DeliveryLedgerTest {
 
     @Test
     void anotherAnswerAfterAnUnconfirmedOneHasItsOwnIdentity() {
-        hand("k1", 0);
+        deliver("k1", 0);
         PendingOutput<String> lost = answer("o", 1);
         ledger.recordUnconfirmed(lost);
         assertThat(answer("p", 2).trail().id()).isNotEqualTo(lost.trail().id());
@@ -72,7 +76,7 @@ class DeliveryLedgerTest {
 
     @Test
     void aSecondOutputOfTheSameKanbanStaysInItsFlow() {
-        hand("k1", 0);
+        deliver("k1", 0);
         ledger.recordConfirm(answer("o", 1), 1);
         PendingOutput<String> second = answer("p", 2);
         assertThat(second.trail().flow()).isEqualTo("flow-k1");
@@ -93,7 +97,7 @@ class DeliveryLedgerTest {
 
     @Test
     void oneKanbanWithMoreOutputsThanTheLimitIsTheStartOfASource() {
-        hand("k1", 0);
+        deliver("k1", 0);
         for (int i = 0; i < RULES.maxOutputsPerKanban(); i++) {
             PendingOutput<String> output = answer("o" + i, i);
             assertThat(output.trail().flow()).isEqualTo("flow-k1");
@@ -110,14 +114,14 @@ class DeliveryLedgerTest {
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("may still answer").isEmpty();
         assertThat(items(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
-        hand("k4", 2 * SECOND);
+        deliver("k4", 2 * SECOND);
         assertThat(items(ledger.makeRoom(STREAM, 1, 2 * SECOND)))
                 .as("known to be silent")
                 .containsExactly("k2");
     }
 
     @Test
-    void theWindowIsFullByBytesAsWellAndTheLargestGoesAlone() {
+    void windowIsAlsoLimitedByBytesAndAnOversizedKanbanGoesAlone() {
         ledger.recordDelivery(STREAM, "k1", 60, trail("k1"), false, 0);
         assertThat(ledger.hasRoom(STREAM, 40)).isTrue();
         assertThat(ledger.mayDeliver(STREAM, 41, false, 0)).isFalse();
@@ -136,19 +140,19 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void aSlowMicroserviceThatAnswersHasNothingPushedPastTheWindow() {
+    void slowMicroserviceThatAnswersGetsNoMoreThanTheWindow() {
         fill(0);
         ledger.recordFlush(STREAM);
         for (int k = 4; k < 100; k++) {
             long now = k * SECOND;
             ledger.recordConfirm(answer("o" + k, now), now);
-            hand("k" + k, now);
+            deliver("k" + k, now);
             assertThat(ledger.makeRoom(STREAM, 1, now + SECOND)).isEmpty();
         }
     }
 
     @Test
-    void oneThatSkippedIsTrustedAgainOnceItHasAnsweredAll() {
+    void microserviceThatSkippedAnAnswerIsTrustedAgainOnceItHasAnsweredAll() {
         fill(0);
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 2 * SECOND)).isNotEmpty();
@@ -160,8 +164,8 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void countsAsHandledThirtySecondsAfterItLeft() {
-        hand("k1", 0);
+    void kanbanCountsAsHandledThirtySecondsAfterDeliveryOnceFlushed() {
+        deliver("k1", 0);
         assertThat(ledger.expire(40 * SECOND)).as("still in this process").isEmpty();
         ledger.recordFlush(STREAM);
         assertThat(ledger.expire(29 * SECOND)).isEmpty();
@@ -169,53 +173,53 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void oneThatWasRestartedHasEverythingAtOnce() {
+    void restartedMicroserviceThatHadAnsweredGetsKanbanWithoutDelay() {
         ledger.recordConnect();
         fill(SECOND);
         ledger.recordConfirm(answer("o", 2 * SECOND), 2 * SECOND);
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
-        hand("k2", 5 * SECOND);
+        deliver("k2", 5 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 5 * SECOND)).isTrue();
     }
 
     @Test
-    void oneThatHadHandledNoneHasTheOldestAloneUntilItAnswersOrLives() {
+    void restartedMicroserviceThatHadNotAnsweredGetsOneKanbanUntilItAnswersOrSurvives() {
         ledger.recordConnect();
         fill(SECOND);
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
-        hand("k1", 5 * SECOND);
+        deliver("k1", 5 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 6 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
-        hand("k2", 7 * SECOND);
+        deliver("k2", 7 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
 
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
-        hand("k1", 9 * SECOND);
+        deliver("k1", 9 * SECOND);
         ledger.recordConfirm(answer("o", 9 * SECOND), 9 * SECOND);
-        hand("k2", 9 * SECOND);
+        deliver("k2", 9 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 9 * SECOND)).isTrue();
     }
 
     @Test
-    void suspectsOfASilentOneComeAloneAndThenInGroupsThatDouble() {
-        suspect("k1", 0);
+    void silentMicroserviceGetsSuspectsAloneAndThenInDoublingGroups() {
+        deliverSuspect("k1", 0);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 20 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 20 * SECOND)).isFalse();
         assertThat(ledger.expire(29 * SECOND)).as("may be a slow one").isEmpty();
         assertThat(items(ledger.expire(30 * SECOND))).containsExactly("k1");
-        suspect("k2", 30 * SECOND);
+        deliverSuspect("k2", 30 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 30 * SECOND)).isTrue();
-        suspect("k3", 30 * SECOND);
+        deliverSuspect("k3", 30 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 30 * SECOND)).isFalse();
         assertThat(items(ledger.expire(32 * SECOND))).containsExactly("k2", "k3");
         assertThat(ledger.mayDeliver(STREAM, 1, false, 32 * SECOND)).isTrue();
     }
 
     @Test
-    void whatAStreamHeldGoesBackInOrder() {
+    void kanbanOfAnEndedStreamAreRequeuedInOrder() {
         fill(0);
         ledger.recordDelivery(2, "other", 1, trail("other"), false, 0);
         ledger.recordConfirm(answer("o", 1), 1);
@@ -224,15 +228,15 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void anAnswerOfWhatWentBackHandlesNothing() {
-        hand("k1", 0);
+    void answerToARequeuedKanbanHandlesNothing() {
+        deliver("k1", 0);
         PendingOutput<String> late = answer("o", 1);
         ledger.recordStreamEnd(STREAM);
         assertThat(ledger.recordConfirm(late, 2)).isEmpty();
     }
 
     @Test
-    void endingWithoutAnyAnswerHandlesTheOneItWasStartedFor() {
+    void terminateWithoutAnAnswerHandlesTheFirstKanban() {
         ledger.recordConnect();
         fill(0);
         ledger.recordFlush(STREAM);
@@ -240,7 +244,7 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void endingAfterAnswersLeavesWhatIsOpen() {
+    void terminateAfterAnAnswerLeavesTheOtherKanbanUnhandled() {
         ledger.recordConnect();
         fill(0);
         ledger.recordFlush(STREAM);
@@ -249,19 +253,19 @@ class DeliveryLedgerTest {
     }
 
     private void fill(long now) {
-        hand("k1", now);
-        hand("k2", now);
-        hand("k3", now);
+        deliver("k1", now);
+        deliver("k2", now);
+        deliver("k3", now);
     }
 
-    private void hand(String item, long now) {
+    private void deliver(String item, long now) {
         ledger.recordDelivery(STREAM, item, 1, trail(item), false, now);
         if (now > 0) {
             ledger.recordFlush(STREAM);
         }
     }
 
-    private void suspect(String item, long now) {
+    private void deliverSuspect(String item, long now) {
         ledger.recordDelivery(STREAM, item, 1, trail(item), true, now);
         ledger.recordFlush(STREAM);
     }
@@ -274,7 +278,7 @@ class DeliveryLedgerTest {
         return new Trail(id, "flow-" + id, List.of(), "a", 1, 0, 0, 0, "");
     }
 
-    private static List<String> items(List<OutstandingKanban<String>> handed) {
-        return handed.stream().map(one -> one.attachment).toList();
+    private static List<String> items(List<OutstandingKanban<String>> outstanding) {
+        return outstanding.stream().map(kanban -> kanban.attachment).toList();
     }
 }

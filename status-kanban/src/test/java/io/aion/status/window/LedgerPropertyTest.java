@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens in whatever order: a kanban handed out is handled once, goes back once, or is still open. */
+/** Checks that, for any order of events, each delivered kanban is handled once, requeued once, or still outstanding. */
 class LedgerPropertyTest {
 
     private static final DeliveryLimits RULES =
@@ -81,23 +81,23 @@ class LedgerPropertyTest {
 
     private static void assertWithinWindow(List<OutstandingKanban<Integer>> open) {
         for (long stream = 0; stream < 2; stream++) {
-            long of = stream;
+            long streamId = stream;
             List<OutstandingKanban<Integer>> window =
-                    open.stream().filter(handed -> handed.streamId == of).toList();
+                    open.stream().filter(handed -> handed.streamId == streamId).toList();
             assertThat(window).hasSizeLessThanOrEqualTo(RULES.maxKanban());
             assertThat(window.size() < 2
-                            || window.stream().mapToLong(one -> one.sizeBytes).sum() <= RULES.maxBytes())
+                            || window.stream().mapToLong(kanban -> kanban.sizeBytes).sum() <= RULES.maxBytes())
                     .as(
                             "bytes handed out: %s",
-                            window.stream().map(one -> one.sizeBytes).toList())
+                            window.stream().map(kanban -> kanban.sizeBytes).toList())
                     .isTrue();
         }
     }
 
     private static void settle(List<OutstandingKanban<Integer>> handed, Set<Integer> done) {
-        for (OutstandingKanban<Integer> one : handed) {
-            assertThat(done.add(one.attachment))
-                    .as("kanban %s settled once", one.attachment)
+        for (OutstandingKanban<Integer> kanban : handed) {
+            assertThat(done.add(kanban.attachment))
+                    .as("kanban %s settled once", kanban.attachment)
                     .isTrue();
         }
     }

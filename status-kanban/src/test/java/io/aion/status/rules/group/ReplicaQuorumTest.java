@@ -9,7 +9,7 @@ class ReplicaQuorumTest {
     private final ReplicaQuorum quorum = new ReplicaQuorum(false);
 
     @Test
-    void aSingleRedisIsNeverWaitedFor() {
+    void singleRedisNeedsNoReplicaConfirmation() {
         assertThat(quorum.countToAwait(0)).isZero();
         assertThat(quorum.hasNoReplica()).isFalse();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SendBufferTest {
 
     @Test
-    void allBuffersShareALimitThatStopsNoEmptyOne() {
+    void buffersShareALimitButAnEmptyBufferIsNeverFull() {
         AtomicLong all = new AtomicLong();
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 BrokerConnection connection = BrokerConnection.open(new BrokerAddress(host.amqp()), "test")) {

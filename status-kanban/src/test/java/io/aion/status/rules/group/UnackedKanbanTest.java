@@ -14,21 +14,21 @@ class UnackedKanbanTest {
     @Test
     void whileTheDiskStallsNothingIsAcknowledgedAlsoUnderLoad() {
         commit(1);
-        pass(3_000, true);
+        advance(3_000, true);
         commit(500);
-        pass(30_000, true);
+        advance(30_000, true);
         assertThat(acknowledged).isZero();
 
-        pass(2_000, false);
+        advance(2_000, false);
         assertThat(acknowledged).isEqualTo(501);
     }
 
     @Test
-    void theSyncThatEndsMayHaveBegunBeforeTheCommit() {
+    void syncThatMayHaveStartedBeforeTheCommitDoesNotAcknowledgeIt() {
         commit(1);
-        pass(5_000, true);
-        pass(RedisSyncTracker.POLL_INTERVAL_MILLIS, false);
-        pass(5_000, true);
+        advance(5_000, true);
+        advance(RedisSyncTracker.POLL_INTERVAL_MILLIS, false);
+        advance(5_000, true);
 
         assertThat(acknowledged).isZero();
     }
@@ -36,7 +36,7 @@ class UnackedKanbanTest {
     @Test
     void aRedisThatIsNeverIdleDoesNotStopTheRulesForEver() {
         commit(1);
-        pass(61_000, true);
+        advance(61_000, true);
 
         assertThat(acknowledged).isOne();
     }
@@ -48,7 +48,7 @@ class UnackedKanbanTest {
         held.markCommitted(now);
     }
 
-    private void pass(long millis, boolean syncing) {
+    private void advance(long millis, boolean syncing) {
         for (long end = now + millis; now < end; ) {
             now += RedisSyncTracker.POLL_INTERVAL_MILLIS;
             sync.recordPoll(syncing, now, now);

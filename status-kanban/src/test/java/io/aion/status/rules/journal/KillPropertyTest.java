@@ -31,7 +31,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kills a group between any two of its effects, or cuts its power. Its outputs must be those of the same rules in memory. */
+/**
+ * Kills a group of rules, or cuts its power, between any two of its side effects. Its outputs must equal those of the
+ * same rules run in memory.
+ */
 @Tag("more")
 class KillPropertyTest {
 
@@ -98,14 +101,14 @@ class KillPropertyTest {
                 .toList();
     }
 
-    /** As a receiver drops a kanban whose id it has seen. */
+    /** Removes duplicates by id, as a receiver does. */
     private static List<Message> distinct(List<Message> messages) {
         Map<String, Message> byId = new LinkedHashMap<>();
         messages.forEach(one -> byId.putIfAbsent(one.trail().id(), one));
         return List.copyOf(byId.values());
     }
 
-    /** Their sender is killed too, and then repeats its last ones. */
+    /** Generates readings from a sender that is sometimes killed too, and then repeats its last readings. */
     private static List<Message> readings(Random random) {
         List<Message> readings = new ArrayList<>();
         long time = START;
@@ -132,7 +135,7 @@ class KillPropertyTest {
         private static final long serialVersionUID = 1;
     }
 
-    /** Has the effects of GroupRun, on maps and lists that outlive it. */
+    /** Simulates the side effects of GroupRun on maps and lists that survive a kill. */
     private static final class Host implements LinkedRule.RuleRuntime {
         final List<Message> sent = new ArrayList<>();
         Map<Instance, Map<String, String>> store = new HashMap<>();
@@ -147,7 +150,7 @@ class KillPropertyTest {
             this.random = random;
         }
 
-        /** Returns false if it was killed before the end. */
+        /** Runs the group, and returns false if it was killed before the end. */
         boolean run() {
             Map<Instance, LinkedRule> rules = new LinkedHashMap<>();
             for (RuleDefinition rule : GROUP) {

@@ -12,7 +12,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One meter, and what must come of its readings. It knows nothing of how rules work. Times are milliseconds. */
+/**
+ * Generates the readings of one meter, and checks the outputs that they must produce. The model is independent of the
+ * rules' implementation. Times are in milliseconds.
+ */
 final class MeterModel {
 
     private record Reading(long number, long time, long counter, boolean hot) {}
@@ -21,13 +24,13 @@ final class MeterModel {
     private final long lag;
     private final List<Reading> readings = new ArrayList<>();
 
-    /** @param lag for how long each reading is on its way */
+    /** Creates a meter whose readings arrive {@code lag} milliseconds late. */
     MeterModel(String name, long lag) {
         this.name = name;
         this.lag = lag;
     }
 
-    /** The reading that arrives now. The last one ends the meter's state and its heat. */
+    /** Returns the reading that arrives now. The last reading ends the running state and is never hot. */
     Map<String, ?> read(long now, Random random, boolean last) {
         Reading before = readings.isEmpty() ? new Reading(0, 0, 1_000, false) : readings.getLast();
         Reading next = new Reading(
@@ -42,7 +45,7 @@ final class MeterModel {
         return metadata;
     }
 
-    /** @param gapless whether each span has a row, also one without readings */
+    /** Checks the windows' rows. With {@code gapless}, every window has a row, even one without readings. */
     void checkRows(List<?> rows, boolean gapless) {
         List<Long> numbers = new ArrayList<>();
         long increase = 0;
@@ -72,14 +75,14 @@ final class MeterModel {
         assertThat(millis).as("each second of %s counts once", name).isBetween(gapless ? lasted : 0, lasted);
     }
 
-    /** @param surely heat that lasts so long is an alarm by all settings */
-    void checkAlarms(List<?> alarms, long surely) {
-        Map<Long, Long> heats = new HashMap<>();
+    /** Checks the alarms. A hot period of at least {@code certainMillis} must raise one with any settings. */
+    void checkAlarms(List<?> alarms, long certainMillis) {
+        Map<Long, Long> hotPeriods = new HashMap<>();
         long since = 0;
         boolean hot = false;
         for (Reading reading : readings) {
             if (hot) {
-                heats.put(since, reading.time());
+                hotPeriods.put(since, reading.time());
             } else {
                 since = reading.time();
             }
@@ -94,16 +97,16 @@ final class MeterModel {
                     .as("raised twice")
                     .isNull();
         }
-        assertThat(raised.keySet()).as("each alarm of %s has a cause", name).isSubsetOf(heats.keySet());
-        heats.forEach((from, until) -> {
+        assertThat(raised.keySet()).as("each alarm of %s has a cause", name).isSubsetOf(hotPeriods.keySet());
+        hotPeriods.forEach((from, until) -> {
             Map.Entry<Long, Long> alarm = raised.floorEntry(from);
-            assertThat(until - from < surely || (alarm != null && alarm.getValue() >= until))
+            assertThat(until - from < certainMillis || (alarm != null && alarm.getValue() >= until))
                     .as("the heat of %s from %d is an alarm", name, from)
                     .isTrue();
         });
     }
 
-    /** The value at a path; an empty text if there is none. */
+    /** Returns the value at a path, or an empty string if there is none. */
     static Object at(Object json, String... path) {
         Object value = json;
         for (String key : path) {

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Numbered readings pass computes, two windows in a row and an alarm. A seed picks the repeats, kills, backlogs and changes of the
- * file meanwhile, and {@link MeterModel} checks what comes out. {@code -Daion.seeds=10000} runs more seeds.
+ * Sends numbered readings through compute rules, two chained windows and an alarm. A seed picks the repeats, kills,
+ * backlogs and changes of services.yml, and {@link MeterModel} checks the outputs. {@code -Daion.seeds=10000} runs more
+ * seeds.
  */
 class RuleModelTest {
 
@@ -52,13 +53,13 @@ class RuleModelTest {
 
     @Test
     @Tag("more")
-    void alsoForThousandsOfSeeds() {
+    void eachReadingCountsOnceForThousandsOfSeeds() {
         Seeds.forEach(3_000, random -> new Run(random).check());
     }
 
-    /** With this seed, the spans of a silent series change back and forth. */
+    /** With this seed, the window length of a silent series changes back and forth. */
     @Test
-    void aChangeOfSpansOpensNoWindowInThePast() {
+    void changeOfTheWindowLengthOpensNoWindowInThePast() {
         new Run(new Random(-9169551456201961536L)).check();
     }
 
@@ -89,22 +90,22 @@ class RuleModelTest {
             apply(anyFile());
             meters.forEach(meter -> read(meter, false));
             for (int step = 0; step < STEPS; step++) {
-                pass(1 + random.nextInt(random.nextInt(10) == 0 ? 12_000 : 1_500));
+                advance(1 + random.nextInt(random.nextInt(10) == 0 ? 12_000 : 1_500));
                 read(pick(meters), false);
                 disturb();
             }
             flow = Flow.LIVE;
-            pass(1_000);
+            advance(1_000);
             meters.forEach(meter -> read(meter, true));
-            pass(90_000);
+            advance(90_000);
 
             List<?> rows = sentBy("long")
                     .<Object>flatMap(one -> ((List<?>) MeterModel.at(one, "row", "list")).stream())
                     .toList();
             for (MeterModel meter : meters) {
-                Predicate<Object> its = one -> MeterModel.at(one, "m").equals(meter.name);
-                meter.checkRows(rows.stream().filter(its).toList(), gapless);
-                meter.checkAlarms(sentBy("high").filter(its).toList(), 6_000);
+                Predicate<Object> isOfMeter = one -> MeterModel.at(one, "m").equals(meter.name);
+                meter.checkRows(rows.stream().filter(isOfMeter).toList(), gapless);
+                meter.checkAlarms(sentBy("high").filter(isOfMeter).toList(), 6_000);
             }
         }
 
@@ -158,7 +159,7 @@ class RuleModelTest {
             group.work(flow == Flow.LIVE ? ALL : flow == Flow.SLOW ? random.nextInt(2) : 0);
         }
 
-        private void pass(long millis) {
+        private void advance(long millis) {
             for (long left = millis; left > 0; left -= 1_000) {
                 now += Math.min(left, 1_000);
                 group.pass(Math.min(left, 1_000), flow == Flow.DOWN);

@@ -15,10 +15,13 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** One group of rules as GroupRun and GroupTimers run it, on made-up time, with a list for its queue and maps for Redis. */
+/**
+ * Runs a group of rules as GroupRun and GroupTimers do, but on simulated time, with a list for its queue and maps for
+ * Redis.
+ */
 final class SimulatedGroup implements LinkedRule.RuleRuntime {
 
-    /** What has left the group. */
+    /** The outputs that have left the group. */
     final List<UnsentOutput> sent = new ArrayList<>();
 
     private record Queued(Kanban kanban, Trail trail, long time) {}
@@ -28,7 +31,7 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
     private final Map<Instance, RuleJournal> journals = new LinkedHashMap<>();
     private final SequencedMap<Instance, LinkedRule> rules = new LinkedHashMap<>();
     private List<RuleDefinition> definitions = List.of();
-    private Set<Instance> beforeWoken = Set.of();
+    private Set<Instance> upstreamOfWokenRule = Set.of();
     private int handled;
     private int acknowledged;
     private long now;
@@ -37,7 +40,7 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
         this.now = now;
     }
 
-    /** Begins again from the store, as after a kill. Unacknowledged kanban come again. */
+    /** Restarts from the store, as after a kill. Unacknowledged kanban are redelivered. */
     void start(List<RuleDefinition> group) {
         definitions = group;
         journals.clear();
@@ -59,20 +62,20 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
         queue.add(new Queued(Kanban.of(metadata), Trail.first(id, "source", 1, 0), time));
     }
 
-    /** The sender has missed the confirms of so many. */
+    /** Enqueues the last {@code count} kanban again, as a sender does that has missed their confirms. */
     void repeat(int count) {
         queue.addAll(List.copyOf(queue.subList(Math.max(0, queue.size() - count), queue.size())));
     }
 
-    /** @param down whether the clocks of the rules stand still meanwhile */
+    /** Advances the time. If {@code down} is true, the clocks of the rules do not advance. */
     void pass(long millis, boolean down) {
         now += millis;
         journals.values().forEach(journal -> journal.advanceClock(down ? 0 : millis));
     }
 
-    /** Handles at most so many kanban. If no more wait, it does what is due. */
-    void work(int most) {
-        for (int i = 0; i < most && handled < queue.size(); i++) {
+    /** Handles at most {@code limit} kanban. If the queue is then empty, fires the timers that are due. */
+    void work(int limit) {
+        for (int i = 0; i < limit && handled < queue.size(); i++) {
             Queued one = queue.get(handled++);
             rules.sequencedValues().getFirst().receive(one.kanban(), one.trail(), one.time(), false);
         }
@@ -99,12 +102,12 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
     }
 
     private void wake(RuleDefinition rule) {
-        beforeWoken = rule.upstreamRules();
+        upstreamOfWokenRule = rule.upstreamRules();
         long until = journal(rule.instance()).now() - LinkedRule.TIMER_SLACK_MILLIS;
         while (journal(rule.instance()).nextTimerAt() <= until) {
             Objects.requireNonNull(rules.get(rule.instance())).fireNextTimer(until);
         }
-        beforeWoken = Set.of();
+        upstreamOfWokenRule = Set.of();
     }
 
     private RuleJournal journal(Instance instance) {
@@ -113,7 +116,7 @@ final class SimulatedGroup implements LinkedRule.RuleRuntime {
 
     @Override
     public boolean hasPending(long from, long until) {
-        return beforeWoken.stream()
+        return upstreamOfWokenRule.stream()
                 .anyMatch(one -> journal(one)
                                         .state
                                         .possibleWindowEnds(journal(one).now())

@@ -21,7 +21,7 @@ class RuleGroupPlannerTest {
     }
 
     @Test
-    void aRuleThatSharesAnEntryWithAProgramGetsAllKeysByItsQueue() {
+    void ruleThatSharesAnEntryWithAProgramReceivesAllKeysThroughItsQueue() {
         assertThat(groups("{x: [{name: b}, {name: program}], y: [{name: b}], z: [{name: c}]}", "{}", "{}"))
                 .containsExactly("ac", "b");
     }
