@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class AlarmCommandsTest extends CommandTest {
 
     @Test
-    void aMasterListsAllDevicesTheMostUrgentFirstAndNamesOneThatIsAway() {
+    void masterListsAlarmsOfAllDevicesByUrgencyAndNamesAnUnreachableDevice() {
         aion.on("GET /api/workers/*/api/board/alarms?all=true", 200, """
                 [{"device":"office","status":200,"body":[
                   {"service":"door","state":"raised","priority":"high","text":"Open","by":{},"seen":{"user":"bo"}},

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
-/** From the service's folders and a real Redis to another machine. */
+/** Backs up a device's folders and a real Redis, and restores them to a second folder that acts as another machine. */
 @Tag("more")
 @SuppressWarnings("NullAway.Init") // set before each test
 @OnServers
@@ -42,7 +42,7 @@ class BackupTest extends CommandTest {
     private TestRedis redis;
 
     @BeforeEach
-    void aDevice() throws IOException {
+    void createDevice() throws IOException {
         redis = TestRedis.own();
         write("servers/aion.properties", "aion.redis.url=" + redis.url());
         write("servers/id", "0a1b2c3d");
@@ -55,19 +55,19 @@ class BackupTest extends CommandTest {
     }
 
     @AfterEach
-    void endRedis() {
+    void stopRedis() {
         redis.close();
     }
 
     @Test
-    void itBeginsAgainIfAnApplyDeletesARevisionMeanwhile() throws Exception {
+    void backupStartsOverIfAnApplyDeletesARevisionMeanwhile() throws Exception {
         Path oldest = write("config/revisions/1.yml", "microservices: {}");
-        // A pipe holds the backup up between listing the revisions and reading the oldest.
+        // A named pipe blocks the backup after it has listed the revisions and before it reads the oldest.
         String pipe = oldest.resolveSibling("2.yml").toString();
         assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
         Process apply = new ProcessBuilder("sh", "-c", "rm \"$0\" \"$1\" >\"$1\"", oldest.toString(), pipe).start();
 
-        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+        CommandResult backup = runWithInput(PASSPHRASE, "backup", other.toString());
 
         apply.destroy();
         assertThat(oldest).doesNotExist();
@@ -75,15 +75,15 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void theSameDeviceKeepsItsNewerErasuresAndRepeatsThem() throws Exception {
+    void restoreOnTheSameDeviceKeepsNewerErasuresAndRepeatsThem() throws Exception {
         write("token", "the token");
         Path backup =
-                Path.of(typed(PASSPHRASE, "backup", other.toString()).out().strip());
+                Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         Path sweeper = Files.createDirectories(other.resolve("state/home/Data/.sweeper"));
         Files.writeString(other.resolve("state/home/token"), "the token");
         Files.writeString(sweeper.resolve("erasures.key"), "key");
         Files.writeString(sweeper.resolve("erasures"), "[{\"id\":\"later\"}]");
-        // A damaged list, and the list of a device that this machine was before.
+        // Adds a damaged erasure list, and a list from when this machine was a different device.
         for (String key : List.of("key", "another")) {
             Path older = Files.createDirectory(sweeper.resolveSibling(".sweeper.before-restore-0" + key));
             Files.writeString(older.resolve("erasures.key"), key);
@@ -98,12 +98,12 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void theSameDeviceKeepsItsNewerAuditEntries() throws Exception {
+    void restoreOnTheSameDeviceKeepsNewerAuditEntries() throws Exception {
         write("token", "the token");
         write("audit/2026-08.jsonl", "complete\n");
         write("audit/2026-09.jsonl", "before\n");
         Path backup =
-                Path.of(typed(PASSPHRASE, "backup", other.toString()).out().strip());
+                Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         Path audit = Files.createDirectories(other.resolve("state/home/audit"));
         Files.writeString(audit.resolveSibling("token"), "the token");
         Files.writeString(audit.resolve("2026-08.jsonl"), "comp");
@@ -121,14 +121,14 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void anotherMachineGetsFilesRowsAndStates() throws Exception {
+    void restoreOnAnotherMachineRecoversFilesSqliteRowsAndRedisState() throws Exception {
         Path program = write("Runtime/press 2/run", "#!/bin/sh");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-x---"));
         Files.createSymbolicLink(program.resolveSibling("model"), Path.of("/mnt/model"));
         write("Data/rows_1/.state/journal", "sum");
         write("Data/rows_1/picture.jpg", "large");
         Files.setPosixFilePermissions(home.resolve("Data/rows_1"), PosixFilePermissions.fromString("rwx--x---"));
-        // Its row is only in the write-ahead log.
+        // The process exits without closing the database, so the row is only in the write-ahead log.
         python(
                 home,
                 "db.executescript('PRAGMA journal_mode=WAL; CREATE TABLE t(a); INSERT INTO t VALUES (7)'); os._exit(0)");
@@ -142,7 +142,7 @@ class BackupTest extends CommandTest {
             jedis.zadd("due", 0.1, "timer");
             jedis.expire("due", 1000);
         }
-        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+        CommandResult backup = runWithInput(PASSPHRASE, "backup", other.toString());
         assertThat(backup.err()).contains("leaves out", "kanban in queues", "--with-log", "/mnt/model");
         Path restored = other.resolve("state/home");
         Files.writeString(Files.createDirectories(restored.resolve("devices")).resolve("master"), "another");
@@ -162,7 +162,7 @@ class BackupTest extends CommandTest {
         python(restored, "assert db.execute('SELECT a FROM t').fetchall() == [(7,)]");
         assertThat(mode(restored.resolve("Data/rows_1"))).isEqualTo("rwx--x---");
         assertThat(mode(other.resolve("state/redis"))).isEqualTo("rwx------");
-        inANewRedis("state/redis", jedis -> {
+        withRedisStartedFrom("state/redis", jedis -> {
             assertThat(jedis.keys("*")).containsExactly("own");
             assertThat(jedis.lrange("own", 0, -1)).containsExactly("a", "b");
             jedis.select(1);
@@ -173,14 +173,14 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void aPodRetriesItsFirstConnection() throws IOException {
+    void backupInAPodRetriesItsFirstRedisConnection() throws IOException {
         variables.putAll(Map.of("AION_POD_NAMESPACE", "prj", "AION_REDIS_URL", redis.url()));
         redis.kill();
         CompletableFuture<Integer> code;
         try (var rejecting = new ServerSocket(URI.create(redis.url()).getPort(), 1, InetAddress.getLoopbackAddress())) {
             rejecting.setSoTimeout(120_000);
             code = CompletableFuture.supplyAsync(
-                    () -> typed(PASSPHRASE, "backup", other.toString()).code());
+                    () -> runWithInput(PASSPHRASE, "backup", other.toString()).code());
             rejecting.accept().close();
         }
         redis.restart();
@@ -188,7 +188,7 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void aPodReadsOnlyAionsKeysFromTheDatabaseInTheAddressOfASharedRedis() throws IOException {
+    void backupInAPodReadsOnlyAionsKeysFromTheConfiguredDatabaseOfASharedRedis() throws IOException {
         try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
             for (int database : List.of(0, 1, 3)) {
                 jedis.select(database);
@@ -201,12 +201,12 @@ class BackupTest extends CommandTest {
                 "prj",
                 "AION_REDIS_URL",
                 URI.create(redis.url()).resolve("/3").toString()));
-        var backup = typed(PASSPHRASE, "backup", other.toString());
+        var backup = runWithInput(PASSPHRASE, "backup", other.toString());
         variables.remove("AION_POD_NAMESPACE");
 
         assertThat(backup.err()).contains("external Redis");
         assertThat(restore(PASSPHRASE, Path.of(backup.out().strip())).code()).isZero();
-        inANewRedis("state/redis", jedis -> {
+        withRedisStartedFrom("state/redis", jedis -> {
             assertThat(jedis.keys("*")).isEmpty();
             jedis.select(1);
             assertThat(jedis.keys("*")).containsExactly("aion:{rules:default}:sum-001");
@@ -215,7 +215,7 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void aClusterGetsTheStatesUnderItsOwnNamespace() throws IOException {
+    void restoreMovesRedisKeysToTheTargetNamespace() throws IOException {
         write("Data/rows_1/.state/journal", "sum");
         write("volumes/rabbitmq/queue", "kanban");
         try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
@@ -232,11 +232,11 @@ class BackupTest extends CommandTest {
                 "prj",
                 "AION_REDIS_URL",
                 URI.create(redis.url()).resolve("/1").toString()));
-        String file = typed(PASSPHRASE, "backup", other.toString()).out().strip();
+        String file = runWithInput(PASSPHRASE, "backup", other.toString()).out().strip();
         Path cluster = other.resolve("edge");
         variables.putAll(Map.of("AION_POD_NAMESPACE", "edge", "AION_HOME", cluster.toString()));
 
-        assertThat(typed(PASSPHRASE, "restore", file).code()).isZero();
+        assertThat(runWithInput(PASSPHRASE, "restore", file).code()).isZero();
         variables.remove("AION_POD_NAMESPACE");
         assertThat(restore(PASSPHRASE, Path.of(file)).code()).isZero();
 
@@ -245,7 +245,7 @@ class BackupTest extends CommandTest {
         assertThat(mode(cluster.resolve("Data/rows_1/.state/journal"))).startsWith("rw-rw-");
         for (var place :
                 Map.of("edge", "edge/volumes/redis", "default", "state/redis").entrySet()) {
-            inANewRedis(place.getValue(), jedis -> {
+            withRedisStartedFrom(place.getValue(), jedis -> {
                 jedis.select(1);
                 assertThat(jedis.hlen("aion:{rules:" + place.getKey() + "}:prj.001"))
                         .isEqualTo(700);
@@ -258,7 +258,7 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void revisionsNameTheDatabasesOfAWrongFileAndTheArchivesOfAion() throws IOException {
+    void backupUsesRevisionsToFindDatabasesAndAionArchivesIfServicesYmlIsInvalid() throws IOException {
         String id = "a".repeat(64);
         write("config/revisions/1.yml", "aionArchives: v2\nmicroservices: {}\n# program " + id + " ./v2\n");
         Files.move(home.resolve("config/services.yml"), home.resolve("config/revisions/2.yml"));
@@ -272,7 +272,7 @@ class BackupTest extends CommandTest {
             write(archive, "AION");
         }
 
-        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+        CommandResult backup = runWithInput(PASSPHRASE, "backup", other.toString());
         restore(PASSPHRASE, Path.of(backup.out().strip()));
 
         Path restored = other.resolve("state/home");
@@ -282,7 +282,7 @@ class BackupTest extends CommandTest {
         assertThat(archives).noneMatch(archive -> Files.exists(restored.resolve(archive)));
     }
 
-    private void inANewRedis(String folder, Consumer<Jedis> check) throws IOException {
+    private void withRedisStartedFrom(String folder, Consumer<Jedis> check) throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "redis-server is not installed");
         int port = FreePorts.next();
         Process server = new ProcessBuilder(
@@ -303,17 +303,17 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void aWrongFileChangesNothing() throws IOException {
+    void restoreChangesNothingIfTheBackupIsDamagedOrThePassphraseIsWrong() throws IOException {
         byte[] model = new byte[300_000];
         new Random(1).nextBytes(model);
         Files.write(write("Runtime/model", ""), model);
-        Path file = Path.of(typed(PASSPHRASE, "backup", other.toString()).out().strip());
+        Path file = Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         assertThat(restore("another", file).err()).contains("passphrase is wrong");
-        byte[] whole = Files.readAllBytes(file);
-        byte[] flipped = whole.clone();
+        byte[] intact = Files.readAllBytes(file);
+        byte[] flipped = intact.clone();
         flipped[200_000] ^= 1;
         for (byte[] damaged :
-                List.of(flipped, Arrays.copyOf(whole, whole.length - 1), Arrays.copyOf(whole, 20), new byte[0])) {
+                List.of(flipped, Arrays.copyOf(intact, intact.length - 1), Arrays.copyOf(intact, 20), new byte[0])) {
             assertThat(restore(PASSPHRASE, Files.write(file, damaged)).code()).isEqualTo(3);
         }
         assertThat(restore(PASSPHRASE, Files.writeString(file, "AION backup 2\n"))
@@ -323,7 +323,7 @@ class BackupTest extends CommandTest {
     }
 
     @Test
-    void regularBackupsKeepTheLastAndReportAFailure() throws IOException {
+    void regularBackupsKeepTheNewestFilesAndReportAFailure() throws IOException {
         write("secrets/backup-passphrase", "\uFEFF" + PASSPHRASE + "\r\n");
         assertThat(run("backup", other.resolve("unmounted").toString(), "--keep", "2")
                         .code())
@@ -331,7 +331,7 @@ class BackupTest extends CommandTest {
         assertThat(home.resolve("notices/backup-failed")).content().contains("there is no folder");
         String today = run("backup", other.toString()).out().strip();
         assertThat(home.resolve("notices/backup-failed")).doesNotExist();
-        // The clock has been set back since these.
+        // These two backups are dated in the future, as if the clock had been set back.
         Files.createFile(Path.of(today.replace("20261122", "20300101")));
         Path last = Files.createFile(Path.of(today.replace("20261122", "20300102")));
         Path neighbours = Files.createFile(Path.of(today.replace("0a1b2c3d", "00000000")));
@@ -341,11 +341,11 @@ class BackupTest extends CommandTest {
         try (Stream<Path> files = Files.list(other)) {
             assertThat(files).containsExactlyInAnyOrder(Path.of(today), last, neighbours);
         }
-        assertThat(typed(PASSPHRASE, "restore", "--check", today).out()).contains("is intact");
+        assertThat(runWithInput(PASSPHRASE, "restore", "--check", today).out()).contains("is intact");
     }
 
     private CommandResult restore(String passphrase, Path file) {
-        return typed(
+        return runWithInput(
                 passphrase,
                 "restore",
                 file.toString(),
@@ -353,7 +353,7 @@ class BackupTest extends CommandTest {
                 other.resolve("state").toString());
     }
 
-    private CommandResult typed(String line, String... args) {
+    private CommandResult runWithInput(String line, String... args) {
         return CommandResult.of(aion, variables, line + "\n", false, args);
     }
 

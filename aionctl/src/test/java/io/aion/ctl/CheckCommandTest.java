@@ -29,7 +29,7 @@ class CheckCommandTest extends CommandTest {
             """;
 
     @Test
-    void itAsksNobodyAndNamesWhatOnlyADeviceCanTell() throws IOException {
+    void checkWorksOfflineAndListsTheChecksThatNeedARunningAion() throws IOException {
         Files.writeString(Path.of(file()), FLEET.formatted("plc").replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
         CommandResult result = run("check", home.toString());
@@ -45,7 +45,7 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
-    void itNamesEachWrongRowOfAListOfMachinesAndApplySendsNothing() throws IOException {
+    void checkReportsEachInvalidMachineRowAndApplySendsNothing() throws IOException {
         Files.writeString(Path.of(file()), PLANT);
         Files.writeString(home.resolve("plcs.csv"), """
                 Hall 2, as of March
@@ -74,7 +74,7 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
-    void aListOfMachinesMayBeJapaneseOrOnlyOnTheDevice() throws IOException {
+    void machineListMayBeInShiftJisOrMissingLocally() throws IOException {
         Files.writeString(Path.of(file()), PLANT);
         CommandResult missing = run("check", file());
         Files.writeString(home.resolve("plcs.csv"), "設備名,IPアドレス\r\nプレス1,10.0.0.1\r\n", Charset.forName("Shift_JIS"));
@@ -86,7 +86,7 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
-    void itChecksThePartOfEachWorker() throws IOException {
+    void checkValidatesTheConfigurationOfEachWorker() throws IOException {
         Files.writeString(Path.of(file()), FLEET.formatted("pcl"));
 
         CommandResult result = run("check", "-f", file());
@@ -96,7 +96,7 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
-    void itNamesTheProgramsBesideAnAlarm() throws IOException {
+    void checkNamesProgramsWhoseFullQueueWouldStopAnAlarm() throws IOException {
         Files.writeString(Path.of(file()), """
                 microservices:
                   plc: {always: yes, nextService: {default: [{name: filter}, {name: history}, {name: cloud}]}}
@@ -111,7 +111,7 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
-    void itFindsAWrongExpression() throws IOException {
+    void checkReportsAnInvalidExpression() throws IOException {
         Files.writeString(Path.of(file()), "microservices:\n  a:\n    readyMade: {compute: {where: bar > > 1}}\n");
 
         CommandResult result = run("check", file());

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What people type who know kubectl, or who read {@code --help}. */
+/** Tests the alternative command forms that users try because they know kubectl or have read {@code --help}. */
 class CommandAliasesTest extends CommandTest {
 
     private static final String WATCH =
             "{\"name\":\"watch\",\"instances\":[{\"number\":1,\"state\":\"running\"}],\"nextService\":{}}";
 
     @BeforeEach
-    void answer() {
+    void stubResponses() {
         aion.on("GET /api/services", 200, "[{\"name\":\"sensor\",\"instances\":[{\"number\":1}]}," + WATCH + "]")
                 .on("GET /api/services/watch", 200, WATCH)
                 .on("GET /api/services/watch/explain", 200, "{\"name\":\"watch\",\"instances\":[]}")
@@ -27,7 +27,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void noAliasHidesACommandOfTheManual() throws IOException {
+    void aliasesDoNotShadowDocumentedCommands() throws IOException {
         assertThat(Files.readAllLines(Path.of("../docs/reference/aionctl.md")))
                 .filteredOn(line -> line.startsWith("### aionctl "))
                 .map(line -> line.substring("### aionctl ".length()).split(" "))
@@ -37,7 +37,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void oneMicroserviceIsShownByItsName() {
+    void getShowsASingleMicroserviceByName() {
         for (String[] args : new String[][] {
             {"get", "services", "watch"},
             {"get", "service", "watch"},
@@ -57,7 +57,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void aMicroserviceIsDescribedWithOrWithoutItsKind() {
+    void describeAcceptsANameWithOrWithoutItsKind() {
         for (String[] args : new String[][] {
             {"describe", "watch"},
             {"describe", "service", "watch"},
@@ -73,7 +73,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void aMicroserviceMayHaveItsKindBeforeItsNameEverywhere() {
+    void commandsAcceptAKindPrefixBeforeAMicroserviceName() {
         aion.on("GET /api/kanban?service=watch&limit=50", 200, "{\"kanban\":[]}")
                 .on("POST /api/services/old/drain?to=watch", 200, "{\"queues\":[]}")
                 .on("PUT /api/trust/edge-1", 200, "{\"name\":\"edge-1\",\"allowed\":[\"watch\"]}");
@@ -84,7 +84,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void commandsOfOtherToolsLeadToThoseOfAion() throws IOException {
+    void commandsOfOtherToolsMapToAionctlCommands() throws IOException {
         for (String typed : new String[] {"ps", "status", "get all", "get po", "get pods"}) {
             assertThat(run(typed.split(" ")).out()).as(typed).contains("watch", "sensor");
         }
@@ -112,7 +112,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void helpIsAWordToo() {
+    void helpAndVersionAlsoWorkAsSubcommands() {
         assertThat(run("help")).isEqualTo(run("--help"));
         assertThat(run("help", "get", "services")).isEqualTo(run("get", "services", "--help"));
         assertThat(run("help", "send").out()).contains("--metadata");
@@ -120,7 +120,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void logsHaveATail() {
+    void logsAcceptsTheTailOption() {
         aion.text("GET /api/services/watch/1/log?lines=5&follow=false", "one\n")
                 .text("GET /api/services/watch/1/log?lines=10000&follow=false", "all\n");
         assertThat(run("logs", "watch", "--tail", "5").out()).isEqualTo("one\n");
@@ -130,7 +130,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void metadataAreReadFromAFile() throws IOException {
+    void sendReadsMetadataFromAFile() throws IOException {
         String file = "@" + Files.writeString(home.resolve("card.json"), "\uFEFF{\"load\": 0.93}\n");
         aion.on("POST /api/services/watch/1/kanban", 202, "{\"id\":\"i\",\"flow\":\"i\"}");
         for (String[] args : new String[][] {
@@ -151,7 +151,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void textInAnotherEncodingIsNotSentAsOtherCharacters() throws IOException {
+    void sendConvertsUtf16AndRejectsOtherEncodings() throws IOException {
         aion.on("POST /api/services/watch/1/kanban", 202, "{\"id\":\"i\",\"flow\":\"i\"}");
         Path card = home.resolve("card.json");
         Files.write(card, "\uFEFF{\"label\":\"温度\"}".getBytes(StandardCharsets.UTF_16LE));
@@ -167,13 +167,13 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void theWordsOfAFileCanStillBeTheCommandLine() throws IOException {
+    void argumentFilesAreStillExpanded() throws IOException {
         String words = "@" + Files.write(home.resolve("words"), "services\nwatch\n".getBytes(StandardCharsets.UTF_8));
         assertThat(run("get", words).out()).contains("watch").doesNotContain("sensor");
     }
 
     @Test
-    void aRefusalWithoutAReasonNamesWhatItIs() {
+    void errorWithoutDetailShowsTheHttpStatus() {
         aion.on("GET /api/trace/x", 400, "{\"status\":400,\"error\":\"Bad Request\",\"path\":\"/api/trace/x\"}");
         assertThat(run("trace", "x").err()).isEqualTo("aionctl: status 400, Bad Request\n");
     }

@@ -12,18 +12,18 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One command, run as in a process of its own. */
+/** The exit code and output of an aionctl command that ran with its own streams and environment. */
 record CommandResult(int code, String out, String err) {
 
     static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
-    /** Against that AION, with the token at hand. */
+    /** Runs a command against the given fake AION. */
     static CommandResult of(
             FakeAion aion, Map<String, String> variables, String input, boolean terminal, String... args) {
         return head(Long.MAX_VALUE, aion, variables, input, terminal, args);
     }
 
-    /** The same, piped into {@code head}: the output fails once it has so many lines, which ends a watch. */
+    /** Runs a command as if piped into {@code head}: writing fails after {@code lines} lines, which ends a watch. */
     static CommandResult head(
             long lines, FakeAion aion, Map<String, String> variables, String input, boolean terminal, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fake AION, a home with its token, and a file. */
+/** Base class for command tests. Provides a fake AION and a home folder with a token and a {@code services.yml}. */
 @SuppressWarnings("NullAway.Init") // set before each test
 abstract class CommandTest {
 

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What the commands say of cycles. */
+/** Tests how commands report cycles, that is, whether microservices meet their deadlines. */
 class CycleCommandsTest extends CommandTest {
 
     private static final String CYCLES = """
@@ -29,7 +29,7 @@ class CycleCommandsTest extends CommandTest {
     }
 
     @Test
-    void getServicesHasAColumnForTheShare() {
+    void getServicesShowsTheOnTimePercentage() {
         aion.on("GET /api/board/cycles", 200, CYCLES)
                 .on("GET /api/services", 200, "[" + running("control") + "," + running("camera") + "]");
         assertThat(run("get", "services").out())
@@ -53,7 +53,7 @@ class CycleCommandsTest extends CommandTest {
     }
 
     @Test
-    void explainNamesAClockThatJumped() {
+    void explainReportsAClockJump() {
         String jumped =
                 CYCLES.replace("\"late\":5400,", "\"late\":5400,\"clockJumpedAt\":\"2026-01-01T13:50:00.250Z\",");
         aion.on("GET /api/board/cycles", 200, jumped).on("GET /api/services/control/explain", 200, running("control"));
@@ -61,7 +61,7 @@ class CycleCommandsTest extends CommandTest {
     }
 
     @Test
-    void topShowsEachCycleAndOnlyTheMissedOneAsTrouble() {
+    void topShowsEveryCycleButReportsOnlyAMissedGoalAsAProblem() {
         Json board = JsonReader.read("{\"services\":[],\"cycles\":" + CYCLES + "}");
         String missed = "control-1 99.1% on time for 1ms, below its goal of 99.9%; longest 7.40 ms (no free core)";
         assertThat(BoardView.render(board, Json.NULL, Json.NULL, "", new Terminal.Size(120, 30), false))
@@ -70,7 +70,7 @@ class CycleCommandsTest extends CommandTest {
     }
 
     @Test
-    void applyWarnsOfCyclesThatTheDeviceHasNotKept() throws IOException {
+    void applyWarnsOfCycleGoalsThatTheDeviceHasNeverMet() throws IOException {
         Files.writeString(Path.of(file()), """
                 microservices:
                   sensor: {cycle: 1ms, nextService: {default: [{name: control}, {name: slow}, {name: quick}]}}

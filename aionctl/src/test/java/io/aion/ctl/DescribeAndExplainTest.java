@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The commands about one microservice. */
+/** Tests {@code describe} and {@code explain}, which report on a single microservice. */
 class DescribeAndExplainTest extends CommandTest {
 
     @Test
-    void describeGoesOnWithoutTheBoard() {
+    void describeWorksWithoutTheLiveStatus() {
         aion.on("GET /api/services/sensor", 200, """
             {"name":"sensor","instances":[{"number":1,"mode":"always","state":"running","reason":"","pid":42,"since":"2026-11-22T11:58:00Z","restarts":0,"waiting":3,
               "lastExit":{"code":1,"at":"2026-11-22T11:50:00Z","how":"exited 1"},"nextTry":null}],
@@ -34,7 +34,7 @@ class DescribeAndExplainTest extends CommandTest {
     }
 
     @Test
-    void aPlainConsumerLearnsWhereItsFieldsAre() {
+    void describeAndExplainAdviseAConsumerThatReportsNoFinishedKanban() {
         String sink = "{\"name\":\"sink\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}";
         String board = """
             {"services":[{"service":"other","number":1,"unreported":3},{"service":"sink","number":1,"in":0,"unreported":12}]}""";

@@ -9,7 +9,7 @@ class DeviceCommandsTest extends CommandTest {
     private static final String CODE = "192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C";
 
     @Test
-    void invitesWithACodeThatAScriptCanRead() {
+    void invitePrintsOnlyTheCodeToStandardOutput() {
         aion.on("POST /api/trust/invitations", 200, "{\"code\":\"" + CODE + "\"}");
         CommandResult run = run("device", "invite", "--address", "192.168.1.20");
         assertThat(run.out()).isEqualTo(CODE + "\n");
@@ -22,7 +22,7 @@ class DeviceCommandsTest extends CommandTest {
     }
 
     @Test
-    void joinsWithACodeAsItWasTyped() {
+    void joinAcceptsACodeTypedWithSpaces() {
         aion.on("POST /api/trust", 200, "{\"name\":\"edge-1\",\"allowed\":[]}");
         CommandResult run = run("device", "join", "192.168.1.20:11012/7k3m", "9qxt", "2bvn", "rh5c");
         assertThat(run.out()).isEqualTo("joined edge-1\n");
@@ -33,7 +33,7 @@ class DeviceCommandsTest extends CommandTest {
     }
 
     @Test
-    void aRemovalNamesTheWorkersThatHaveNotConfirmedIt() {
+    void removeNamesTheWorkersThatHaveNotConfirmedTheRemoval() {
         aion.on("DELETE /api/trust/archive", 200, "{\"unconfirmed\":[\"press-1\",\"press-2\"]}")
                 .on("DELETE /api/trust/oven", 200, "{\"unconfirmed\":[]}");
         assertThat(run("device", "remove", "archive").err()).contains("may still trust archive: press-1, press-2.");
@@ -41,7 +41,7 @@ class DeviceCommandsTest extends CommandTest {
     }
 
     @Test
-    void changesWhatADeviceMaySendTo() {
+    void allowAndRemoveChangeADevicesPermissions() {
         aion.on("PUT /api/trust/edge-1", 200, "{\"name\":\"edge-1\",\"allowed\":[\"recorder\",\"siren\"]}")
                 .on("DELETE /api/trust/edge-1", 200, "");
         assertThat(run("device", "allow", "edge-1", "siren"))
@@ -60,7 +60,7 @@ class DeviceCommandsTest extends CommandTest {
     }
 
     @Test
-    void listsDevicesOfTheFileAndThoseThatHaveJoined() {
+    void getDevicesListsConfiguredAndPairedDevices() {
         aion.on("GET /api/devices", 200, """
                 [{"name":"edge-1","addr":"10.0.0.1","sshPort":22,"username":"","aionHome":"/var/lib/aion"},
                  {"name":"edge-2","addr":"10.0.0.2","sshPort":22,"username":"pi","aionHome":"/var/lib/aion"}]\
@@ -77,13 +77,13 @@ class DeviceCommandsTest extends CommandTest {
         assertThat(run("get", "devices", "edge-3", "-o", "json").out()).contains("\"joined\" : true");
     }
 
-    /** Where the services are processes of their own, avis-backend answers for one that is away. */
+    /** When the services run as separate processes, avis-backend returns 503 for a service that is unreachable. */
     @Test
-    void listsTheDevicesOfTheFileAlsoWhileNobodyKnowsWhoHasJoined() {
-        String away = "{\"status\":503,\"detail\":\"send-anything does not answer\"}";
+    void getDevicesListsConfiguredDevicesWhileThePairingStatusIsUnavailable() {
+        String unavailable = "{\"status\":503,\"detail\":\"send-anything does not answer\"}";
         aion.on("GET /api/devices", 200, """
                 [{"name":"edge-1","addr":"10.0.0.1","sshPort":22,"username":"","aionHome":"/var/lib/aion"}]\
-                """).on("GET /api/trust", 503, away).on("GET /api/transfers", 503, away);
+                """).on("GET /api/trust", 503, unavailable).on("GET /api/transfers", 503, unavailable);
         CommandResult run = run("get", "devices");
         assertThat(run.code()).isZero();
         assertThat(run.out()).contains("edge-1  10.0.0.1");

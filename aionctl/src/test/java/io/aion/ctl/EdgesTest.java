@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Queues that the file names, as edges between microservices. */
+/** Tests that queues named in {@code services.yml} are shown as edges between microservices. */
 class EdgesTest extends CommandTest {
 
     @Test
-    void describeShowsQueuesThatAreNamedAsEdges() {
+    void describeShowsNamedQueuesAsEdges() {
         aion.on("GET /api/services/register", 200, """
             {"name":"register","instances":[],"nextService":{}}\
             """)

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class EnvCommandTest extends CommandTest {
 
     @Test
-    void printsWhatAShellReadsAsText() {
+    void envQuotesValuesForTheShell() {
         aion.on("POST /api/services/a/2/environment", 200, """
                 {"variables":{"MS_NUMBER":"2","TEXT":"it's $(two)","a.b":"1"},"withheld":["DB_PASSWORD"]}""").on("GET /api/services/a", 200, """
                 {"instances":[{"number":2,"state":"running"}]}""");

@@ -7,19 +7,19 @@ import org.junit.jupiter.api.Test;
 
 class EraseCommandsTest extends CommandTest {
 
-    private static final String ANSWER = """
+    private static final String ERASURE = """
             {"id":"1","asked":"2026-11-22T11:59:00Z","what":"a person","gone":{"files":2,"bytes":1999,"kanban":7,"parked":1,"statics":2,"lines":3},
              "waits":["RabbitMQ's log stream still has copies"],"tried":null,"done":null}
             """;
 
-    private CommandResult typed(String input, String... args) {
+    private CommandResult runWithInput(String input, String... args) {
         return CommandResult.of(aion, Map.of("AION_HOME", home.toString()), input, false, args);
     }
 
     @Test
-    void saysWhatWillGoAndAsks() {
-        aion.on("POST /api/erasures", 200, ANSWER);
-        CommandResult run = typed("y\n", "erase", "person", "Jane \"JJ\" $x *");
+    void erasePreviewsTheErasureAndAsksForConfirmation() {
+        aion.on("POST /api/erasures", 200, ERASURE);
+        CommandResult run = runWithInput("y\n", "erase", "person", "Jane \"JJ\" $x *");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.err()).startsWith("""
             will be erased permanently: 2 files (2.0 kB), 7 log entries, 1 dead or unrouted kanban, 2 static kanban, 3 log lines
@@ -35,26 +35,26 @@ class EraseCommandsTest extends CommandTest {
     }
 
     @Test
-    void erasesNothingWithoutAYes() {
-        aion.on("POST /api/erasures", 200, ANSWER);
-        assertThat(typed("", "erase", "person", "4711").code()).isEqualTo(5);
-        assertThat(typed("4711\nno\n", "erase", "person", "-").code()).isEqualTo(5);
-        CommandResult plan = typed("", "erase", "service", "camera", "--from", "15m", "--dry-run");
+    void eraseDeletesNothingWithoutConfirmation() {
+        aion.on("POST /api/erasures", 200, ERASURE);
+        assertThat(runWithInput("", "erase", "person", "4711").code()).isEqualTo(5);
+        assertThat(runWithInput("4711\nno\n", "erase", "person", "-").code()).isEqualTo(5);
+        CommandResult plan = runWithInput("", "erase", "service", "camera", "--from", "15m", "--dry-run");
         assertThat(plan.out()).startsWith("would be erased: 2 files");
         assertThat(aion.calls()).hasSize(3).allMatch(call -> call.endsWith("\"dryRun\":true}"));
         assertThat(aion.calls().get(1)).contains("\"person\":\"4711\"");
         assertThat(aion.calls().getLast()).contains("\"service\":\"camera\",\"from\":\"15m\",\"to\":\"\"");
-        assertThat(typed("", "erase").code()).isEqualTo(2);
+        assertThat(runWithInput("", "erase").code()).isEqualTo(2);
         aion.on("POST /api/erasures/again", 200, "{\"erasures\":3}");
-        assertThat(typed("", "erase", "again").out()).startsWith("repeating 3 erasures");
+        assertThat(runWithInput("", "erase", "again").out()).startsWith("repeating 3 erasures");
     }
 
     @Test
-    void listsWhatWentAndWhatIsStillThere() {
+    void getErasuresListsErasedAndRemainingData() {
         aion.on(
                 "GET /api/erasures",
                 200,
-                "{\"erasures\":[" + ANSWER + "],\"terms\":[{\"service\":\"camera\","
+                "{\"erasures\":[" + ERASURE + "],\"terms\":[{\"service\":\"camera\","
                         + "\"keepSeconds\":86400,\"gone\":{\"files\":1,\"bytes\":5,\"kanban\":0,\"parked\":0,\"statics\":0,\"lines\":0},\"waits\":[]}]}");
         assertThat(run("get", "erasures").out()).isEqualTo("""
             ASKED                 WHAT                      DONE     GONE                                                                                      NOT YET

@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * An AION that answers what it was told to, over real HTTP and by the contract's rules: a change needs the token and a
- * Content-Length, a fault is a problem (RFC 9457). It remembers the calls.
+ * A fake AION that returns stubbed responses over real HTTP and records the calls. Like the real API, it requires the
+ * token and a Content-Length for changes, and returns errors as problem details (RFC 9457).
  */
 final class FakeAion implements AutoCloseable {
 
@@ -41,12 +41,12 @@ final class FakeAion implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Method, path with query, and body of each call. */
+    /** Returns the method, path, query and body of each call. */
     List<String> calls() {
         return List.copyOf(calls);
     }
 
-    /** What to answer; several for the same call are given one after the other, the last for ever. */
+    /** Stubs a response. Several responses for the same call are returned in order, and the last one repeats. */
     FakeAion on(String methodAndPath, int status, String body) {
         String type = status >= 400 && body.contains("\"detail\"") ? "application/problem+json" : "application/json";
         return on(methodAndPath, new Reply(status, type, body));
@@ -77,7 +77,7 @@ final class FakeAion implements AutoCloseable {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String call = exchange.getRequestMethod() + " " + exchange.getRequestURI();
             calls.add(body.isEmpty() ? call : call + " " + body);
-            Reply reply = refused(exchange);
+            Reply reply = rejectionFor(exchange);
             if (reply == null) {
                 reply = next(call);
             }
@@ -92,7 +92,7 @@ final class FakeAion implements AutoCloseable {
         }
     }
 
-    private static @org.jspecify.annotations.Nullable Reply refused(HttpExchange exchange) {
+    private static @org.jspecify.annotations.Nullable Reply rejectionFor(HttpExchange exchange) {
         if (exchange.getRequestMethod().equals("GET")) {
             return null;
         }

@@ -30,7 +30,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void applyOfAWrongFileNamesEachFaultAndEndsWithThree() {
+    void applyReportsEachErrorOfAnInvalidFileAndExitsWith3() {
         String answer = """
                 {"changed":false,"changes":[],"faults":[
                  {"severity":"ERROR","file":"services.yml","line":3,"column":12,"message":"'scale: 0' is not a whole number","hint":"from 1"},
@@ -64,7 +64,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void diffEndsWithOneWhereThereIsADifference() {
+    void diffExitsWith1IfTheFilesDiffer() {
         aion.on(
                         "POST /api/file/diff",
                         200,
@@ -80,7 +80,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void withoutATokenAChangeIsNotEvenTried() throws IOException {
+    void applySendsNoRequestWithoutAToken() throws IOException {
         Files.delete(home.resolve("token"));
         CommandResult run = run("apply", "-f", file());
         assertThat(run.err())
@@ -91,7 +91,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void theFileIsShownWithoutItsSecretsUnlessAskedFor() {
+    void getFileNeedsTheTokenOnlyToShowSecrets() {
         aion.text("GET /api/file", "microservices: {}");
         assertThat(run("get", "file").out()).isEqualTo("microservices: {}\n");
         assertThat(run("get", "file", "--secrets").code()).isZero();
@@ -100,7 +100,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void aFileThatDiffersInAWordOnlyIsNoDifference() {
+    void textChangeWithoutEffectIsNotADifference() {
         aion.on("POST /api/file/diff", 200, "{\"changed\":true,\"faults\":[],\"changes\":[]}")
                 .on("PUT /api/file?dryRun=false", 200, "{\"changed\":true,\"faults\":[],\"changes\":[]}");
         assertThat(run("diff", "-f", file())).isEqualTo(new CommandResult(0, "", "no difference\n"));
@@ -114,7 +114,7 @@ class FileCommandsTest extends CommandTest {
              {"id":"20251231T100000000Z-cc.yml","at":"2025-12-31T10:00:00Z","bytes":20}]""";
 
     @Test
-    void rollbackTakesTheFileBefore() {
+    void rollbackAppliesThePreviousRevision() {
         aion.on("GET /api/file/revisions", 200, REVISIONS)
                 .text("GET /api/file/revisions/20260101T100000000Z-aa.yml", "microservices: {}")
                 .on("PUT /api/file?rollback=true&dryRun=false", 200, """
@@ -127,7 +127,7 @@ class FileCommandsTest extends CommandTest {
     }
 
     @Test
-    void rollbackTakesTheRevisionThatIsMeantAndNoOther() {
+    void rollbackAppliesOnlyARevisionThatMatchesUniquely() {
         aion.on("GET /api/file/revisions", 200, REVISIONS)
                 .on("GET /api/file/revisions", 200, REVISIONS)
                 .on("GET /api/file/revisions", 200, REVISIONS)

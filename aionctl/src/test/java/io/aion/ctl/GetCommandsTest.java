@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Lists of microservices and queues, once and watched. */
+/** Tests {@code get services} and {@code get queues}, with and without {@code --watch}. */
 class GetCommandsTest extends CommandTest {
 
     private static final String SERVICES = """
@@ -17,7 +17,7 @@ class GetCommandsTest extends CommandTest {
         """;
 
     @Test
-    void servicesAsATable() {
+    void getServicesPrintsATable() {
         aion.on("GET /api/services", 200, SERVICES);
         CommandResult run = run("get", "services");
         assertThat(run.err()).isEmpty();
@@ -30,7 +30,7 @@ class GetCommandsTest extends CommandTest {
     }
 
     @Test
-    void servicesAsJsonAndYamlAreTheAnswerItself() {
+    void jsonAndYamlOutputContainTheUnchangedResponse() {
         aion.on("GET /api/services", 200, SERVICES);
         assertThat(run("get", "services", "-o", "json").out().replaceAll("\\s", ""))
                 .isEqualTo(SERVICES.replaceAll("\\s", "").replace("\\u001b", "\\u001B"));
@@ -55,7 +55,7 @@ class GetCommandsTest extends CommandTest {
         """;
 
     @Test
-    void queuesThatTheFileNamesAsATable() {
+    void getQueuesPrintsTheNamedQueuesAsATable() {
         aion.on("GET /api/queues", 200, QUEUES);
         assertThat(run("get", "queues").out()).isEqualTo("""
             HOST    QUEUE           WRITERS      READERS   WAITING  CONS  IN/S  OUT/S  STATE
@@ -67,13 +67,13 @@ class GetCommandsTest extends CommandTest {
     }
 
     @Test
-    void aFileWithoutNamedQueuesHasNone() {
+    void getQueuesPrintsNoneWithoutNamedQueues() {
         aion.on("GET /api/queues", 200, "[]");
         assertThat(run("get", "queues").out()).startsWith("none");
     }
 
     @Test
-    void watchingJsonIsALineEachTime() {
+    void watchPrintsOneJsonLinePerPoll() {
         aion.on("GET /api/services", 200, "[{\"name\":\"a\"}]").on("GET /api/services", 200, "[{\"name\":\"b\"}]");
         CommandResult run = head(2, "get", "services", "-o", "json", "--watch", "--every", "10ms", "--for", "60s");
         assertThat(run.out()).startsWith("[{\"name\":\"a\"}]\n[{\"name\":\"b\"}]\n");
@@ -81,7 +81,7 @@ class GetCommandsTest extends CommandTest {
     }
 
     @Test
-    void watchingFailsOnlyWhereNoAnswerCame() {
+    void watchFailsOnlyIfNoPollSucceeded() {
         String[] watch = {"get", "services", "-o", "json", "--watch", "--every", "10ms", "--for", "100ms"};
         aion.on("GET /api/services", 200, "[]").on("GET /api/services", 503, "{\"detail\":\"AION is ending\"}");
         assertThat(run(watch).code()).isZero();

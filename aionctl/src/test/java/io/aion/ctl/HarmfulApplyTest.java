@@ -7,47 +7,47 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A valid file that does something else than its author expects. */
+/** Tests the warnings and prompts for a file that is valid but probably not what its author intended. */
 class HarmfulApplyTest extends CommandTest {
 
     private static final String PLAN = "PUT /api/file?dryRun=true";
     private static final String APPLY = "PUT /api/file?dryRun=false";
-    private static final String ENDS = """
+    private static final String STOPS_EVERYTHING = """
             {"changed":true,"faults":[],"endsEverything":true,"pipelineBefore":[{"name":"reader"},{"name":"store"}],
              "changes":[{"kind":"REMOVED","subject":"microservice","name":"reader"}]}""";
 
     @Test
-    void aTerminalIsAskedBeforeEverythingEnds() {
-        aion.on(PLAN, 200, ENDS)
-                .on(APPLY, 200, ENDS)
-                .on("PUT /api/file?rollback=true&dryRun=true", 200, ENDS)
-                .on("PUT /api/file?rollback=true&dryRun=false", 200, ENDS)
+    void applyAndRollbackPromptInATerminalBeforeStoppingAllMicroservices() {
+        aion.on(PLAN, 200, STOPS_EVERYTHING)
+                .on(APPLY, 200, STOPS_EVERYTHING)
+                .on("PUT /api/file?rollback=true&dryRun=true", 200, STOPS_EVERYTHING)
+                .on("PUT /api/file?rollback=true&dryRun=false", 200, STOPS_EVERYTHING)
                 .on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]")
                 .text("GET /api/file/revisions/old", "microservices: {}");
         for (CommandResult refused :
-                new CommandResult[] {typing("\n", "apply", "-f", file()), typing("n\n", "rollback")}) {
+                new CommandResult[] {runInTerminal("\n", "apply", "-f", file()), runInTerminal("n\n", "rollback")}) {
             assertThat(refused.err()).contains("every running microservice: reader, store", "[y/N]");
             assertThat(refused.code()).isEqualTo(5);
         }
         assertThat(aion.calls()).noneMatch(call -> call.contains("dryRun=false"));
-        assertThat(typing("y\n", "apply", "-f", file()).err()).contains("applied");
-        assertThat(typing("", "apply", "-f", file(), "--yes").err())
+        assertThat(runInTerminal("y\n", "apply", "-f", file()).err()).contains("applied");
+        assertThat(runInTerminal("", "apply", "-f", file(), "--yes").err())
                 .contains("applied")
                 .doesNotContain("[y/N]");
-        assertThat(typing("", "rollback", "-y").err()).contains("applied revision old");
+        assertThat(runInTerminal("", "rollback", "-y").err()).contains("applied revision old");
     }
 
     @Test
-    void aTerminalIsNotAskedAboutOtherChanges() {
+    void applyDoesNotPromptForOtherChanges() {
         String answer = "{\"changed\":true,\"faults\":[],\"changes\":[]}";
         aion.on(PLAN, 200, answer).on(APPLY, 200, answer);
-        assertThat(typing("", "apply", "-f", file()))
+        assertThat(runInTerminal("", "apply", "-f", file()))
                 .isEqualTo(new CommandResult(0, "", "no microservice changes\napplied\n"));
     }
 
     @Test
-    void aScriptIsWarnedAndNotAsked() {
-        aion.on(APPLY, 200, ENDS);
+    void applyWarnsWithoutPromptingInAScript() {
+        aion.on(APPLY, 200, STOPS_EVERYTHING);
         CommandResult run = run("apply", "-f", file(), "-o", "json");
         assertThat(run.code()).isZero();
         assertThat(run.err())
@@ -55,7 +55,7 @@ class HarmfulApplyTest extends CommandTest {
     }
 
     @Test
-    void aProgramBesideTheFileThatAionTakesFromAnotherFolderIsNamed() throws IOException {
+    void applyWarnsIfAionLoadsALocalProgramFromAnotherFolder() throws IOException {
         Files.createFile(home.resolve("run"));
         Path other = Files.createDirectory(home.resolve("other"));
         Files.createFile(other.resolve("run"));
@@ -68,16 +68,16 @@ class HarmfulApplyTest extends CommandTest {
     }
 
     @Test
-    void aTerminalIsAskedAboutAProgramThatAionWouldNotFind() throws IOException {
+    void applyPromptsInATerminalIfAionWouldNotFindAProgram() throws IOException {
         Files.writeString(Path.of(file()), "microservices: {a: {command: [./run]}}");
         String answer = """
                 {"changed":true,"faults":[],"changes":[],"servicesDir":{"folder":"/old","paths":["./run"],"missing":["./run"]}}""";
         aion.on(PLAN, 200, answer).on(APPLY, 200, answer);
-        // It is not beside the file either, so it may be installed later.
-        assertThat(typing("", "apply", "-f", file()).code()).isZero();
+        // The program is not next to the file either, so the user may intend to install it later.
+        assertThat(runInTerminal("", "apply", "-f", file()).code()).isZero();
 
         Files.createFile(home.resolve("run"));
-        CommandResult refused = typing("\n", "apply", "-f", file());
+        CommandResult refused = runInTerminal("\n", "apply", "-f", file());
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.err()).contains("AION looks for ./run in /old", "copy them to AION_SERVICES_DIR", "--yes");
         assertThat(aion.calls()).filteredOn(call -> call.startsWith(APPLY)).hasSize(1);
@@ -85,7 +85,7 @@ class HarmfulApplyTest extends CommandTest {
     }
 
     @Test
-    void theListOfServicesSaysWhatBecameOfTheWatchedFile() {
+    void getServicesReportsErrorsAndHarmfulChangesInTheWatchedFile() {
         String fault = "[{\"severity\":\"%s\",\"file\":\"services.yml\",\"line\":1,\"column\":1,\"message\":\"%s\"}]";
         aion.on("GET /api/services", 200, "[]")
                 .on(
@@ -100,7 +100,7 @@ class HarmfulApplyTest extends CommandTest {
         assertThat(run("get", "services").err()).isEmpty();
     }
 
-    private CommandResult typing(String input, String... args) {
+    private CommandResult runInTerminal(String input, String... args) {
         return CommandResult.of(aion, variables, input, true, args);
     }
 }

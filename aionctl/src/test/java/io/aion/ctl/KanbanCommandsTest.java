@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Finding, tracing, sending, draining and resending kanban. */
+/** Tests the commands that find, trace, send, drain and resend kanban. */
 class KanbanCommandsTest extends CommandTest {
 
     @Test
-    void kanbanAreAskedForByEverythingThatIsGiven() {
+    void getKanbanPassesAllFiltersToTheQuery() {
         aion.on("GET /api/kanban?flow=f+1&service=a&meta.result.class=b%26c&limit=2".replace("+", "%20"), 200, """
             {"kanban":[{"id":"i1","flow":"f 1","service":"a","number":1,"key":"default","sent":"2026-11-22T11:00:00.000001Z",
               "entered":"2026-11-22T11:00:00.000500Z","left":"2026-11-22T11:00:00.013000Z","metadata":{"load":1.0},"bad":""}],"complete":false}\
@@ -25,7 +25,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void theListSaysHowFarBackTheLogReaches() {
+    void getKanbanReportsHowFarBackTheLogReaches() {
         aion.on(
                 "GET /api/kanban?limit=50",
                 200,
@@ -34,7 +34,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void aTraceIndentsByTheParents() {
+    void traceIndentsEachHopBelowItsParent() {
         aion.on("GET /api/trace/f1", 200, """
             {"flow":"f1","hops":[{"id":"a","parents":[],"service":"sensor","number":1,"key":"default","sent":"t1","hopMs":null,"workMs":1,"metadata":{}},
             {"id":"b","parents":["a"],"service":"watch","number":2,"key":"alert","sent":"t2","hopMs":0.5,"workMs":100.4,"metadata":{}},
@@ -50,7 +50,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void sendBeginsAFlow() {
+    void sendStartsAFlow() {
         aion.on("POST /api/services/watch/2/kanban", 202, "{\"id\":\"i9\",\"flow\":\"i9\"}");
         CommandResult run =
                 run("send", "watch", "-n", "2", "--metadata", "{\"load\": 1}", "--file", "/a", "--file", "/b");
@@ -61,7 +61,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void drainGoesOnAsLongAsSomethingMoves() {
+    void drainRepeatsWhileKanbanAreStillMoving() {
         aion.on("POST /api/services/old/drain", 200, """
             {"queues":[{"queue":"before.old.001","to":"dead","moved":500,"trouble":"is being moved"},
               {"queue":"before.old.002","to":"dead","moved":0,"trouble":""}]}\
@@ -106,7 +106,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void deadOnesAreListedShownResentAndDropped() {
+    void deadLettersCanBeListedShownResentAndDropped() {
         aion.on(
                         "GET /api/dead?queue=dead",
                         200,
@@ -131,7 +131,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void allDeadOnesHaveTheirTurnAlsoAfterARefusalAndBeyondTheFirstList() {
+    void resendAllContinuesAfterARefusalAndBeyondTheFirstPage() {
         aion.on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
                 .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d3\"},{\"id\":\"d2\"}]")
                 .on("POST /api/dead/d1/resend", 409, "{\"detail\":\"before.a.001 no longer exists\"}")
@@ -153,7 +153,7 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void whoeverMayChangeNothingIsToldOnce() {
+    void dropAllStopsAtTheFirstPermissionError() {
         aion.on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
                 .on("DELETE /api/dead/d1", 403, "{\"detail\":\"this token may not\"}");
         CommandResult denied = run("dead", "drop", "--all", "--queue", "dead");

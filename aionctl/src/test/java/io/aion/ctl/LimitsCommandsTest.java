@@ -9,11 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The commands that read an alarm's {@code limits} beside the file. */
+/** Tests the commands that read an alarm's {@code limits} file, which is next to {@code services.yml}. */
 class LimitsCommandsTest extends CommandTest {
 
     @BeforeEach
-    void plant() throws IOException {
+    void writePlantFiles() throws IOException {
         Files.writeString(Path.of(file()), """
                 microservices:
                   plcs:
@@ -25,12 +25,12 @@ class LimitsCommandsTest extends CommandTest {
                   foreman: {always: yes}
                 """);
         Files.writeString(home.resolve("tags.csv"), "Name;Address\n\"heat\";40001\nOil level;40002\n");
-        limits("p1,heat,80,2s");
+        writeLimits("p1,heat,80,2s");
     }
 
     @Test
-    void checkNamesWrongRowsAndNamesThatNobodyReadsAndApplySendsNothing() throws IOException {
-        limits("p1,heat,80\n,Oil level,1\np2,Heat,80\np1,bar,hot");
+    void checkReportsInvalidRowsAndUnknownTagsAndApplySendsNothing() throws IOException {
+        writeLimits("p1,heat,80\n,Oil level,1\np2,Heat,80\np1,bar,hot");
 
         for (CommandResult result : List.of(run("check", file()), run("apply", "-f", file()))) {
             assertThat(result.code()).isEqualTo(3);
@@ -48,13 +48,13 @@ class LimitsCommandsTest extends CommandTest {
     void aRowThatWasInvalidBeforeDoesNotBlockApply() throws IOException {
         aion.on("GET /api/file/invalid-rows", 200, "[\"limits.csv: p1, heat\"]")
                 .on("PUT /api/file?dryRun=false", 200, "{}");
-        limits(",Oil level,2\np1,heat,hot");
+        writeLimits(",Oil level,2\np1,heat,hot");
 
         CommandResult result = run("apply", "-f", file());
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.err()).contains("limits.csv:3: error: ");
 
-        limits(",Oil level,full\np1,heat,hot");
+        writeLimits(",Oil level,full\np1,heat,hot");
         assertThat(run("apply", "-f", file()).code()).isEqualTo(3);
     }
 
@@ -62,7 +62,7 @@ class LimitsCommandsTest extends CommandTest {
     void applyReportsAnInvalidRowOfAFileWithoutMachinesAndGoesAhead() throws IOException {
         aion.on("PUT /api/file?dryRun=false", 200, "{}");
         Files.writeString(Path.of(file()), "microservices: {a: {readyMade: {alarm: {limits: limits.csv}}}}");
-        limits(",heat,hot");
+        writeLimits(",heat,hot");
 
         CommandResult result = run("apply", "-f", file());
 
@@ -71,7 +71,7 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
-    void checkNamesWhatNeitherTheReaderNorTheAlarmTakesFromASharedList() throws IOException {
+    void checkWarnsOfRowsAndColumnsOfASharedListThatReaderAndAlarmIgnore() throws IOException {
         Files.writeString(Path.of(file()), Files.readString(Path.of(file())).replace("limits.csv", "tags.csv"));
         Files.writeString(home.resolve("tags.csv"), """
                 Name,Address,Scaling,Clamp Low,Max,Alarm High,Empty
@@ -96,8 +96,8 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
-    void aTagListThatKeepsItsReaderFromStartingOnlyWarns() throws IOException {
-        limits(",heat,80");
+    void checkOnlyWarnsIfATagListPreventsItsReaderFromStarting() throws IOException {
+        writeLimits(",heat,80");
         for (String content : new String[] {"Name,Address\nheat,4OOO1\n", "Name,Address\n", "heat,40001\n"}) {
             Files.writeString(home.resolve("tags.csv"), content);
             var result = run("check", file());
@@ -108,7 +108,7 @@ class LimitsCommandsTest extends CommandTest {
 
     @Test
     void checkNamesTagsWithAnUnknownTypeOrAddress() throws IOException {
-        limits(",heat,80");
+        writeLimits(",heat,80");
         Files.writeString(home.resolve("tags.csv"), """
                 Name,Address,Type
                 heat,40001,uint16_t
@@ -137,7 +137,7 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
-    void checkShowsMappedRowsInWordsAndATestRunsThem() throws IOException {
+    void checkDescribesRowsWithMappedColumnsAndTestUsesThem() throws IOException {
         Files.writeString(
                 Path.of(file()),
                 Files.readString(Path.of(file()))
@@ -165,7 +165,7 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
-    void aTestRunsWithTheLimitsAndNotWithoutThem() throws IOException {
+    void testUsesTheLimitsFileAndFailsIfItIsMissing() throws IOException {
         Files.writeString(home.resolve("services.test.yml"), """
                 hot:
                   given:
@@ -183,7 +183,7 @@ class LimitsCommandsTest extends CommandTest {
     }
 
     @Test
-    void aTrialShowsWhatOtherLimitsWouldHaveRaised() throws IOException {
+    void tryShowsTheAlarmsThatChangedLimitsWouldHaveRaised() throws IOException {
         Path day = Files.writeString(home.resolve("day.csv"), """
                 at,service,metadata.machine.name,metadata.heat
                 2026-11-22T10:00:00Z,plcs,p1,70
@@ -193,12 +193,12 @@ class LimitsCommandsTest extends CommandTest {
         assertThat(run("try", "-f", file(), "--recording", day.toString()).code())
                 .isZero();
 
-        limits("p1,heat,60");
+        writeLimits("p1,heat,60");
         assertThat(run("try", "-f", file(), "--recording", day.toString()).out())
                 .contains("1 more cleared, 1 more raised");
     }
 
-    private void limits(String rows) throws IOException {
+    private void writeLimits(String rows) throws IOException {
         Files.writeString(home.resolve("limits.csv"), "machine,tag,high,delay\n" + rows);
     }
 }

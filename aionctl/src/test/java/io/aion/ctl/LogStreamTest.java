@@ -21,30 +21,30 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Output of microservices as it reaches a person. */
+/** Tests how aionctl streams the output of microservices to the terminal. */
 @Timeout(60)
 class LogStreamTest {
 
-    private final Screen shown = new Screen();
+    private final CapturedOutput shown = new CapturedOutput();
     private final PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);
 
     @Test
-    void theBeginningOfALineIsShownBeforeItsEndHasCome() throws Exception {
+    void partialLineIsShownBeforeItIsComplete() throws Exception {
         CountDownLatch rest = new CountDownLatch(1);
         HttpServer aion = serve(0, exchange -> {
             write(exchange, "Ready in 3");
-            awaitIt(rest);
+            awaitLatch(rest);
             write(exchange, " s");
         });
         Thread follower = follow(aion);
         shown.await("Ready in 3");
         rest.countDown();
         shown.await("Ready in 3 s");
-        end(follower, aion);
+        stopBoth(follower, aion);
     }
 
     @Test
-    void followingGoesOnAfterAionWasKilledAndStartedAgain() throws Exception {
+    void followContinuesAfterAionIsKilledAndRestarted() throws Exception {
         HttpServer killed = serve(0, exchange -> write(exchange, "before\n"));
         Thread follower = follow(killed);
         shown.await("before\n");
@@ -54,10 +54,10 @@ class LogStreamTest {
             write(exchange, onlyNew ? "after\n" : "before\nafter\n");
         });
         shown.await("before\nafter\n");
-        end(follower, started);
+        stopBoth(follower, started);
     }
 
-    /** The output of an instance; the connection stays open. */
+    /** Starts a server for the log of one instance. The connection stays open. */
     private static HttpServer serve(int port, HttpHandler log) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext("/api/services/watch/1/log", log);
@@ -86,14 +86,14 @@ class LogStreamTest {
         return Thread.ofPlatform().start(() -> CommandTree.execute(env, "logs", "watch", "-n", "1", "-f"));
     }
 
-    private static void end(Thread follower, HttpServer aion) throws InterruptedException {
+    private static void stopBoth(Thread follower, HttpServer aion) throws InterruptedException {
         follower.interrupt();
         aion.stop(0);
         follower.join();
     }
 
-    /** Output that can be waited for. */
-    private static final class Screen extends ByteArrayOutputStream {
+    /** Captures output and lets a test wait for an expected text. */
+    private static final class CapturedOutput extends ByteArrayOutputStream {
         @Override
         public synchronized void write(byte[] bytes, int from, int length) {
             super.write(bytes, from, length);
@@ -107,7 +107,7 @@ class LogStreamTest {
         }
     }
 
-    private static void awaitIt(CountDownLatch latch) throws IOException {
+    private static void awaitLatch(CountDownLatch latch) throws IOException {
         try {
             latch.await();
         } catch (InterruptedException e) {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The output of one instance and of all. */
 class LogsCommandTest extends CommandTest {
 
     @Test
-    void logsOfOneAndOfAll() {
+    void logsShowsOneInstanceOrAllInstances() {
         aion.on(
                         "GET /api/services/watch",
                         200,
@@ -22,7 +21,7 @@ class LogsCommandTest extends CommandTest {
     }
 
     @Test
-    void followedLogsGoOnAfterARestartOfAion() {
+    void followContinuesAfterAionRestarts() {
         aion.on("GET /api/services/watch", 200, "{\"name\":\"watch\",\"instances\":[{\"number\":1},{\"number\":2}]}");
         for (int number : new int[] {1, 2}) {
             String log = "GET /api/services/watch/" + number + "/log?lines=";

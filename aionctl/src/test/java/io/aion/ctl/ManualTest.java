@@ -22,11 +22,11 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code docs/reference/aionctl.md}: its exit codes and commands are those of the program. */
+/** Checks that the exit codes, commands and options in {@code docs/reference/aionctl.md} match the program. */
 class ManualTest {
 
     private static final Path MANUAL = Path.of("..", "docs", "reference", "aionctl.md");
-    /** The usage line with those that continue it. */
+    /** Matches the usage line and its continuation lines. */
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: .*\\R(?: .*\\R)*");
 
     /** The manual shows these options as {@code [CONNECTION]}. */
@@ -34,7 +34,7 @@ class ManualTest {
             List.of("--url", "--status-url", "--log-url", "--token-file", "--timeout");
 
     @Test
-    void itsExitCodesAreTheProgramsOwn() throws IOException {
+    void manualListsTheProgramsExitCodes() throws IOException {
         StringBuilder table = new StringBuilder("| code | meaning |\n|---|---|\n");
         for (ExitCode exit : ExitCode.values()) {
             table.append("| ")
@@ -47,14 +47,14 @@ class ManualTest {
     }
 
     @Test
-    void itsCommandsAreTheProgramsHelp() throws IOException {
+    void manualContainsTheHelpOfEveryCommand() throws IOException {
         StringBuilder help = new StringBuilder();
-        describe(CommandTree.build(nobody()), CommandTree.build(nobody()), shared(), help);
+        describe(CommandTree.build(silentEnv()), CommandTree.build(silentEnv()), shared(), help);
         Generated.part(MANUAL, "commands", help.toString());
     }
 
     @Test
-    void itsSharedOptionsAreThoseOfACommandThatShowsSomething() throws IOException {
+    void manualListsTheSharedOptions() throws IOException {
         StringBuilder table = new StringBuilder("| option | meaning |\n|---|---|\n");
         for (OptionSpec option : shared()) {
             boolean value = !option.paramLabel().isEmpty() && option.arity().max() > 0;
@@ -68,10 +68,10 @@ class ManualTest {
         Generated.part(MANUAL, "shared options", table.toString());
     }
 
-    /** As much of the command line as is needed must not differ from the whole. */
+    /** aionctl builds only the part of the command tree that the arguments need. That part must match the full tree. */
     @Test
-    void theShortCutKnowsTheSameCommands() {
-        compare(CommandTree.build(nobody()));
+    void partialCommandTreeMatchesTheFullTree() {
+        compare(CommandTree.build(silentEnv()));
     }
 
     private static void compare(CommandLine line) {
@@ -80,7 +80,7 @@ class ManualTest {
                 .replaceFirst("^aionctl ?", "")
                 .split(" ");
         if (!words[0].isEmpty()) {
-            CommandLine found = CommandTree.build(nobody(), words);
+            CommandLine found = CommandTree.build(silentEnv(), words);
             for (String word : words) {
                 found = Objects.requireNonNull(found.getSubcommands().get(word), word);
             }
@@ -90,10 +90,10 @@ class ManualTest {
     }
 
     /**
-     * The help of a command and those below it, each with the synopsis that it prints and only the options of its own.
+     * Appends the help of a command and its subcommands, each with its full synopsis but without the shared options.
      *
-     * @param line as it is
-     * @param own the same, which loses its shared options here
+     * @param line the command with all its options
+     * @param own a copy of the command, from which this method removes the shared options
      */
     private static void describe(CommandLine line, CommandLine own, List<OptionSpec> shared, StringBuilder help) {
         List.copyOf(own.getCommandSpec().options()).stream()
@@ -125,10 +125,10 @@ class ManualTest {
         return connects ? synopsis.stripTrailing() + " [CONNECTION]\n" : synopsis;
     }
 
-    /** Those that each command has which talks to AION, or shows something. */
+    /** Returns the options of every command that calls AION or prints a result. */
     private static List<OptionSpec> shared() {
         CommandLine get = Objects.requireNonNull(
-                CommandTree.build(nobody()).getSubcommands().get("get"));
+                CommandTree.build(silentEnv()).getSubcommands().get("get"));
         return Objects.requireNonNull(get.getSubcommands().get("services"))
                 .getCommandSpec()
                 .options();
@@ -143,7 +143,7 @@ class ManualTest {
                 .replace("${DEFAULT-VALUE}", String.valueOf(option.defaultValue()));
     }
 
-    private static Env nobody() {
+    private static Env silentEnv() {
         PrintStream nowhere = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         return new Env(
                 new ByteArrayInputStream(new byte[0]),

@@ -18,35 +18,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Messages and comments name only pages that exist. {@code make docs} checks the links in Markdown. */
+/** Checks that messages and comments refer only to existing pages. {@code make docs} checks Markdown links. */
 class NamedDocumentsTest {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern NAMED = Pattern.compile("(?<![\\w/.-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
-    private static final String TEXTS = "[\\w-]+|.*\\.(md|java|py|go|ts|tsx|js|sh|ya?ml|json|properties|service|1)";
-    private static final String MADE = "\\..*|target|node_modules|dist|build|generated|__pycache__|test-results|files";
+    private static final Pattern PAGE_REFERENCE = Pattern.compile("(?<![\\w/.-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+    private static final String TEXT_FILES = "[\\w-]+|.*\\.(md|java|py|go|ts|tsx|js|sh|ya?ml|json|properties|service|1)";
+    private static final String SKIPPED_FOLDERS = "\\..*|target|node_modules|dist|build|generated|__pycache__|test-results|files";
     private static final Pattern HEADING = Pattern.compile("(?m)^(?:#+ +|<a id=\")(.*?)(?:\"></a>)?$");
 
-    /** In a sentence of a document, a message or a comment, such as "(docs/reference/ports.md)". */
+    /** Covers references in documents, messages and comments, such as "(docs/reference/ports.md)". */
     @Test
-    void everyDocumentThatIsNamedExists() throws IOException {
-        List<String> wrong = new ArrayList<>();
+    void everyReferencedPageAndAnchorExists() throws IOException {
+        List<String> broken = new ArrayList<>();
         int seen = 0;
-        for (Path file : files(TEXTS)) {
-            Matcher named = NAMED.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-            for (; named.find(); seen++) {
-                Path document = PROJECT.resolve(named.group(1));
+        for (Path file : files(TEXT_FILES)) {
+            Matcher reference = PAGE_REFERENCE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            for (; reference.find(); seen++) {
+                Path document = PROJECT.resolve(reference.group(1));
                 if (!Files.exists(document)
-                        || (named.group(2) != null && !anchors(document).contains(named.group(2)))) {
-                    wrong.add(PROJECT.relativize(file) + ": " + named.group());
+                        || (reference.group(2) != null && !anchors(document).contains(reference.group(2)))) {
+                    broken.add(PROJECT.relativize(file) + ": " + reference.group());
                 }
             }
         }
-        assertThat(wrong).isEmpty();
+        assertThat(broken).isEmpty();
         assertThat(seen).isGreaterThan(50);
     }
 
-    /** As GitHub and others make them of headings. */
+    /** Returns the anchors that GitHub generates from the document's headings. */
     private static Set<String> anchors(Path document) throws IOException {
         return HEADING.matcher(Files.readString(document).replaceAll("(?ms)^```.*?^```", ""))
                 .results()
@@ -59,14 +59,14 @@ class NamedDocumentsTest {
                 .collect(Collectors.toSet());
     }
 
-    /** Of the project's own, without what builds and runs have made, and without the templates of new microservices. */
+    /** Lists the project's matching files, except generated files and the templates for new microservices. */
     private static List<Path> files(String names) throws IOException {
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(PROJECT, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
                 boolean skipped = !folder.equals(PROJECT)
-                        && (folder.getFileName().toString().matches(MADE) || folder.endsWith("ctl/new"));
+                        && (folder.getFileName().toString().matches(SKIPPED_FOLDERS) || folder.endsWith("ctl/new"));
                 return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 
@@ -78,7 +78,7 @@ class NamedDocumentsTest {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** Other tests make and remove files meanwhile. */
+            /** Ignores the failure, because other tests create and delete files concurrently. */
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) {
                 return FileVisitResult.CONTINUE;

@@ -9,11 +9,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where {@code -n} leads. The test on a cluster has the real kubectl. */
+/** Tests the {@code -n} option with a fake kubectl. The cluster suite uses the real one. */
 class NamespaceTest extends CommandTest {
 
     @Test
-    void theNamespaceMayStandAnywhere() throws IOException {
+    void namespaceOptionIsAcceptedInAnyPosition() throws IOException {
         Path kubectl = Files.writeString(home.resolve("kubectl"), "#!/bin/sh\necho \"error: $*\" >&2; exit 1\n");
         Files.setPosixFilePermissions(kubectl, PosixFilePermissions.fromString("rwx------"));
         variables.put("KUBECTL", kubectl.toString());

@@ -37,7 +37,7 @@ class NewServiceTest {
     private Path clients;
 
     @BeforeEach
-    void packages() throws IOException {
+    void createClientPackages() throws IOException {
         for (String language : LANGUAGES) {
             Files.createDirectories(clients.resolve(language).resolve("deep"));
             Files.writeString(clients.resolve(language).resolve("VERSION"), "1.2.3\n");
@@ -45,7 +45,7 @@ class NewServiceTest {
         }
     }
 
-    private CommandResult make(String name, String language) {
+    private CommandResult createService(String name, String language) {
         return run(Map.of("AION_CLIENTS", clients.toString()), name, language);
     }
 
@@ -77,7 +77,7 @@ class NewServiceTest {
                 .orElseThrow();
     }
 
-    private List<String> made() throws IOException {
+    private List<String> createdFiles() throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(Files::isRegularFile)
                     .map(file -> folder.relativize(file).toString())
@@ -87,9 +87,9 @@ class NewServiceTest {
     }
 
     @Test
-    void eachLanguageHasAllOfIt() throws IOException {
+    void createsACompleteProjectInEachLanguage() throws IOException {
         for (String language : LANGUAGES) {
-            CommandResult run = make("watch-" + language, language);
+            CommandResult run = createService("watch-" + language, language);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(run.out()).isEmpty();
             Path service = folder.resolve("watch-" + language);
@@ -111,7 +111,7 @@ class NewServiceTest {
                     .as("prepares itself before the first kanban comes")
                     .isTrue();
         });
-        assertThat(made())
+        assertThat(createdFiles())
                 .contains(
                         "watch-python/watch_python_service.py",
                         "watch-python/test_watch_python_service.py",
@@ -120,28 +120,28 @@ class NewServiceTest {
     }
 
     @Test
-    void noWordIsLeftToBeFilledIn() throws IOException {
+    void allPlaceholdersAreReplaced() throws IOException {
         for (String language : LANGUAGES) {
             for (String name : List.of("3d.Scan-a_B", "class", "on", "x")) {
-                assertThat(make(name + "-" + language, language).err()).contains("was created");
+                assertThat(createService(name + "-" + language, language).err()).contains("was created");
             }
         }
-        for (String file : made()) {
+        for (String file : createdFiles()) {
             assertThat(file).doesNotContain("{{");
             assertThat(folder.resolve(file)).content().doesNotContain("{{");
         }
-        assertThat(made()).contains("3d.Scan-a_B-python/ms_3d_scan_a_b_python_service.py");
+        assertThat(createdFiles()).contains("3d.Scan-a_B-python/ms_3d_scan_a_b_python_service.py");
         assertThat(folder.resolve("3d.Scan-a_B-java/src/main/java/microservice/Ms3dScanABJavaService.java"))
                 .exists();
         assertThat(folder.resolve("x-python/requirements.txt")).content().contains("-1.2.3-");
     }
 
-    /** What is there is continued, byte by byte; that each right file is, MicroserviceAppenderTest shows. */
+    /** The existing text is kept byte for byte. MicroserviceAppenderTest shows this for every valid file. */
     @Test
-    void theFileBesideItGetsTheEntry() throws IOException {
+    void appendsAnEntryToAnExistingServicesYml() throws IOException {
         String before = "# ours\ndeviceName: d   # this one\nmicroservices:\n    a: {always: yes}  # first\n# end";
         Files.writeString(folder.resolve("services.yml"), before);
-        assertThat(make("watch", "go").err()).contains("services.yml has an entry for the new microservice");
+        assertThat(createService("watch", "go").err()).contains("services.yml has an entry for the new microservice");
         assertThat(folder.resolve("services.yml"))
                 .content()
                 .startsWith(before + "\n    watch:\n      command: [./watch/run]\n");
@@ -149,17 +149,17 @@ class NewServiceTest {
     }
 
     @Test
-    void itMayBeCalledProjectYml() throws IOException {
+    void appendsTheEntryToProjectYmlIfThatFileExists() throws IOException {
         Files.writeString(folder.resolve("project.yml"), "microservices:\n  a:\n");
-        assertThat(make("watch", "go").err()).contains("project.yml has an entry for the new microservice");
+        assertThat(createService("watch", "go").err()).contains("project.yml has an entry for the new microservice");
         assertThat(folder.resolve("services.yml")).doesNotExist();
     }
 
     @Test
-    void whatCantBeContinuedIsPrinted() throws IOException {
+    void printsTheEntryIfItCannotBeAppended() throws IOException {
         String before = "microservices:\n  a:\ndeviceName: d\n";
         Files.writeString(folder.resolve("services.yml"), before);
-        CommandResult run = make("watch", "java");
+        CommandResult run = createService("watch", "java");
         assertThat(run.code()).isZero();
         assertThat(run.err()).contains(folder.resolve("services.yml") + " was not changed");
         assertThat(folder.resolve("services.yml")).hasContent(before);
@@ -172,7 +172,7 @@ class NewServiceTest {
     }
 
     @Test
-    void allFaultsAtOnceAndNothingIsMade() throws IOException {
+    void reportsAllErrorsAtOnceAndCreatesNothing() throws IOException {
         Files.writeString(folder.resolve("services.yml"), "microservices:\n  watch:\n");
         Files.createDirectory(folder.resolve("watch"));
         Files.writeString(folder.resolve("watch/mine"), "mine");
@@ -191,13 +191,13 @@ class NewServiceTest {
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("AION_CLIENTS", "scripts/clients pack java");
         Files.delete(clients.resolve("go/VERSION"));
-        assertThat(make("other", "go").err()).contains("no client library in " + clients.resolve("go"));
-        assertThat(make("services.yml", "java").code()).isEqualTo(5);
-        assertThat(made()).containsExactly("services.yml", "watch/mine");
+        assertThat(createService("other", "go").err()).contains("no client library in " + clients.resolve("go"));
+        assertThat(createService("services.yml", "java").code()).isEqualTo(5);
+        assertThat(createdFiles()).containsExactly("services.yml", "watch/mine");
     }
 
     @Test
-    void aMissingClientIsBuiltInAClone() throws IOException {
+    void buildsAMissingClientLibraryInAGitClone() throws IOException {
         Path dist = Files.createDirectories(clients.resolve("clients/dist"));
         Path script = Files.createDirectory(clients.resolve("scripts")).resolve("clients");
         Files.writeString(script, "#!/bin/sh\nmkdir " + dist + "/$2 && echo 4.5.6 >" + dist + "/$2/VERSION\n");
@@ -218,20 +218,20 @@ class NewServiceTest {
     }
 
     @Test
-    void aWrongFileIsToldAndStays() throws IOException {
+    void reportsAnInvalidServicesYmlAndLeavesItUnchanged() throws IOException {
         Files.writeString(folder.resolve("services.yml"), "microservices:\n  a: {scale: 0}\n");
-        CommandResult run = make("watch", "java");
+        CommandResult run = createService("watch", "java");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("services.yml:2:14: error");
-        assertThat(made()).containsExactly("services.yml");
+        assertThat(createdFiles()).containsExactly("services.yml");
     }
 
     @Test
-    void aDetectorHasTheCodeOfTheExample() throws IOException {
+    void detectorTemplateCopiesTheExamplesCode() throws IOException {
         Path examples = Files.createSymbolicLink(clients.resolve("examples"), EXAMPLES);
         Path decoders =
                 Files.createSymbolicLink(clients.resolve("microservices"), EXAMPLES.resolveSibling("microservices"));
-        // As in the package, and as in a clone.
+        // The first path is the layout of the package, and the second that of a Git clone.
         for (String place : List.of("clients", "clients/dist")) {
             Path client = Files.createDirectories(clients.resolve(place).resolve("python"));
             Files.writeString(client.resolve("VERSION"), "1.2.3\n");
@@ -250,13 +250,13 @@ class NewServiceTest {
         }
         Files.delete(decoders);
         Files.delete(examples); // JUnit warns of a link that leads out of its folder
-        for (String file : made()) {
+        for (String file : createdFiles()) {
             assertThat(folder.resolve(file)).content().doesNotContain("{{");
         }
     }
 
     @Test
-    void theTemplateForACycleStatesItsCycleInTheFile() throws IOException {
+    void cycleTemplateDeclaresItsCycleInServicesYml() throws IOException {
         CommandResult run = command(Map.of("AION_CLIENTS", clients.toString()), "press", "--template", "cycle");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(folder.resolve("press/src/main/java/microservice/PressService.java"))
@@ -267,7 +267,7 @@ class NewServiceTest {
     }
 
     @Test
-    void eachReadyMadeBecomesOwnCode() throws IOException {
+    void fromCopiesTheSourceOfEachBuiltInConnector() throws IOException {
         Path sources = Path.of("../microservices").toAbsolutePath().normalize();
         Path link = Files.createSymbolicLink(clients.resolve("microservices"), sources);
         Files.createDirectories(clients.resolve("clients"));
@@ -293,7 +293,7 @@ class NewServiceTest {
             });
         }
         Files.delete(link); // JUnit warns of a link that leads out of its folder
-        assertThat(made())
+        assertThat(createdFiles())
                 .contains("my-mqtt/readymade/mqtt_connection.py", "my-mqtt/settings.json", "my-mqtt/readymade/retry.py")
                 .doesNotContain("my-mqtt/main.py", "my-mqtt/test_mqtt.py");
         assertThat(folder.resolve("my-mqtt/requirements.txt")).content().contains("aion_kanban-1.2.3", "paho-mqtt");
@@ -301,18 +301,18 @@ class NewServiceTest {
     }
 
     @Test
-    void aWrongReadyMadeIsTold() throws IOException {
+    void reportsAnUnknownConnectorOrAConflictingLanguage() throws IOException {
         Map<String, String> variables = Map.of("AION_CLIENTS", clients.toString());
         CommandResult run = command(variables, "cloud", "--from", "mqt");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("did you mean mqtt?");
         assertThat(command(variables, "cloud", "--from", "mqtt", "--lang", "go").err())
                 .contains("omit --lang");
-        assertThat(made()).isEmpty();
+        assertThat(createdFiles()).isEmpty();
     }
 
     @Test
-    void aWrongTemplateIsTold() throws IOException {
+    void reportsAnUnknownOrUnusableTemplate() throws IOException {
         Map<String, String> variables = Map.of("AION_CLIENTS", clients.toString());
         CommandResult run = command(variables, "watch", "-t", "detektor");
         assertThat(run.code()).isEqualTo(2);
@@ -326,12 +326,12 @@ class NewServiceTest {
         run = command(variables, "watch");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("Missing required option: '--lang=LANG'");
-        assertThat(made()).isEmpty();
+        assertThat(createdFiles()).isEmpty();
     }
 
-    /** What they repeat of the clients. */
+    /** The templates repeat the dependency versions of the client libraries. */
     @Test
-    void theTemplatesFitTheClients() throws IOException {
+    void templatesUseTheSameVersionsAsTheClientLibraries() throws IOException {
         Path templates = Path.of("src/main/resources/io/aion/ctl/new");
         Path sources = Path.of("../clients");
         assertThat(templates.resolve("go/go.sum")).hasSameTextualContentAs(sources.resolve("go/go.sum"));

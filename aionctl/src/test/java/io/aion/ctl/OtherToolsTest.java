@@ -9,45 +9,45 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What people type who come from kubectl, docker, systemctl or Windows. */
+/** Tests the commands and input that users bring from kubectl, docker, systemctl or Windows. */
 class OtherToolsTest extends CommandTest {
 
     private static final String READER = "{\"name\":\"reader\",\"instances\":[{\"number\":1},{\"number\":2}]}";
 
     @BeforeEach
-    void answer() {
+    void stubResponses() {
         aion.on("GET /api/services", 200, "[{\"name\":\"sensor\",\"instances\":[{\"number\":1}]}," + READER + "]")
                 .on("GET /api/services/reader", 200, READER);
     }
 
     @Test
-    void listsAndStatesAreShown() {
+    void familiarListAndStatusCommandsWork() {
         for (String line : List.of("ls", "ls services", "list", "ps -a", "get deployments", "get pods -A")) {
-            assertThat(typed(line).out()).as(line).contains("reader", "sensor");
+            assertThat(runLine(line).out()).as(line).contains("reader", "sensor");
         }
         for (String line : List.of(
                 "status reader",
                 "rollout status deployment/reader",
                 "rollout status deployment reader",
                 "get deploy/reader")) {
-            assertThat(typed(line).out()).as(line).contains("reader").doesNotContain("sensor");
+            assertThat(runLine(line).out()).as(line).contains("reader").doesNotContain("sensor");
         }
         for (String line : List.of("describe deployment/reader", "describe deployment reader", "inspect reader")) {
-            assertThat(typed(line).out()).as(line).startsWith("Service  reader\n");
+            assertThat(runLine(line).out()).as(line).startsWith("Service  reader\n");
         }
         aion.on("GET /api/picks", 200, "{\"picks\":[{\"text\":\"no frame\"}]}");
-        assertThat(typed("get events").out()).contains("no frame");
+        assertThat(runLine("get events").out()).contains("no frame");
     }
 
     @Test
-    void aMicroserviceMayBeCalledLikeAKind() {
+    void microserviceMayHaveTheNameOfAKubernetesKind() {
         aion.on("GET /api/services/job", 200, "{\"name\":\"job\"}");
-        assertThat(typed("describe job").out()).startsWith("Service  job\n");
+        assertThat(runLine("describe job").out()).startsWith("Service  job\n");
     }
 
     @Test
-    void anotherKindIsNotSentAsAName() {
-        assertThat(typed("describe node/a"))
+    void describeRejectsAnotherKindWithoutCallingAion() {
+        assertThat(runLine("describe node/a"))
                 .isEqualTo(new CommandResult(
                         2,
                         "",
@@ -56,7 +56,7 @@ class OtherToolsTest extends CommandTest {
     }
 
     @Test
-    void aFileIsCheckedAndNotApplied() {
+    void checkAndValidateDoNotApplyTheFile() {
         aion.on("PUT /api/file?dryRun=true", 200, "{\"faults\":[],\"changes\":[]}");
         assertThat(run("check", file(), "--url", aion.url()).code()).isZero();
         assertThat(run("validate", "-f", file()).code()).isZero();
@@ -65,7 +65,7 @@ class OtherToolsTest extends CommandTest {
     }
 
     @Test
-    void nothingThatEndsOrDeletesIsSuggestedOrDone() {
+    void destructiveCommandsAreNeverSuggestedOrRunForATypo() {
         for (String line : List.of(
                 "kill reader",
                 "roll",
@@ -84,7 +84,7 @@ class OtherToolsTest extends CommandTest {
                 "erase servic",
                 "dead drop --al",
                 "erase service a --yse")) {
-            CommandResult run = typed(line);
+            CommandResult run = runLine(line);
             assertThat(run.code()).as(line).isEqualTo(2);
             assertThat(run.err()).as(line).doesNotContainIgnoringCase("did you mean");
         }
@@ -92,28 +92,28 @@ class OtherToolsTest extends CommandTest {
     }
 
     @Test
-    void aSlipGetsItsCorrection() {
-        assertThat(typed("descirbe reader").err()).contains("did you mean: aionctl describe?");
-        assertThat(typed("get queus").err()).contains("did you mean: aionctl get queues?");
-        assertThat(typed("rollback --dry").err()).contains("did you mean --dry-run?");
-        assertThat(typed("frobnicate").err()).contains("the commands are: check, test, try, apply");
+    void typoGetsASuggestion() {
+        assertThat(runLine("descirbe reader").err()).contains("did you mean: aionctl describe?");
+        assertThat(runLine("get queus").err()).contains("did you mean: aionctl get queues?");
+        assertThat(runLine("rollback --dry").err()).contains("did you mean --dry-run?");
+        assertThat(runLine("frobnicate").err()).contains("the commands are: check, test, try, apply");
     }
 
     @Test
-    void whatAionLacksGetsAdvice() {
-        assertThat(typed("kill reader").err()).contains("aionctl restart NAME");
-        assertThat(typed("rm reader").err()).contains("remove it in services.yml");
-        assertThat(typed("get pods --context edge").err()).contains("current context");
-        assertThat(typed("logs -n 20 reader").err()).contains("--tail is the number of lines");
+    void unsupportedCommandsAndOptionsGetAdvice() {
+        assertThat(runLine("kill reader").err()).contains("aionctl restart NAME");
+        assertThat(runLine("rm reader").err()).contains("remove it in services.yml");
+        assertThat(runLine("get pods --context edge").err()).contains("current context");
+        assertThat(runLine("logs -n 20 reader").err()).contains("--tail is the number of lines");
         aion.on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]");
-        assertThat(typed("rollout undo deployment/reader").err()).contains("the whole services.yml");
+        assertThat(runLine("rollout undo deployment/reader").err()).contains("the whole services.yml");
     }
 
     @Test
     void logsOfThePreviousRunAreShown() {
         aion.text("GET /api/services/reader/2/log/previous?lines=100", "it crashed\n");
-        assertThat(typed("logs -p -n 2 reader").out()).isEqualTo("it crashed\n");
-        assertThat(typed("logs reader --previous -f").code()).isEqualTo(2);
+        assertThat(runLine("logs -p -n 2 reader").out()).isEqualTo("it crashed\n");
+        assertThat(runLine("logs reader --previous -f").code()).isEqualTo(2);
     }
 
     @Test
@@ -121,14 +121,14 @@ class OtherToolsTest extends CommandTest {
         aion.text("GET /api/services/reader/2/log?lines=100&follow=false", "second\n")
                 .on("GET /api/services/reader-1", 200, "{\"instances\":[{\"number\":1}]}")
                 .text("GET /api/services/reader-1/1/log?lines=100&follow=false", "another service\n");
-        assertThat(typed("logs reader-002").out()).isEqualTo("second\n");
-        assertThat(typed("logs pod/reader-2").out()).isEqualTo("second\n");
-        assertThat(typed("logs reader-1").out()).isEqualTo("another service\n");
-        assertThat(typed("logs raeder-001").err()).contains("raeder-001");
+        assertThat(runLine("logs reader-002").out()).isEqualTo("second\n");
+        assertThat(runLine("logs pod/reader-2").out()).isEqualTo("second\n");
+        assertThat(runLine("logs reader-1").out()).isEqualTo("another service\n");
+        assertThat(runLine("logs raeder-001").err()).contains("raeder-001");
     }
 
     @Test
-    void logsSinceATimeComeOldestFirstOverAllPages() {
+    void logsSincePrintsAllPagesOldestFirst() {
         String query = "GET /api/logs?service=reader&from=15m&limit=1000";
         aion.on(query, 200, "{\"lines\":[{\"number\":2,\"text\":\"c\"},{\"number\":1,\"text\":\"b\"}],\"next\":\"7\"}")
                 .on(query + "&page=7", 200, "{\"lines\":[{\"number\":1,\"text\":\"a\"}],\"next\":null}")
@@ -137,14 +137,14 @@ class OtherToolsTest extends CommandTest {
                         200,
                         "{\"lines\":[{\"text\":\"c\"}],\"next\":\"7\"}")
                 .on("GET /api/logs?service=gone&from=1h&limit=1000", 200, "{\"lines\":[{\"text\":\"last words\"}]}");
-        assertThat(typed("logs reader --since=15m").out()).isEqualTo("reader-1 | a\nreader-1 | b\nreader-2 | c\n");
-        assertThat(typed("logs reader-002 --since 1h --tail 1").out()).isEqualTo("c\n");
-        assertThat(typed("logs gone --since 1h").out()).isEqualTo("last words\n");
-        assertThat(typed("logs reader --since yesterday").err()).contains("--since must be an age (90s");
+        assertThat(runLine("logs reader --since=15m").out()).isEqualTo("reader-1 | a\nreader-1 | b\nreader-2 | c\n");
+        assertThat(runLine("logs reader-002 --since 1h --tail 1").out()).isEqualTo("c\n");
+        assertThat(runLine("logs gone --since 1h").out()).isEqualTo("last words\n");
+        assertThat(runLine("logs reader --since yesterday").err()).contains("--since must be an age (90s");
     }
 
     @Test
-    void aTokenAndAnIdFromWindowsLoseTheirByteOrderMark() throws IOException {
+    void byteOrderMarkIsStrippedFromTokenAndInput() throws IOException {
         Files.writeString(home.resolve("token"), "\uFEFF" + FakeAion.TOKEN + "\r\n", StandardCharsets.UTF_16LE);
         aion.on("POST /api/erasures", 200, "{}");
         assertThat(CommandResult.of(aion, variables, "\uFEFFp-17\r\n", false, "erase", "person", "-", "--yes")
@@ -154,13 +154,13 @@ class OtherToolsTest extends CommandTest {
     }
 
     @Test
-    void wrongJsonAdvisesNoSettingOfALibrary() {
+    void invalidJsonErrorDoesNotMentionParserSettings() {
         assertThat(run("send", "reader", "-m", "{\"load\": NaN}").err())
                 .contains("'NaN'", "column")
                 .doesNotContain("Feature");
     }
 
-    private CommandResult typed(String line) {
+    private CommandResult runLine(String line) {
         return run(line.split(" "));
     }
 }

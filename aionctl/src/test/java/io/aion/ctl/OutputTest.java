@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OutputTest {
 
     @Test
-    void jsonGoesThroughUnchanged() {
+    void jsonSurvivesARoundTrip() {
         String text = "{\"a\":[1,2.50,-3E+2,true,false,null,\"ü\\n\"],\"b\":{},\"c\":[]}";
         assertThat(JsonWriter.compact(JsonReader.read(text))).isEqualTo(text);
         for (String wrong : new String[] {"", "{", "[1,]", "{} {}", "{\"a\" 1}", "nul"}) {
@@ -24,7 +24,7 @@ class OutputTest {
     }
 
     @Test
-    void yamlQuotesWhatCouldBeTakenForSomethingElse() {
+    void yamlQuotesAmbiguousStrings() {
         assertThat(YamlWriter.write(JsonReader.read("""
                 {"plain":"load watch","yes":"yes","number":"1.10","empty":"","colon":"a: b","hash":"a #b","space":"a ",
                  "n":1.50,"list":[1,[2,3],{"x":[]},"- a"],"none":null,"nested":{"a":{"b":"c"}}}"""))).isEqualTo("""
@@ -60,7 +60,7 @@ class OutputTest {
     }
 
     @Test
-    void whatComesFromOutsideCannotMoveTheCursor() {
+    void controlCharactersAreReplacedBeforePrinting() {
         assertThat(Table.printable("a\u001B[2J\r\n b\u0007\u009B")).isEqualTo("a·[2J | b··");
     }
 }

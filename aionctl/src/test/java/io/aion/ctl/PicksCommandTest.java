@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class PicksCommandTest extends CommandTest {
 
     @Test
-    void listsWhatMattersWithItsReason() {
+    void getPicksListsImportantLogLinesWithTheirReason() {
         aion.on("GET /api/picks", 200, """
             {"lines":5,"other":3,"picks":[
               {"last":"2026-11-22T11:59:18Z","count":6,"severity":"error","service":"reader",

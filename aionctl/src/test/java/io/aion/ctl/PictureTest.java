@@ -13,12 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** README's picture of what {@code make run} shows is drawn by the live view itself, of a fixed board. */
+/** Renders the README's picture of {@code make run} with the real live view, from a fixed status. */
 class PictureTest {
 
     private static final Path PROJECT = Path.of("..");
 
-    /** A board of the example as it stood after half a minute. */
+    /** The live status of the example pipeline after half a minute. */
     private static final String BOARD = """
             {"at":"2026-11-22T15:39:51.000000Z","services":[
               {"service":"host-sensor","number":1,"in":0,"out":301,"inRate":0,"outRate":10.0,"ageMs":60,"hopP50Ms":null,"hopP99Ms":null,"waiting":0},
@@ -44,7 +44,7 @@ class PictureTest {
     }
 
     @Test
-    void itsServicesAreThoseOfTheExample() throws IOException {
+    void pictureShowsTheExamplesServices() throws IOException {
         String file = Files.readString(PROJECT.resolve("examples/host-watch/services.yml"));
         for (Json service : json(SERVICES).items()) {
             assertThat(file).contains("\n  " + service.at("name").text() + ":");

@@ -19,7 +19,7 @@ class RolloutCommandsTest extends CommandTest {
             """;
 
     @Test
-    void statusFollowsARollOutAndEndsWithItsVerdict() {
+    void statusFollowsARolloutAndExitsWithItsResult() {
         aion.on("GET /api/rollout", 200, RUNNING).on("GET /api/rollout", 200, STOPPED);
 
         CommandResult run = run("rollout", "status");
@@ -33,7 +33,7 @@ class RolloutCommandsTest extends CommandTest {
     }
 
     @Test
-    void statusDoesNotCallAnUntriedChangeDone() {
+    void statusDoesNotReportAnUntriedChangeAsDone() {
         aion.on("GET /api/rollout", 200, RUNNING)
                 .on(
                         "GET /api/rollout",
@@ -48,7 +48,7 @@ class RolloutCommandsTest extends CommandTest {
     }
 
     @Test
-    void statusNeedNotWaitAndNeedsNoRollOut() {
+    void statusWorksWithoutWatchingAndWithoutARollout() {
         assertThat(run("rollout", "status").out()).startsWith("There is no roll-out.");
         aion.on("GET /api/rollout", 200, RUNNING);
 
@@ -59,7 +59,7 @@ class RolloutCommandsTest extends CommandTest {
     }
 
     @Test
-    void undoNeverAppliesAFileThatIsOnItsWayOrWasStopped() {
+    void undoNeverAppliesARevisionThatIsRollingOutOrWasStopped() {
         aion.on("GET /api/file/revisions", 200, "[{\"id\":\"r3\"},{\"id\":\"r2\"},{\"id\":\"r1\"}]")
                 .on("GET /api/rollout", 200, RUNNING)
                 .on("GET /api/rollout", 200, STOPPED)
@@ -72,7 +72,7 @@ class RolloutCommandsTest extends CommandTest {
     }
 
     @Test
-    void aRefusedCallSaysWhy() {
+    void refusedCallPrintsTheReason() {
         aion.on("POST /api/rollout/pause", 409, "{\"detail\":\"the roll-out is done\"}")
                 .on("POST /api/rollout/promote", 200, "{\"summary\":\"Done.\"}");
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ScreenWarningsTest extends CommandTest {
 
     @Test
-    void warnsWhenMachinesWouldLackTheirCurves() throws IOException {
+    void checkWarnsIfSomeMachinesWouldHaveNoCurve() throws IOException {
         String four = "{curve: kept.a}, {curve: kept.b}, {curve: kept.c}, {curve: kept.d}";
         assertThat(warnings("{rows: machine.name, show: [{tags: plcs}, " + four + "]}"))
                 .isEmpty();

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A change that takes AION longer than the time limit, as an apply with a large model does. */
+/** Tests a change that takes longer than the timeout, such as an apply with a large model. */
 class SlowChangeTest {
 
     private final CompletableFuture<HttpExchange> change = new CompletableFuture<>();
-    private final List<String> said = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private HttpServer server;
 
     @BeforeEach
@@ -37,22 +37,22 @@ class SlowChangeTest {
     }
 
     @Test
-    void itIsAwaitedWhileAionIsAlive() {
+    void clientKeepsWaitingWhileAionAnswersHealthChecks() {
         server.createContext("/actuator", probe -> {
             answer(probe);
             answer(change.join());
         });
 
-        assertThat(apply(api(1_000).withLongWait(said::add).withWaitNote("a snapshot")))
+        assertThat(apply(api(1_000).withLongWait(notes::add).withWaitNote("a snapshot")))
                 .isEqualTo(204);
-        assertThat(said).containsExactly("a snapshot");
+        assertThat(notes).containsExactly("a snapshot");
     }
 
     @Test
-    void whoGivesUpIsToldThatItMayStillHappen() {
+    void timeoutSaysThatTheChangeMayStillComplete() {
         server.createContext("/actuator", _ -> {});
 
-        for (AionApi api : List.of(api(200), api(200).withLongWait(said::add))) {
+        for (AionApi api : List.of(api(200), api(200).withLongWait(notes::add))) {
             assertThatThrownBy(() -> apply(api)).hasMessageContaining("may still complete the request");
         }
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class SweepCommandsTest extends CommandTest {
 
     @Test
-    void aPlanSaysWhatGoesAndWhatStays() {
-        // Blanks come first while AION still looks at files.
+    void planListsTheFilesToDeleteAndToKeep() {
+        // AION sends leading spaces while it is still scanning files.
         aion.on("GET /api/sweeps/plan", 200, """
               {"disks":[{"folders":["Data","run"],"usedPercent":81.2,"usedInodesPercent":4.0,"freeBytes":12034000000}],
               "files":[{"rule":"line 2: service camera *.jpg","goes":true,"reason":"older than the rule allows","files":1200,
@@ -45,7 +45,7 @@ class SweepCommandsTest extends CommandTest {
     }
 
     @Test
-    void keepsAndReleases() throws IOException {
+    void keepProtectsReleasesAndListsFiles() throws IOException {
         Path file = Files.writeString(home.resolve("a b.jpg"), "");
         String escaped = file.toString().replace("/", "%2F").replace(" ", "%20");
         aion.on("PUT /api/sweeps/kept?path=" + escaped, 200, "{\"path\":\"Data/a b.jpg\"}")

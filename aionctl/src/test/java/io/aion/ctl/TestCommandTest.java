@@ -9,7 +9,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
-/** Pipelines of rules. {@code TrialTest} in system-tests runs programs. */
+/** Tests {@code aionctl test} on pipelines of rules. {@code TrialTest} in system-tests covers programs. */
 class TestCommandTest extends CommandTest {
 
     static final String PRESS = """
@@ -35,7 +35,7 @@ class TestCommandTest extends CommandTest {
             """;
 
     @Test
-    void windowsAreWholeAcrossManyWavesAndCloseOnTime() throws IOException {
+    void windowsCountAllKanbanOfALongInputAndCloseOnTime() throws IOException {
         CommandResult result = test("""
                 long:
                   given:
@@ -52,7 +52,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void aWindowWaitsForEachSeriesOfTheWindowBeforeIt() throws IOException {
+    void chainedWindowWaitsForEverySeriesOfTheUpstreamWindow() throws IOException {
         Files.writeString(home.resolve("services.yml"), """
                 microservices:
                   quarter:
@@ -79,7 +79,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void aFailureShowsExpectedBesideReceivedAndTheWay() throws Exception {
+    void failureShowsExpectedAndReceivedKanbanAndTheirPath() throws Exception {
         Path junit = home.resolve("junit.xml");
 
         CommandResult result = test("""
@@ -107,7 +107,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void aKanbanThatIsGivenUpFailsTheTestUnlessItIsExpected() throws IOException {
+    void deadLetterFailsTheTestUnlessItIsExpected() throws IOException {
         CommandResult result = test("""
                 surprise:
                   given: [{from: press, metadata: {rwa: 1}}]
@@ -123,7 +123,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void aReadyMadeNeverRunsButCanBeGivenItsAnswer() throws IOException {
+    void connectorDoesNotRunButItsResponseCanBeStubbed() throws IOException {
         CommandResult result = test("""
                 with:
                   start: 2026-03-01T05:59:00+09:00
@@ -144,7 +144,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void aReportThatComesBeforeItsLastWindowFails() throws IOException {
+    void testFailsIfAReportRunsBeforeItsLastWindowIsStored() throws IOException {
         String file = """
         microservices:
           per-minute:
@@ -173,7 +173,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void valuesStayWhatTheFileSays() throws IOException {
+    void largeNumbersAndLeadingZerosArePreserved() throws IOException {
         CommandResult result = test("""
                 exact:
                   given: [{from: press, metadata: {raw: 1, serial: 340123450000000017, part: 0010}}]
@@ -187,7 +187,7 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
-    void allFaultsOfTheFileComeAtOnce() throws IOException {
+    void allErrorsOfTheTestFileAreReportedAtOnce() throws IOException {
         CommandResult result = test("""
                 a:
                   given:

@@ -52,22 +52,22 @@ class TopTest {
     }
 
     @Test
-    void noLineIsWiderOrLowerThanTheTerminal() {
+    void viewNeverExceedsTheTerminalSize() {
         for (int width = 20; width < 130; width++) {
             for (int height : new int[] {5, 7, 40}) {
                 List<String> lines =
                         BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(width, height), false);
-                int most = width;
+                int maxWidth = width;
                 assertThat(lines)
                         .as("%dx%d", width, height)
-                        .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(most));
+                        .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(maxWidth));
                 assertThat(lines).hasSizeLessThanOrEqualTo(height);
             }
         }
     }
 
     @Test
-    void queuesThatTheFileNamesAreEdges() {
+    void namedQueuesAreShownAsEdges() {
         List<String> lines = BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 30), false);
         assertThat(String.join("\n", lines.subList(5, 7))).isEqualTo("""
                 identify -> register  by register-queue (vision), waiting 3, 1.2/s in, 1.0/s out
@@ -76,17 +76,17 @@ class TopTest {
         assertThat(low).hasSizeLessThanOrEqualTo(11).contains("… and 2 more queues");
         for (int width = 20; width < 130; width++) {
             for (int height : new int[] {5, 9, 10, 11, 12, 40}) {
-                int most = width;
+                int maxWidth = width;
                 assertThat(BoardView.render(
                                 json(BOARD), json(SERVICES), json(QUEUES), "", new Size(width, height), false))
                         .hasSizeLessThanOrEqualTo(height)
-                        .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(most));
+                        .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(maxWidth));
             }
         }
     }
 
     @Test
-    void aFullDiskOfRabbitMqIsNamed() throws Exception {
+    void topShowsRabbitMqsDiskAlarm() throws Exception {
         String alarm = "RabbitMQ takes no kanban: its disk has 812 MB free, and it needs 1000 MB";
         assertThat(BoardView.render(json(BOARD), json(SERVICES), Json.NULL, alarm, new Size(80, 23), false))
                 .contains(alarm);
@@ -125,7 +125,7 @@ class TopTest {
     }
 
     @Test
-    void coloursSayWhatIsBad() {
+    void failingInstancesAreRed() {
         List<String> lines = BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), true);
         assertThat(lines.get(4)).startsWith("\u001B[31mwatch").endsWith("\u001B[0m");
         assertThat(lines.get(2)).startsWith("sensor");
@@ -142,7 +142,7 @@ class TopTest {
     }
 
     @Test
-    void topEndsByItselfWithTheSummaryAsItsLastLine() throws Exception {
+    void timedRunPrintsTheSummaryAsItsLastLine() throws Exception {
         try (FakeAion aion = new FakeAion()) {
             aion.on("GET /api/board", 503, "{\"detail\":\"starting\"}")
                     .on("GET /api/board", 200, BOARD)
@@ -185,7 +185,7 @@ class TopTest {
     }
 
     @Test
-    void topOfNobodyEndsWithFour() throws Exception {
+    void topExitsWith4IfAionNeverAnswers() throws Exception {
         try (FakeAion aion = new FakeAion()) {
             aion.on("GET /api/board", 503, "{\"detail\":\"starting\"}");
             CommandResult run = CommandResult.of(aion, Map.of(), "", false, "top", "--for", "100ms");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class TransferCommandsTest extends CommandTest {
 
-    private static final String CROSSING = """
+    private static final String TRANSFERS = """
             [{"device":"edge-2","state":"crossing","why":"","queued":12,"limit":null,"rate":12000000,"transfers":[
               {"kanban":"k1","flow":"k1","service":"recorder","number":1,"direction":"out","files":3,"bytes":1000000000,
                "done":52000000,"rate":12000000,"left":79,"since":"2026-11-22T11:59:18Z","why":""}]},
@@ -15,8 +15,8 @@ class TransferCommandsTest extends CommandTest {
             """;
 
     @Test
-    void showsHowFarEachTransferIsAndWhyKanbanWait() {
-        aion.on("GET /api/transfers", 200, CROSSING);
+    void getTransfersShowsProgressAndWhyKanbanWait() {
+        aion.on("GET /api/transfers", 200, TRANSFERS);
         assertThat(run("get", "transfers").out()).isEqualTo("""
                 DEVICE  STATE     WAITING  KANBAN  SERVICE             FILES    SIZE  DONE     RATE  LEFT  WHY
                 edge-2  crossing       12                                                   12 MB/s
@@ -28,10 +28,10 @@ class TransferCommandsTest extends CommandTest {
     }
 
     @Test
-    void withoutATerminalOnlyNewsArePrinted() {
-        aion.on("GET /api/transfers", 200, CROSSING)
-                .on("GET /api/transfers", 200, CROSSING)
-                .on("GET /api/transfers", 200, CROSSING.replace("\"done\":52000000", "\"done\":990000000"));
+    void watchWithoutATerminalPrintsOnlyChanges() {
+        aion.on("GET /api/transfers", 200, TRANSFERS)
+                .on("GET /api/transfers", 200, TRANSFERS)
+                .on("GET /api/transfers", 200, TRANSFERS.replace("\"done\":52000000", "\"done\":990000000"));
         String out = head(4, "get", "transfers", "--watch", "--every", "10ms", "--for", "60s")
                 .out();
         assertThat(out).isEqualTo("""
@@ -45,7 +45,7 @@ class TransferCommandsTest extends CommandTest {
     @Test
     void pausesResumesAndCancels() {
         aion.on("PUT /api/transfers/edge-2", 204, "")
-                .on("GET /api/transfers", 200, CROSSING)
+                .on("GET /api/transfers", 200, TRANSFERS)
                 .on("DELETE /api/transfers/edge-2/k1", 204, "");
         assertThat(run("transfer", "pause", "edge-2").out()).isEqualTo("paused edge-2\n");
         assertThat(run("transfer", "resume", "edge-2").out()).isEqualTo("resumed edge-2\n");
@@ -57,7 +57,7 @@ class TransferCommandsTest extends CommandTest {
                         "PUT /api/transfers/edge-2 {\"paused\":true}",
                         "PUT /api/transfers/edge-2 {\"paused\":false}",
                         "DELETE /api/transfers/edge-2/k1",
-                        // It may wait for the device that is paused.
+                        // The kanban may be queued for the paused device.
                         "DELETE /api/transfers/edge-3/k2");
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** On a recording. {@code TrialTest} in system-tests reads the log of a real device. */
+/** Tests {@code aionctl try} on a recording. {@code TrialTest} in system-tests reads the log of a real device. */
 class TryCommandTest extends CommandTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-22T10:00:00Z");
@@ -30,7 +30,7 @@ class TryCommandTest extends CommandTest {
               foreman: {always: yes}
             """;
 
-    /** A minute of the press, with a peak of 170 bar in the middle. */
+    /** Records one minute of the press, with a peak of 170 bar in the middle. */
     @BeforeEach
     void record() throws IOException {
         List<String> lines = new ArrayList<>();
@@ -44,7 +44,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void theSameFileGivesNoDifference() throws IOException {
-        CommandResult result = tried("to-bar", "raw / 100", "");
+        CommandResult result = runTry("to-bar", "raw / 100", "");
 
         assertThat(result.out())
                 .contains("60 kanban covering 59s", "to-bar     finished 60, and would produce the same outputs");
@@ -52,10 +52,10 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
-    void differencesAreGroupedByFieldAndKeyAndBecomeATest() throws IOException {
+    void differencesAreGroupedByFieldAndKeyAndCanBeSavedAsATest() throws IOException {
         Path tests = home.resolve("services.test.yml");
 
-        CommandResult result = tried("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--save", tests.toString());
+        CommandResult result = runTry("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--save", tests.toString());
 
         assertThat(result.code()).as(result.err()).isEqualTo(1);
         assertThat(result.out())
@@ -69,17 +69,17 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
-    void aFieldCanBeIgnoredAndNumbersMayDifferALittle() throws IOException {
-        assertThat(tried("to-bar", "raw / 100 + 0.01", "").code()).isEqualTo(1);
-        assertThat(tried("to-bar", "raw / 100 + 0.01", "", "--tolerance", "0.02")
+    void ignoreAndToleranceOptionsSuppressDifferences() throws IOException {
+        assertThat(runTry("to-bar", "raw / 100 + 0.01", "").code()).isEqualTo(1);
+        assertThat(runTry("to-bar", "raw / 100 + 0.01", "", "--tolerance", "0.02")
                         .code())
                 .isZero();
-        assertThat(tried("to-bar", "raw / 100 + 1", "", "--ignore", "bar").code())
+        assertThat(runTry("to-bar", "raw / 100 + 1", "", "--ignore", "bar").code())
                 .isZero();
     }
 
     @Test
-    void aFileWithNothingToRunDoesNotAskForAllAgain() throws IOException {
+    void fileWithNothingToRunDoesNotSuggestTheAllOptionAgain() throws IOException {
         Files.writeString(Path.of(file()), "microservices: {results: {readyMade: {webhook: {listen: 8093}}}}");
         String day = home.resolve("day.jsonl").toString();
 
@@ -89,18 +89,18 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
-    void whatWouldBeGivenUpIsNamedWithItsReason() throws IOException {
-        assertThat(tried("to-bar", "rwa / 100", "").out()).containsPattern("would reject 60: .*rwa");
+    void rejectedKanbanAreReportedWithTheReason() throws IOException {
+        assertThat(runTry("to-bar", "rwa / 100", "").out()).containsPattern("would reject 60: .*rwa");
     }
 
     @Test
-    void aRenamedMicroserviceIsComparedWithItsPast() throws IOException {
-        assertThat(tried("scale", "raw / 100", "renamedFrom: to-bar").out())
+    void renamedMicroserviceIsComparedWithTheOutputsUnderItsOldName() throws IOException {
+        assertThat(runTry("scale", "raw / 100", "renamedFrom: to-bar").out())
                 .containsPattern("scale +finished 60, and would produce the same outputs");
     }
 
     @Test
-    void referencesToPayloadsAreNoDifference() throws IOException {
+    void payloadReferencesAreNotADifference() throws IOException {
         Path day = home.resolve("day.jsonl");
         Files.write(
                 day,
@@ -111,23 +111,23 @@ class TryCommandTest extends CommandTest {
                         .toList());
 
         assertThat(day).content().contains("aion-payloads");
-        assertThat(tried("to-bar", "raw / 100", "").out()).contains("finished 60, and would produce the same outputs");
+        assertThat(runTry("to-bar", "raw / 100", "").out()).contains("finished 60, and would produce the same outputs");
     }
 
     @Test
-    void aSpanWithoutKanbanAndAFileThatIsNoRecordingAreRefused() throws IOException {
-        assertThat(tried("to-bar", "raw", "", "--since", "10m").err())
+    void emptyTimeRangeAndInvalidRecordingAreRejected() throws IOException {
+        assertThat(runTry("to-bar", "raw", "", "--since", "10m").err())
                 .contains("there is no kanban in this time range");
         Files.writeString(home.resolve("day.jsonl"), "at,service\n");
-        assertThat(tried("to-bar", "raw", "").err()).contains("day.jsonl:1: error: not a recorded kanban");
+        assertThat(runTry("to-bar", "raw", "").err()).contains("day.jsonl:1: error: not a recorded kanban");
     }
 
     @Test
-    void whatTheEarlierRuleGivesUpTooIsNoDifference() throws IOException {
+    void kanbanThatBothVersionsRejectAreNotADifference() throws IOException {
         aion.text("GET /api/file/revisions/7", FILE.formatted("to-bar", "rwa / 100", "too-high", ""));
         Files.write(home.resolve("day.jsonl"), List.of(entry(0, "press", "{\"raw\": 1}")));
 
-        CommandResult result = tried("to-bar", "rwa / 50", "", "--against", "7");
+        CommandResult result = runTry("to-bar", "rwa / 50", "", "--against", "7");
 
         assertThat(result.out()).contains("would reject 1: ", "rejects 1 without the change");
         assertThat(result.code()).isZero();
@@ -135,7 +135,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void eventsEndWithTheResultAndSayWhenTheOutputsDiffer() throws IOException {
-        String out = tried("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--events")
+        String out = runTry("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--events")
                 .out();
 
         Json toBar = JsonReader.read(out.lines().toList().getLast())
@@ -149,7 +149,7 @@ class TryCommandTest extends CommandTest {
                 .containsExactly("2026-11-22T10:00:30Z");
     }
 
-    private CommandResult tried(String name, String bar, String more, String... options) throws IOException {
+    private CommandResult runTry(String name, String bar, String more, String... options) throws IOException {
         Files.writeString(Path.of(file()), FILE.formatted(name, bar, "too-high", more));
         List<String> arguments = new ArrayList<>(List.of(
                 "try", "-f", file(), "--recording", home.resolve("day.jsonl").toString()));

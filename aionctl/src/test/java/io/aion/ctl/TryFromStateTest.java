@@ -9,7 +9,10 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which snapshot a trial takes, and which kanban it adds to it. {@code TrialStateTest} in system-tests has a real device. */
+/**
+ * Tests which state snapshot a dry run starts from, and which kanban it adds to that state. {@code TrialStateTest} in
+ * system-tests uses a real device.
+ */
 class TryFromStateTest extends CommandTest {
 
     private static final Instant SNAPSHOT = Instant.parse("2026-11-22T10:00:00Z");
@@ -22,9 +25,12 @@ class TryFromStateTest extends CommandTest {
               history: {always: yes}
             """;
 
-    /** The sum is 100 with the first kanban. The second waits in the queue during the snapshot, and the third is before the span. */
+    /**
+     * Stubs a snapshot whose sum of 100 includes the first kanban. The second kanban is still queued when the snapshot
+     * is taken, and the third is sent before the compared time range.
+     */
     @BeforeEach
-    void device() throws IOException {
+    void stubDevice() throws IOException {
         Files.writeString(Path.of(file()), FILE);
         aion.text("GET /api/file", FILE);
         aion.on(
@@ -40,8 +46,8 @@ class TryFromStateTest extends CommandTest {
                   "entries": {"\\n\\n": {"value": {"fields": {"sum": 100}, "changed": 1}, "due": %d, "evictable": false}}}]
                 """.formatted(
                         SNAPSHOT.minusSeconds(5).toEpochMilli() * 1_000, Long.MAX_VALUE));
-        log(-60, -30);
-        log(
+        stubLog(-60, -30);
+        stubLog(
                 -30,
                 30,
                 entry(20, "total", "8, \"sum\": 114"),
@@ -52,7 +58,7 @@ class TryFromStateTest extends CommandTest {
     }
 
     @Test
-    void eachKanbanSinceTheSnapshotCountsOnceAndOnlyTheSpanIsCompared() {
+    void eachKanbanSinceTheSnapshotCountsOnceAndOnlyTheTimeRangeIsCompared() {
         aion.on("GET /api/kanban?limit=1&to=" + SNAPSHOT, 200, "{\"kanban\": [{}]}");
 
         CommandResult result = run("try", "-f", file(), "--run=total", "--since=" + SNAPSHOT.plusSeconds(10));
@@ -65,7 +71,7 @@ class TryFromStateTest extends CommandTest {
     }
 
     @Test
-    void aReplayRefusesIfTheLogHasLostWhatFollowedTheSnapshot() {
+    void replayRefusesIfTheLogNoLongerReachesBackToTheSnapshot() {
         aion.on("GET /api/kanban?limit=1&to=" + SNAPSHOT, 200, "{\"kanban\": []}");
 
         assertThat(run("replay", "--to=history", "-y", "--since=" + SNAPSHOT.plusSeconds(10))
@@ -75,7 +81,7 @@ class TryFromStateTest extends CommandTest {
     }
 
     @Test
-    void aSpanBeforeAllSnapshotsIsToldWhereTheyBegin() {
+    void timeRangeBeforeTheFirstSnapshotGetsTheEarliestPossibleStart() {
         aion.on("GET /api/kanban?limit=1&to=" + SNAPSHOT, 200, "{\"kanban\": [{}]}");
 
         assertThat(run("try", "-f", file(), "--run=total", "--since=" + SNAPSHOT.minusSeconds(60))
@@ -83,7 +89,7 @@ class TryFromStateTest extends CommandTest {
                 .contains("does not know the state of total", "--since " + SNAPSHOT);
     }
 
-    private void log(int from, int to, String... newestFirst) {
+    private void stubLog(int from, int to, String... newestFirst) {
         aion.on(
                 "GET /api/kanban?limit=1000&from=%s&to=%s&receipts=false"
                         .formatted(SNAPSHOT.plusSeconds(from), SNAPSHOT.plusSeconds(to)),

@@ -8,10 +8,10 @@ import io.aion.ctl.top.BoardView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What aionctl says while something only looks well, and what it does about it. */
+/** Tests how aionctl reports and handles microservices that look healthy but are not. */
 class UnhealthyCommandsTest extends CommandTest {
 
-    private static final String GONE = """
+    private static final String REMOVED_SERVICE = """
         {"name":"gone","removed":true,"nextService":{},"instances":[{"number":1,"state":"draining","since":null,"waiting":2,"reason":"2 wait"}]}""";
 
     @Test
@@ -27,7 +27,7 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
-    void drainWaitsUntilTheInstanceHasEnded() {
+    void drainWaitsUntilTheInstanceHasStopped() {
         String answer = "{'queues':[{'queue':'q','to':'dead','moved':%d,'trouble':'%s'}],'stopping':[%s]}";
         for (String next : List.of(
                 answer.formatted(0, "read", "'a-001'"), answer.formatted(0, "read", ""), answer.formatted(3, "", ""))) {
@@ -38,9 +38,9 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
-    void describeTellsOfKanbanForRemovedMicroservices() {
-        aion.on("GET /api/services", 200, "[" + GONE + "]")
-                .on("GET /api/services/gone", 200, GONE)
+    void describeReportsKanbanQueuedForRemovedMicroservices() {
+        aion.on("GET /api/services", 200, "[" + REMOVED_SERVICE + "]")
+                .on("GET /api/services/gone", 200, REMOVED_SERVICE)
                 .on("GET /api/services/a", 200, service("running", ""));
 
         assertThat(run("describe", "gone").out())
@@ -50,7 +50,7 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
-    void traceSaysThatAKanbanWasGivenUpAndThatTheLogIsBehind() {
+    void traceReportsADeadLetterAndALaggingLog() {
         aion.on("GET /api/trace/f", 200, """
                 {"hops":[{"id":"f","service":"camera","parents":[]}]}""")
                 .on("GET /api/dead?queue=dead", 200, """
@@ -68,7 +68,7 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
-    void aStoreThatDoesNotAnswerIsNotAnAionThatIsAway() {
+    void logStoreTimeoutIsNotReportedAsAnUnreachableAion() {
         aion.on("GET /api/trace/f", 504, "")
                 .on("GET /api/kanban/lag", 200, "{\"message\":\"the log is 8 min behind\"}");
 
@@ -78,10 +78,10 @@ class UnhealthyCommandsTest extends CommandTest {
     }
 
     @Test
-    void topNamesWhatRunsAndIsNotWell() {
+    void topReportsRunningInstancesThatAreUnhealthy() {
         Json services = JsonReader.read("""
             [%s,{"name":"a","instances":[{"number":1,"state":"running","failures":4,"reason":"keeps exiting"},
-              {"number":2,"state":"running","stuck":{},"reason":"has handled nothing"},{"number":3,"state":"running","failures":1}]}]""".formatted(GONE));
+              {"number":2,"state":"running","stuck":{},"reason":"has handled nothing"},{"number":3,"state":"running","failures":1}]}]""".formatted(REMOVED_SERVICE));
         Json board = JsonReader.read("""
             {"services":[{"service":"a","number":3,"waiting":800,"growingSince":"2026-01-01T10:00:00.1Z"}]}""");
 

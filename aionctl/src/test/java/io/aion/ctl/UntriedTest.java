@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code try}, {@code test} and {@code replay} must not run, and what they must not call the same. */
+/**
+ * Tests that {@code try}, {@code test} and {@code replay} do not run microservices with side effects, and do not report
+ * an untried change as equivalent.
+ */
 class UntriedTest extends CommandTest {
 
     private static final String FILE = """
@@ -47,30 +50,30 @@ class UntriedTest extends CommandTest {
     }
 
     @Test
-    void aChangeIsTheSameOrDifferentOrNotTried() throws IOException {
-        answers("bar > 180", "bar > 190", 0, "too-high +finished 1, and would produce the same outputs");
-        answers("bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
-        answers("bar > 1}", "bar > 2}", 8, "unused +not tried: no kanban");
-        answers("INT * 0.1", "INT * 10", 8, "press +not tried: this built-in connector has changed");
-        answers("Hello", "Goodbye", 8, "notice +not tried: .* never run in a dry run");
-        answers("{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .the setting 'columns.bar'");
-        answers("600", "601", 8, "checker +not tried: .* did not allow it to run");
+    void tryReportsAChangeAsSameDifferentOrNotTried() throws IOException {
+        assertTryResult("bar > 180", "bar > 190", 0, "too-high +finished 1, and would produce the same outputs");
+        assertTryResult("bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
+        assertTryResult("bar > 1}", "bar > 2}", 8, "unused +not tried: no kanban");
+        assertTryResult("INT * 0.1", "INT * 10", 8, "press +not tried: this built-in connector has changed");
+        assertTryResult("Hello", "Goodbye", 8, "notice +not tried: .* never run in a dry run");
+        assertTryResult("{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .the setting 'columns.bar'");
+        assertTryResult("600", "601", 8, "checker +not tried: .* did not allow it to run");
     }
 
-    private void answers(String was, String is, int code, String said) throws IOException {
-        Files.writeString(Path.of(file()), FILE.replace(was, is));
+    private void assertTryResult(String oldText, String newText, int code, String expectedPattern) throws IOException {
+        Files.writeString(Path.of(file()), FILE.replace(oldText, newText));
         String day = home.resolve("day.csv").toString();
 
         CommandResult result = CommandResult.of(
                 aion, variables, "n\n", true, "try", "-f", file(), "--recording", day, "--against=7", "--ignore=alarm");
 
-        assertThat(result.out()).as(result.err()).containsPattern(said);
+        assertThat(result.out()).as(result.err()).containsPattern(expectedPattern);
         assertThat(result.code()).isEqualTo(code);
-        assertThat(result.err().contains("Start your programs?")).isEqualTo(was.equals("600"));
+        assertThat(result.err().contains("Start your programs?")).isEqualTo(oldText.equals("600"));
     }
 
     @Test
-    void aTestThatCouldNotFailDoesNotPass() throws IOException {
+    void testFailsIfItsExpectationsCannotBeChecked() throws IOException {
         Files.writeString(Path.of(file()), FILE);
         Files.writeString(home.resolve("day.csv"), DAY.replace(",press,,200", ",Press,,200"));
         Files.writeString(home.resolve("services.test.yml"), """
@@ -97,7 +100,7 @@ class UntriedTest extends CommandTest {
     }
 
     @Test
-    void aReplaySaysWhatItDoesToRowsBeforeItAsks() {
+    void replayExplainsItsEffectOnRowsBeforePrompting() {
         aion.text("GET /api/file", FILE).text("GET /api/file", FILE.replace("table:", "key: [note], table:"));
         aion.on("GET /api/kanban/lag", 200, "{\"behind\": false, \"storedUntil\": \"2026-11-22T12:00:00Z\"}");
 
@@ -108,7 +111,7 @@ class UntriedTest extends CommandTest {
     }
 
     @Test
-    void aReplayRepeatsNoCommandToASerialDevice() {
+    void replayRefusesToSendCommandsToASerialDevice() {
         aion.text(
                 "GET /api/file",
                 FILE.replace(

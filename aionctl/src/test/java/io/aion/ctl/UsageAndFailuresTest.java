@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Help, wrong command lines, and an AION that refuses or does not answer. */
+/** Tests help, invalid command lines, and calls that AION refuses or does not answer. */
 class UsageAndFailuresTest extends CommandTest {
 
     @Test
-    void aGroupWithoutACommandNamesItsCommands() {
+    void commandGroupWithoutASubcommandListsItsSubcommands() {
         assertThat(run("dead").code()).isEqualTo(2);
         assertThat(run("new").err()).startsWith("aionctl: a command is missing: service\n");
         assertThat(run("web", "user").err())
@@ -28,7 +28,7 @@ class UsageAndFailuresTest extends CommandTest {
     }
 
     @Test
-    void whatIsNotThereAndWhatDoesNotAnswer() {
+    void notFoundServerErrorAndUnreachableHaveDifferentExitCodes() {
         assertThat(run("describe", "service", "nobody").code()).isEqualTo(5);
         aion.on("GET /api/devices", 500, "oops").on("GET /api/file", 503, "{\"detail\":\"RabbitMQ does not answer\"}");
         assertThat(run("get", "devices")).isEqualTo(new CommandResult(6, "", "aionctl: AION answered 500: oops\n"));
@@ -43,13 +43,13 @@ class UsageAndFailuresTest extends CommandTest {
     }
 
     @Test
-    void anAnswerThatIsNoJsonIsAFailure() {
+    void responseThatIsNotJsonIsAFailure() {
         aion.text("GET /api/devices", "<html>");
         assertThat(run("get", "devices").code()).isEqualTo(6);
     }
 
     @Test
-    void aWrongCommandLineEndsWithTwo() {
+    void invalidCommandLineExitsWith2() {
         assertThat(run("get", "servces").err()).contains("services");
         for (String[] args : new String[][] {
             {},
@@ -75,7 +75,7 @@ class UsageAndFailuresTest extends CommandTest {
     }
 
     @Test
-    void helpAndVersionAreData() {
+    void helpVersionAndCompletionGoToStandardOutput() {
         assertThat(run("--help").out()).contains("apply", "describe", "completion");
         assertThat(run("get", "kanban", "--help").out()).contains("--meta=PATH=VALUE");
         assertThat(run("--version").out()).startsWith("aionctl ");

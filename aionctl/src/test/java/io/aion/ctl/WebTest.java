@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The address of the web page. */
+/** Tests {@code aionctl web}, which prints the address of the web page. */
 class WebTest extends CommandTest {
 
     @Test
-    void theAddressHasACodeAndANameThatPeopleKnow() {
+    void addressUsesLocalhostAndContainsASignInCode() {
         aion.on("POST /api/page/codes", 200, "{\"code\":\"abc234\"}");
         CommandResult run = run("web");
         assertThat(run.err()).isEmpty();
@@ -18,7 +18,7 @@ class WebTest extends CommandTest {
     }
 
     @Test
-    void withoutAPageItSaysWhy() {
+    void webReportsThatAionWasBuiltWithoutItsPage() {
         aion.on("POST /api/page/codes", 503, "{\"detail\":\"this AION was built without its web page\"}");
         assertThat(run("web"))
                 .isEqualTo(new CommandResult(4, "", "aionctl: this AION was built without its web page\n"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Who may sign in to the web page. */
+/** Tests {@code aionctl web user}, which manages the users of the web page. */
 class WebUserTest extends CommandTest {
 
     @Test
@@ -37,9 +37,9 @@ class WebUserTest extends CommandTest {
         assertThat(run("web", "user", "remove", "anna").out()).isEqualTo("removed anna\n");
     }
 
-    /** From another machine, AION may ask for the token also to read. */
+    /** AION may also require the token for reads from another machine. */
     @Test
-    void readingShowsTheTokenWhereItIsAskedFor() {
+    void readIsRetriedWithTheTokenAfterStatus401() {
         aion.on("GET /api/users", 401, "{\"detail\":\"the token\"}").on("GET /api/users", 200, "[]");
         assertThat(run("web", "user", "list").out()).isEqualTo("none\n");
         aion.on("GET /api/queues", 401, "{\"detail\":\"wrong token\"}");

@@ -40,7 +40,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void devicesShowTheirPartAndWhyNot() {
+    void getDevicesShowsEachWorkersConfigurationStateAndReason() {
         aion.on("GET /api/devices", 200, "[]").on("GET /api/workers", 200, REFUSED);
 
         assertThat(run("get", "devices").out())
@@ -49,7 +49,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void aHeldWorkerShowsItsRevisionAndItsAion() {
+    void pinnedWorkerShowsItsRevisionAndAionVersion() {
         String held = """
                 {"name":"press-1","state":"held","why":"pinned by an operator","revision":"20260131T134300123Z-0a.yml","aionVersion":"1.2.0"}""";
         aion.on("POST /api/workers/press-1/hold", 200, held)
@@ -75,7 +75,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void aNameDoesNotReplaceAFileWithMicroservices() {
+    void joinWithANameDoesNotOverwriteAFileThatHasMicroservices() {
         aion.on("GET /api/services", 200, "[{\"name\":\"press\"}]");
 
         CommandResult run = run("device", "join", "CODE", "--name", "press-1");
@@ -85,7 +85,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void devicesComeWorstFirstWithTheAgeOfTheirNews() {
+    void getDevicesListsTheUnhealthiestFirstWithTheAgeOfEachStatus() {
         aion.on("GET /api/devices", 200, "[]").on("GET /api/workers", 200, """
                 [{"name":"a","state":"current","ageMs":1200,"health":{"severity":"ok","headline":"well"}},
                  {"name":"b","state":"away","ageMs":240000,"health":%s},
@@ -93,7 +93,7 @@ class WorkerCommandsTest extends CommandTest {
                   "waiting":0,"headline":"press moves kanban to the dead-letter queue","reason":"too small","troubleMs":180000}}]\
                 """.formatted(HEALTH));
 
-        assertThat(squeezed(run("get", "devices")))
+        assertThat(collapseSpaces(run("get", "devices")))
                 .containsSubsequence(
                         "c press moves kanban to the dead-letter queue 0s 0 7 current",
                         "b unreachable; was: healthy 4m 3 2 away",
@@ -102,7 +102,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void aWorkerThatIsAwayIsShownAsItWasLastKnown() {
+    void unreachableWorkerIsShownWithItsLastKnownStatus() {
         aion.on("GET /api/workers/*/api/services", 200, answers("[]", SERVICES))
                 .on("GET /api/workers/*/api/dead?queue=dead,unrouted", 200, answers("[]", "[{\"id\":\"k1\"}]"))
                 .on(
@@ -115,8 +115,8 @@ class WorkerCommandsTest extends CommandTest {
         CommandResult dead = run("dead", "list");
         CommandResult explain = run("explain", "press");
 
-        assertThat(squeezed(services)).contains("press-1 0s press 1 failed", "press-2 4m press unknown 3 was running");
-        assertThat(squeezed(dead)).contains("press-1 k1");
+        assertThat(collapseSpaces(services)).contains("press-1 0s press 1 failed", "press-2 4m press unknown 3 was running");
+        assertThat(collapseSpaces(dead)).contains("press-1 k1");
         assertThat(explain.out()).contains("press-001 on press-1  failed", "To do on press-1: mend it");
         assertThat(List.of(services, dead, explain))
                 .allSatisfy(result -> assertThat(result.err())
@@ -124,7 +124,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void ifTheWorkersCanNotBeAskedOnlyAMasterSaysSo() {
+    void onlyAMasterReportsThatWorkersCannotBeQueried() {
         aion.on("GET /api/services", 200, SERVICES)
                 .on("GET /api/workers/*/api/services", 503, "{\"detail\":\"send-anything does not answer\"}")
                 .on("GET /api/workers", 200, "[]")
@@ -139,7 +139,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void logsOfAllDevicesComeByTime() {
+    void logsOfAllDevicesAreMergedByTime() {
         String line = "{\"id\":\"%s\",\"at\":\"%1$s\",\"service\":\"press\",\"number\":1,\"text\":\"%1$s\"}";
         aion.on("GET /api/workers/*/api/services", 200, answers("[]", SERVICES))
                 .on(
@@ -156,7 +156,7 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
-    void aParkedKanbanIsSentAgainOnTheWorkerThatHasIt() {
+    void deadLetterIsResentOnTheWorkerThatHoldsIt() {
         aion.on("GET /api/workers/*/api/dead/k1", 200, answers("{}", "{}").replaceFirst("200", "404"))
                 .on("POST /api/workers/press-1/api/dead/k1/resend", 200, "{\"to\":\"there\"}");
 
@@ -164,7 +164,7 @@ class WorkerCommandsTest extends CommandTest {
         assertThat(run("dead", "resend", "k1", "--device", "press-3").code()).isEqualTo(5);
     }
 
-    /** Of the master, of press-1, and of press-2, which is away. */
+    /** Returns the responses of the master, of press-1, and of the unreachable press-2. */
     private static String answers(String own, String ofWorker) {
         return """
                 [{"device":"office","status":200,"body":%s,"ageMs":0},{"device":"press-1","status":200,"body":%s,"ageMs":0},
@@ -172,7 +172,7 @@ class WorkerCommandsTest extends CommandTest {
                 """.formatted(own, ofWorker, HEALTH);
     }
 
-    private static String squeezed(CommandResult result) {
+    private static String collapseSpaces(CommandResult result) {
         return result.out().replaceAll(" +", " ");
     }
 

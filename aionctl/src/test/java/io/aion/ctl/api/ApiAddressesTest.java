@@ -11,14 +11,14 @@ class ApiAddressesTest {
 
     @Test
     void eachCallGoesToTheServiceThatAnswersIt() {
-        assertGoTo(
+        assertRoutedTo(
                 "status",
                 "/api/board",
                 "/api/board/alarms?all=true",
                 "/api/services/a/1/kanban",
                 "/api/services/a/1/kanban?replayOf=f");
-        assertGoTo("log", "/api/kanban?limit=1", "/api/kanban/lag", "/api/trace/f");
-        assertGoTo(
+        assertRoutedTo("log", "/api/kanban?limit=1", "/api/kanban/lag", "/api/trace/f");
+        assertRoutedTo(
                 "broker",
                 "/api/services/kanban",
                 "/api/services/board/1/log",
@@ -27,7 +27,7 @@ class ApiAddressesTest {
                 "/api/data?path=a/1/kanban");
     }
 
-    private void assertGoTo(String address, String... paths) {
+    private void assertRoutedTo(String address, String... paths) {
         assertThat(Stream.of(paths).map(addresses::urlFor)).containsOnly(address);
     }
 }

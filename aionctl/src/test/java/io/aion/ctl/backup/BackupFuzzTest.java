@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The entries of a backup after its decryption. In the input, a bar separates their names and contents. */
+/** Fuzzes the entries of a decrypted backup. In the input, {@code |} separates entry names and contents. */
 class BackupFuzzTest extends FuzzTarget {
 
     /** Verification only computes paths, so these need not exist. */

@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Ids that another command asks for are whole, however narrow the terminal is. */
+/** Checks that ids which other commands need as arguments are never truncated in a narrow terminal. */
 class NarrowTerminalTest {
 
     private static final String FLOW = "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b";
@@ -44,7 +44,7 @@ class NarrowTerminalTest {
               "entered":"2026-11-22T11:58:00.000500Z","left":"2026-11-22T11:58:00.013000Z",
               "metadata":{"result":{"class":"bolt"},"load":0.93,"host":"日本"}}]}\
             """.formatted(ID, FLOW));
-        GetKanbanCommand command = belowRoot(new GetKanbanCommand());
+        GetKanbanCommand command = attachToRoot(new GetKanbanCommand());
         assertThat(command.formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
@@ -55,11 +55,11 @@ class NarrowTerminalTest {
     }
 
     @Test
-    void parkedKanbanShowTheIdThatResendNeeds() {
+    void deadLettersShowTheIdThatResendNeeds() {
         Json answer = JsonReader.read("""
             [{"id":"%s","virtualHost":"/","queue":"dead","service":"load-watch","number":1,"reason":"failed 5 times: no room","at":"t","trail":{"flow":"%s"}}]\
             """.formatted(ID, FLOW));
-        assertThat(belowRoot(new DeadListCommand()).formatLines(answer, 80))
+        assertThat(attachToRoot(new DeadListCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
                 .asString()
@@ -72,10 +72,10 @@ class NarrowTerminalTest {
             {"name":"watch","instances":[],"nextService":{},"queues":[],
              "board":[{"service":"watch","number":1,"in":3,"out":3,"waiting":0,"lastOut":{"key":"default","flow":"%s"}}]}\
             """.formatted(FLOW));
-        assertThat(belowRoot(new DescribeCommand()).formatLines(answer, 80))
+        assertThat(attachToRoot(new DescribeCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .contains("  last flow of 1: " + FLOW);
-        assertThat(String.join("\n", belowRoot(new DescribeCommand()).formatLines(answer, 200)))
+        assertThat(String.join("\n", attachToRoot(new DescribeCommand()).formatLines(answer, 200)))
                 .contains(FLOW);
     }
 
@@ -84,7 +84,7 @@ class NarrowTerminalTest {
         Json answer = JsonReader.read("""
             {"flow":"%s","hops":[{"id":"%s","parents":[],"service":"host-sensor","number":1,"key":"default","sent":"2026-11-22T11:58:00.000001Z","hopMs":0.5,"workMs":12.5,"metadata":{"load":0.93}}]}\
             """.formatted(FLOW, ID));
-        assertThat(belowRoot(new TraceCommand()).formatLines(answer, 80))
+        assertThat(attachToRoot(new TraceCommand()).formatLines(answer, 80))
                 .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(80))
                 .last()
                 .asString()
@@ -99,7 +99,7 @@ class NarrowTerminalTest {
         assertThat(Table.truncate("日本語", 5)).isEqualTo("日本…");
     }
 
-    private static <T extends Subcommand> T belowRoot(T command) {
+    private static <T extends Subcommand> T attachToRoot(T command) {
         new CommandLine(new RootCommand(ENV)).addSubcommand(command);
         return command;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 
-/** Each command that a document names exists and would be accepted: {@code make}, {@code scripts/...}, {@code aionctl}. */
+/** Checks that every {@code make}, {@code scripts/...} and {@code aionctl} command in the documentation is valid. */
 class NamedCommandsTest {
 
     private static final Path PROJECT = Path.of("..");
@@ -32,7 +32,11 @@ class NamedCommandsTest {
             Pattern.compile("^(?:\\$ )?(?:source <\\()?(?:scripts/)?aionctl( +[a-z-][^#<>|)]*)?");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
 
-    /** What stands as code in a document. @param whole a line of a block: a command as one types it */
+    /**
+     * A piece of code in a document.
+     *
+     * @param whole true for a line of a code block, which must be a complete command
+     */
     private record Code(Path file, String text, boolean whole) {
         @Override
         public String toString() {
@@ -75,26 +79,26 @@ class NamedCommandsTest {
         assertThat(seen).isGreaterThan(5);
     }
 
-    /** In a block a command is as one types it; within a sentence it may lack what it needs. */
+    /** A command in a code block must be complete. An inline command may omit required arguments. */
     @Test
     void everyCommandLineOfAionctlIsAccepted() throws IOException {
         int seen = 0;
         for (Code code : code()) {
             Matcher aionctl = AIONCTL.matcher(code.text());
             if (aionctl.find() && aionctl.group(1) != null) {
-                accept(code, words(aionctl.group(1)));
+                assertAccepted(code, words(aionctl.group(1)));
                 seen++;
             }
         }
         assertThat(seen).isGreaterThan(10);
     }
 
-    private static void accept(Code code, List<String> words) {
+    private static void assertAccepted(Code code, List<String> words) {
         try {
-            String[] rest = NamespaceOption.extract(nobody(), words.toArray(String[]::new))
+            String[] rest = NamespaceOption.extract(silentEnv(), words.toArray(String[]::new))
                     .remainingArgs()
                     .toArray(String[]::new);
-            CommandTree.build(nobody(), rest).parseArgs(rest);
+            CommandTree.build(silentEnv(), rest).parseArgs(rest);
         } catch (MissingParameterException e) {
             assertThat(code.whole()).as("%s: %s", code, e.getMessage()).isFalse();
         } catch (ParameterException e) {
@@ -142,7 +146,7 @@ class NamedCommandsTest {
         }
     }
 
-    private static Env nobody() {
+    private static Env silentEnv() {
         PrintStream nowhere = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         return new Env(
                 new ByteArrayInputStream(new byte[0]),

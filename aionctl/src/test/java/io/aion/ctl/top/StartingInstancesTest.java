@@ -22,7 +22,7 @@ class StartingInstancesTest {
     }
 
     @Test
-    void whenKanbanFlowShowsOnlyAnInstanceThatTheyWaitFor() {
+    void whileKanbanFlowShowsOnlyAnInstanceThatHasABacklogAndHandledNothing() {
         assertThat(lines(9, 9, 0, "makes its environment")).hasSize(1);
         assertThat(lines(9, 0, 0, "is prepared")).isEmpty();
         assertThat(lines(9, 8, 1, "is prepared")).isEmpty();

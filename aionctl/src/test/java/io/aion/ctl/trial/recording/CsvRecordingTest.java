@@ -61,7 +61,7 @@ class CsvRecordingTest {
             "metadata",
             "metadata.at",
             "left");
-    private static final List<String> OTHERS =
+    private static final List<String> NON_TEXT_VALUES =
             List.of("0", "-1", "12.0", "0.1", "1E+30", "18446744073709551615", "true", "false", "null", "[]", "{}");
     private static final Json ENTRY = JsonReader.read("""
             {"at": "2026-11-22T10:00:00.000001Z", "service": "press", "number": 2, "key": "1", "flow": "f", "id": "i",
@@ -71,7 +71,7 @@ class CsvRecordingTest {
     private Path folder;
 
     @Test
-    void everyValueComesBackAsItWas() {
+    void everyValueSurvivesARoundTrip() {
         Seeds.once(random -> {
             List<Json> entries = Stream.generate(() -> ENTRY.with("metadata", object(random, 2)))
                     .limit(60)
@@ -83,7 +83,7 @@ class CsvRecordingTest {
     }
 
     @Test
-    void aSpreadsheetGetsNoFormulaAndNoNumberForAText() throws IOException {
+    void textIsEscapedSoThatSpreadsheetsDoNotReadItAsAFormulaOrNumber() throws IOException {
         Json metadata =
                 JsonReader.read("{\"=a\": \"=1+1\", \"part\": \"007\", \"bar\": {\"min\": -2.5}, \"note\": \"ok\"}");
 
@@ -94,7 +94,7 @@ class CsvRecordingTest {
     }
 
     @Test
-    void aTableMadeByHandNeedsOnlyTimeAndSender() throws IOException {
+    void handwrittenTableNeedsOnlyTimeAndSender() throws IOException {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
             Path file = Files.writeString(
                     folder.resolve("DAY.CSV"),
@@ -109,7 +109,7 @@ class CsvRecordingTest {
     }
 
     @Test
-    void aTableMayBeAsASpreadsheetSavesIt() throws IOException {
+    void readsLocalisedSpreadsheetExports() throws IOException {
         String table = """
         Presse 9;;;;;
 
@@ -136,7 +136,7 @@ class CsvRecordingTest {
     }
 
     @Test
-    void aWrongTableIsRefusedWithItsLine() {
+    void invalidTableIsRejectedWithItsLineNumber() {
         String row = "\n2026-03-01T00:00:00Z,press,";
         Map.of(
                         "time;service\n",
@@ -192,7 +192,7 @@ class CsvRecordingTest {
     private static Json value(Random random, int depth) {
         return switch (random.nextInt(depth == 0 ? 2 : 4)) {
             case 0 -> Json.of(TEXTS.get(random.nextInt(TEXTS.size())));
-            case 1 -> JsonReader.read(OTHERS.get(random.nextInt(OTHERS.size())));
+            case 1 -> JsonReader.read(NON_TEXT_VALUES.get(random.nextInt(NON_TEXT_VALUES.size())));
             case 2 -> object(random, depth - 1);
             default -> new Json.Arr(List.of(value(random, depth - 1), value(random, depth - 1)));
         };
