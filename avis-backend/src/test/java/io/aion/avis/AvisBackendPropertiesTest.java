@@ -18,9 +18,9 @@ class AvisBackendPropertiesTest {
 
     private static final String PREFIX = "aion.avis-backend";
 
-    /** Calls of a new service come through the page only if both know where it is. */
+    /** The page can reach a new service only if both the defaults and the Kubernetes deployment have its address. */
     @Test
-    void eachServiceHasItsAddressHereAndOnKubernetes() throws IOException {
+    void eachServiceHasAGatewayAddressByDefaultAndOnKubernetes() throws IOException {
         Map<String, URI> addresses = bind(Map.of()).gateway().settings().addresses();
         String deployment = Files.readString(Path.of("../k8s/base/avis-backend/deployment.yaml"));
         for (AionService service : AionService.all()) {
@@ -40,7 +40,7 @@ class AvisBackendPropertiesTest {
     }
 
     @Test
-    void whatCannotBeIsNamedWithItsProperty() {
+    void invalidValueIsRejectedWithItsPropertyName() {
         assertRefused("gateway.status-kanban", "aion-statuskanban:11081");
         assertRefused("gateway.service-broker", "http://broker:11080/");
         assertRefused("gateway.calls", "0");

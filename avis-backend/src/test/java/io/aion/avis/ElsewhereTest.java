@@ -35,7 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Who comes through a reverse proxy on this machine, before servers that speak as the other services do; as in a pod. */
+/**
+ * Tests access by remote users through a local reverse proxy. avis-backend is configured as in a pod, and a fake server
+ * stands in for the other services.
+ */
 @Timeout(120)
 @Tag("more")
 class ElsewhereTest {
@@ -77,36 +80,36 @@ class ElsewhereTest {
     }
 
     @BeforeEach
-    void withoutUsers() throws IOException {
+    void deleteUsers() throws IOException {
         Files.deleteIfExists(home.resolve("web/users"));
         Files.deleteIfExists(home.resolve("web/screen-users"));
     }
 
     @Test
-    void withoutUsersOnlyTheEarlyCallsCanBeRead() throws Exception {
-        assertThat(send(far("/api/services")).statusCode()).isEqualTo(200);
-        assertThat(send(far("/")).statusCode()).isEqualTo(200);
-        assertThat(json(send(far(SESSION))).path("obstacle").asString()).isEqualTo("no-users");
-        assertProblem(send(far("/api/logs")), 401, "sign-in");
-        assertProblem(send(far("/api/sweeps")), 401, "sign-in");
+    void withoutUsersRemoteCallersCanReadOnlyTheLegacyOpenPaths() throws Exception {
+        assertThat(send(viaProxy("/api/services")).statusCode()).isEqualTo(200);
+        assertThat(send(viaProxy("/")).statusCode()).isEqualTo(200);
+        assertThat(json(send(viaProxy(SESSION))).path("obstacle").asString()).isEqualTo("no-users");
+        assertProblem(send(viaProxy("/api/logs")), 401, "sign-in");
+        assertProblem(send(viaProxy("/api/sweeps")), 401, "sign-in");
         for (String disguised : List.of("/api/services/../sweeps", "/api/services/%2e%2e/sweeps", "/%61pi/sweeps")) {
-            assertThat(send(far(disguised)).statusCode()).as(disguised).isNotEqualTo(200);
+            assertThat(send(viaProxy(disguised)).statusCode()).as(disguised).isNotEqualTo(200);
         }
         assertThat(service.get("/api/sweeps").statusCode())
                 .as("on the machine itself")
                 .isEqualTo(200);
 
-        add("anna", "viewer");
-        assertProblem(send(far("/api/services")), 401, "sign-in");
-        assertThat(send(far("/api/services").header("Authorization", "Bearer " + service.token()))
+        addUser("anna", "viewer");
+        assertProblem(send(viaProxy("/api/services")), 401, "sign-in");
+        assertThat(send(viaProxy("/api/services").header("Authorization", "Bearer " + service.token()))
                         .statusCode())
                 .isEqualTo(200);
-        // So send-anything calls on behalf of a viewer of the master.
+        // send-anything uses this header to call on behalf of a viewer on the master.
         String asViewer = "Viewer " + service.token();
-        assertThat(send(far("/api/services").header("Authorization", asViewer)).statusCode())
+        assertThat(send(viaProxy("/api/services").header("Authorization", asViewer)).statusCode())
                 .isEqualTo(200);
-        assertProblem(send(far("/api/services").header("Authorization", "Viewer guessed")), 401, "sign-in");
-        assertThat(send(far("/api/sweeps").header("Authorization", asViewer).POST(BodyPublishers.noBody()))
+        assertProblem(send(viaProxy("/api/services").header("Authorization", "Viewer guessed")), 401, "sign-in");
+        assertThat(send(viaProxy("/api/sweeps").header("Authorization", asViewer).POST(BodyPublishers.noBody()))
                         .statusCode())
                 .isIn(401, 403);
         assertThat(service.get("/api/services").statusCode()).isEqualTo(200);
@@ -116,9 +119,9 @@ class ElsewhereTest {
     }
 
     @Test
-    void aViewerReadsAndAnOperatorAlsoChanges() throws Exception {
-        add("anna", "viewer");
-        add("otto", "operator");
+    void viewerCanOnlyReadAndOperatorCanAlsoChange() throws Exception {
+        addUser("anna", "viewer");
+        addUser("otto", "operator");
         Visitor viewer = signIn("anna", "198.51.100.1");
         Visitor operator = signIn("otto", "198.51.100.1");
         assertThat(send(viewer.call("GET", "/api/file")).body()).isEqualTo("[null]");
@@ -139,7 +142,7 @@ class ElsewhereTest {
         for (MatchResult call : calls) {
             String path = call.group(2).replaceAll("\\{\\w+}", "x");
             boolean reads = call.group(1).equals("GET");
-            assertThat(status(far(path).method(call.group(1), BodyPublishers.ofString("{}"))))
+            assertThat(status(viaProxy(path).method(call.group(1), BodyPublishers.ofString("{}"))))
                     .as("nobody " + call.group())
                     .isEqualTo(401);
             int seen = status(viewer.call(call.group(1), path));
@@ -151,11 +154,11 @@ class ElsewhereTest {
     }
 
     @Test
-    void aPageOfSomebodyElseChangesNothing() throws Exception {
-        add("otto", "operator");
+    void crossSiteRequestsAndFramingAreRefused() throws Exception {
+        addUser("otto", "operator");
         Visitor operator = signIn("otto", "198.51.100.2");
         HttpRequest.Builder forged =
-                far("/api/file").header("Cookie", operator.cookie()).PUT(BodyPublishers.noBody());
+                viaProxy("/api/file").header("Cookie", operator.cookie()).PUT(BodyPublishers.noBody());
         assertProblem(send(forged), 403, "reload the page");
         assertProblem(send(forged.copy().header("X-CSRF-TOKEN", "guessed")), 403, "reload the page");
         assertThat(send(operator.call("GET", "/api/file").header("Origin", "https://elsewhere.example"))
@@ -163,12 +166,12 @@ class ElsewhereTest {
                 .isEqualTo(403);
         HttpResponse<String> framed = send(operator.call("GET", "/api/file"));
         assertThat(header(framed, "X-Frame-Options")).isEqualTo("DENY");
-        assertThat(header(send(far("/")), "Content-Security-Policy")).contains("frame-ancestors 'none'");
+        assertThat(header(send(viaProxy("/")), "Content-Security-Policy")).contains("frame-ancestors 'none'");
     }
 
     @Test
-    void eachSignInHasItsOwnCookieWhichEndsWithIt() throws Exception {
-        add("anna", "viewer");
+    void eachSignInGetsANewCookieThatSignOutInvalidates() throws Exception {
+        addUser("anna", "viewer");
         HttpResponse<String> first = send(
                 credentials("anna", PASSWORD, "198.51.100.3").header("Cookie", "aion-session=chosen-by-somebody-else"));
         assertThat(header(first, "Set-Cookie"))
@@ -191,30 +194,30 @@ class ElsewhereTest {
     }
 
     @Test
-    void whoIsRemovedSeesNothingMore() throws Exception {
-        add("anna", "viewer");
+    void removedUserLosesTheSessionAndOpenEventStreams() throws Exception {
+        addUser("anna", "viewer");
         Visitor visitor = signIn("anna", "198.51.100.4");
         HttpResponse<InputStream> live =
                 Service.HTTP.send(visitor.call("GET", "/api/board/events").build(), BodyHandlers.ofInputStream());
         HttpResponse<InputStream> picks =
                 Service.HTTP.send(visitor.call("GET", "/api/picks/events").build(), BodyHandlers.ofInputStream());
         try (InputStream events = live.body();
-                InputStream rare = picks.body()) {
+                InputStream pickEvents = picks.body()) {
             assertThat(events.read()).isEqualTo('d');
-            assertThat(status(manage("DELETE", "/api/users/anna", ""))).isEqualTo(204);
+            assertThat(status(withToken("DELETE", "/api/users/anna", ""))).isEqualTo(204);
             assertThat(status(visitor.call("GET", "/api/file"))).isEqualTo(401);
             assertThat(ends(events)).isTrue();
-            assertThat(ends(rare)).isTrue();
+            assertThat(ends(pickEvents)).isTrue();
         }
-        assertProblem(send(manage("DELETE", "/api/users/anna", "")), 404, "no user anna");
-        assertProblem(send(far("/api/services")), 401, "sign-in");
+        assertProblem(send(withToken("DELETE", "/api/users/anna", "")), 404, "no user anna");
+        assertProblem(send(viaProxy("/api/services")), 401, "sign-in");
     }
 
     @Test
-    void theRoleScreenStaysOutAndEarlierReleasesStillReadTheUsers() throws Exception {
-        add("otto", "operator");
-        add("kim", "operator");
-        add("kim", "screen");
+    void screenUserCannotSignInAndIsNotStoredInTheFileThatOlderReleasesRead() throws Exception {
+        addUser("otto", "operator");
+        addUser("kim", "operator");
+        addUser("kim", "screen");
         assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "pages defined in services.yml");
         assertThat(Files.readAllLines(home.resolve("web/users")))
                 .singleElement()
@@ -225,9 +228,9 @@ class ElsewhereTest {
 
     @Test
     void aRefusedChangeIsAudited() throws Exception {
-        add("vera", "viewer");
+        addUser("vera", "viewer");
         send(signIn("vera", "198.51.100.22").call("PUT", "/api/file"));
-        send(far("/api/users/vera").DELETE());
+        send(viaProxy("/api/users/vera").DELETE());
         assertThat(service.audit())
                 .contains(
                         "apply, vera, PUT /api/file, refused: status 403",
@@ -235,8 +238,8 @@ class ElsewhereTest {
     }
 
     @Test
-    void passwordsCannotBeGuessed() throws Exception {
-        add("anna", "viewer");
+    void wrongPasswordsAreRateLimitedAndAudited() throws Exception {
+        addUser("anna", "viewer");
         HttpResponse<String> wrong = send(credentials("anna", "wrong", "198.51.100.5"));
         HttpResponse<String> unknown = send(credentials("nobody", "wrong", "198.51.100.5"));
         assertProblem(wrong, 403, "name or password is wrong");
@@ -255,22 +258,22 @@ class ElsewhereTest {
                         ", page 198.51.100.5, refused: name or password is wrong",
                         "anna, page 198.51.100.6, done");
         assertProblem(
-                send(manage("PUT", "/api/users/anna", "{\"role\":\"viewer\",\"password\":\"short\"}")), 400, "10");
+                send(withToken("PUT", "/api/users/anna", "{\"role\":\"viewer\",\"password\":\"short\"}")), 400, "10");
         assertProblem(
-                send(manage("PUT", "/api/users/anna", "{\"role\":\"boss\",\"password\":\"" + PASSWORD + "\"}")),
+                send(withToken("PUT", "/api/users/anna", "{\"role\":\"boss\",\"password\":\"" + PASSWORD + "\"}")),
                 400,
                 "viewer");
     }
 
     @Test
-    void nobodyBecomesLocalByAHeader() throws Exception {
-        add("anna", "viewer");
+    void forwardedForHeaderDoesNotMakeACallerLocal() throws Exception {
+        addUser("anna", "viewer");
         assertProblem(send(service.request("/api/services").header("X-Forwarded-For", "127.0.0.1")), 401, "sign-in");
     }
 
     @Test
     void aPasswordNeedsAnEncryptedConnection() throws Exception {
-        add("anna", "viewer");
+        addUser("anna", "viewer");
         HttpRequest.Builder plain = service.post(SESSION, "{\"name\":\"anna\",\"password\":\"" + PASSWORD + "\"}")
                 .header("X-Forwarded-For", "198.51.100.7");
         assertProblem(send(plain), 403, "SSH tunnel");
@@ -281,20 +284,20 @@ class ElsewhereTest {
         assertProblem(send(service.post(SESSION, "{}")), 409, "aionctl web");
     }
 
-    private static void add(String name, String role) throws Exception {
+    private static void addUser(String name, String role) throws Exception {
         HttpResponse<String> added = send(
-                manage("PUT", "/api/users/" + name, "{\"role\":\"" + role + "\",\"password\":\"" + PASSWORD + "\"}"));
+                withToken("PUT", "/api/users/" + name, "{\"role\":\"" + role + "\",\"password\":\"" + PASSWORD + "\"}"));
         assertThat(added.statusCode()).as(added.body()).isEqualTo(200);
     }
 
-    private static HttpRequest.Builder manage(String method, String path, String body) throws IOException {
+    private static HttpRequest.Builder withToken(String method, String path, String body) throws IOException {
         return service.request(path)
                 .header("Content-Type", "application/json")
                 .header("Authorization", "Bearer " + service.token())
                 .method(method, BodyPublishers.ofString(body));
     }
 
-    private static HttpRequest.Builder far(String path) {
+    private static HttpRequest.Builder viaProxy(String path) {
         return service.request(path).header("X-Forwarded-Proto", "https").header("Content-Type", "application/json");
     }
 
@@ -304,14 +307,14 @@ class ElsewhereTest {
                 .put("name", name)
                 .put("password", password)
                 .toString();
-        return far(SESSION).header("X-Forwarded-For", address).POST(BodyPublishers.ofString(body));
+        return viaProxy(SESSION).header("X-Forwarded-For", address).POST(BodyPublishers.ofString(body));
     }
 
     private static Visitor signIn(String name, String address) throws Exception {
         return Visitor.of(send(credentials(name, PASSWORD, address)));
     }
 
-    /** A browser with its page. */
+    /** The session of a signed-in browser. */
     private record Visitor(String cookie, String csrf) {
 
         static Visitor of(HttpResponse<String> signedIn) {
@@ -322,7 +325,7 @@ class ElsewhereTest {
         }
 
         HttpRequest.Builder call(String method, String path) {
-            return far(path)
+            return viaProxy(path)
                     .header("Cookie", cookie)
                     .header("X-CSRF-TOKEN", csrf)
                     .method(method, method.equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}"));
@@ -333,7 +336,7 @@ class ElsewhereTest {
         return JsonMapper.shared().readTree(answer.body());
     }
 
-    /** Without waiting for the end of live updates. */
+    /** Returns the status without waiting for the end of an event stream. */
     private static int status(HttpRequest.Builder request) throws Exception {
         HttpResponse<InputStream> answer = Service.HTTP.send(request.build(), BodyHandlers.ofInputStream());
         answer.body().close();
@@ -344,7 +347,7 @@ class ElsewhereTest {
         try {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            // Broken off, which is an end too.
+            // A broken connection also ends the stream.
         }
         return true;
     }

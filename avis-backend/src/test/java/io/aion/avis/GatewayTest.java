@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** avis-backend by itself, before servers that speak as the other services do. */
+/** Tests avis-backend as a separate process that forwards calls to a fake status-kanban. */
 @Timeout(60)
 class GatewayTest {
 
@@ -43,7 +43,7 @@ class GatewayTest {
 
     private static ExecutorService threads;
     private static HttpServer status;
-    private static int nobody;
+    private static int closedPort;
     private static Service service;
 
     @BeforeAll
@@ -51,18 +51,18 @@ class GatewayTest {
         status = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         status.createContext("/api/static/lamp", GatewayTest::echo);
         status.createContext("/api/board/events", GatewayTest::events);
-        status.createContext("/api/board/broken", GatewayTest::breaksOff);
+        status.createContext("/api/board/broken", GatewayTest::truncatedResponse);
         status.createContext("/api/board/slow", exchange -> {});
         threads = Executors.newVirtualThreadPerTaskExecutor();
         status.setExecutor(threads);
         status.start();
-        nobody = FreePorts.next();
+        closedPort = FreePorts.next();
         service = new Service(
                 AvisBackend.class,
                 home,
                 "--aion.avis-backend.gateway.status-kanban=http://127.0.0.1:"
                         + status.getAddress().getPort(),
-                "--aion.avis-backend.gateway.service-broker=http://127.0.0.1:" + nobody,
+                "--aion.avis-backend.gateway.service-broker=http://127.0.0.1:" + closedPort,
                 "--aion.avis-backend.gateway.answer-within=5s");
     }
 
@@ -74,7 +74,7 @@ class GatewayTest {
     }
 
     @Test
-    void aCallGoesOnWithTokenAndBodyAndItsAnswerComesBack() throws Exception {
+    void gatewayForwardsTokenAndBodyAndReturnsTheResponse() throws Exception {
         HttpResponse<String> answer = send(service.post("/api/static/lamp?a=%C3%A4&b=1", "{\"on\":true}")
                 .header("Authorization", "Bearer " + service.token()));
         assertThat(answer.statusCode()).isEqualTo(201);
@@ -84,9 +84,9 @@ class GatewayTest {
                         + " length 11 from null {\"on\":true}");
     }
 
-    /** A browser must not run what a file holds, also through here. */
+    /** A browser must not execute the content of a file, even if the file comes through the gateway. */
     @Test
-    void aFileKeepsTheHeadersThatMakeItHarmless() throws Exception {
+    void gatewayKeepsTheSecurityHeadersOfAFile() throws Exception {
         HttpResponse<String> answer = service.get("/api/static/lamp");
         assertThat(header(answer, "Content-Security-Policy")).isEqualTo("sandbox");
         assertThat(header(answer, "X-Content-Type-Options")).isEqualTo("nosniff");
@@ -96,18 +96,18 @@ class GatewayTest {
     }
 
     @Test
-    void aCallWithoutTheTokenGoesNowhere() throws Exception {
+    void changeWithoutTheTokenIsRefused() throws Exception {
         assertProblem(send(service.post("/api/static/lamp", "{}")), 401, "token");
     }
 
     @Test
-    void eventsComeWhenTheyHappen() throws Exception {
+    void eventsAreForwardedWithoutBuffering() throws Exception {
         HttpResponse<InputStream> answer =
                 Service.HTTP.send(service.request("/api/board/events").build(), BodyHandlers.ofInputStream());
         assertThat(header(answer, "Content-Type")).startsWith("text/event-stream");
         try (BufferedReader events = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
             assertThat(events.readLine()).isEqualTo("data: 1");
-            // Only now the service sends the second.
+            // The service sends the second event only after this signal.
             FIRST_EVENT_READ.countDown();
             assertThat(events.readLine()).isEmpty();
             assertThat(events.readLine()).isEqualTo("data: 2");
@@ -115,25 +115,25 @@ class GatewayTest {
     }
 
     @Test
-    void aServiceThatIsAwayOrSlowIsNamed() throws Exception {
+    void errorNamesTheUnreachableOrSlowService() throws Exception {
         assertProblem(
-                service.get("/api/services"), 503, "service-broker does not answer at http://127.0.0.1:" + nobody);
+                service.get("/api/services"), 503, "service-broker does not answer at http://127.0.0.1:" + closedPort);
         assertProblem(service.get("/api/board/slow"), 503, "status-kanban does not answer in time");
         assertProblem(service.get("/api/nothing"), 404, "/api/nothing");
     }
 
     @Test
-    void halfAnAnswerDoesNotLookWhole() {
+    void truncatedResponseFailsInsteadOfLookingComplete() {
         assertThatThrownBy(() -> service.get("/api/board/broken")).isInstanceOf(IOException.class);
     }
 
     @Test
-    void itsOwnCallsStayHere() throws Exception {
+    void callsOfAvisBackendItselfAreNotForwarded() throws Exception {
         assertProblem(send(service.post("/api/page/sign-in", "{\"code\":\"x\"}")), 403, "this sign-in code");
     }
 
     @Test
-    void itEndsAtOnceThoughEventsGoOn(@TempDir Path other) throws Exception {
+    void shutdownDoesNotWaitForOpenEventStreams(@TempDir Path other) throws Exception {
         Service second = new Service(
                 AvisBackend.class,
                 other,
@@ -141,9 +141,9 @@ class GatewayTest {
                         + status.getAddress().getPort());
         HttpResponse<InputStream> events =
                 Service.HTTP.send(second.request("/api/board/events").build(), BodyHandlers.ofInputStream());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         second.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
                 .as("Spring would wait 30 s")
                 .isLessThan(Duration.ofSeconds(20));
         events.body().close();
@@ -185,8 +185,8 @@ class GatewayTest {
         }
     }
 
-    /** Ends the connection with less than it has promised. */
-    private static void breaksOff(HttpExchange exchange) throws IOException {
+    /** Closes the connection before it has sent the announced Content-Length. */
+    private static void truncatedResponse(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(200, 100);
         exchange.getResponseBody().write("[1,".getBytes(StandardCharsets.UTF_8));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Stored lines, as the page asks for them. */
+/** Tests the API through which the page reads stored log lines. */
 @Timeout(60)
 @OnMongoDb
 class LogsTest {
@@ -44,7 +44,7 @@ class LogsTest {
     private static EmbeddedStore store;
     private static Service service;
 
-    /** 300 lines of a reader among which are 30 of a counter; each tenth of the reader is an error. */
+    /** Stores 300 lines of {@code reader}, of which every tenth is an error, interleaved with 30 of {@code counter}. */
     @BeforeAll
     static void start() throws Exception {
         store = EmbeddedStore.open(StoreOptions.inMemory());
@@ -87,7 +87,7 @@ class LogsTest {
     }
 
     @Test
-    void theNewestComeFirstOverAllServices() throws Exception {
+    void linesOfAllServicesAreListedNewestFirst() throws Exception {
         JsonNode page = get("/api/logs?limit=3&to=2026-01-31T10:04:51Z");
         assertThat(texts(page)).containsExactly("count 290", "read Label 290", "read Label 289");
         JsonNode line = page.path("lines").get(1);
@@ -102,7 +102,7 @@ class LogsTest {
     }
 
     @Test
-    void conditionsHoldTogetherAndEveryPageIsReached() throws Exception {
+    void filtersCombineAndPagingReachesEveryMatch() throws Exception {
         List<String> found = new ArrayList<>();
         String page = "";
         do {
@@ -118,7 +118,7 @@ class LogsTest {
     }
 
     @Test
-    void aHitOpensTheLinesAroundIt() throws Exception {
+    void searchHitCanBeShownWithItsSurroundingLines() throws Exception {
         String id =
                 get("/api/logs?text=Label+150").path("lines").get(0).path("id").stringValue();
         JsonNode around = get("/api/logs/" + id + "?lines=2");
@@ -137,7 +137,7 @@ class LogsTest {
     }
 
     @Test
-    void othersAroundAHitAreThereForWhoAsks() throws Exception {
+    void surroundingLinesIncludeOtherServicesOnRequest() throws Exception {
         String id =
                 get("/api/logs?text=Label+150").path("lines").get(0).path("id").stringValue();
         JsonNode around = get("/api/logs/" + id + "?lines=2&all=true");
@@ -173,7 +173,7 @@ class LogsTest {
     }
 
     @Test
-    void servicesAreListedWithWhatTheyHave() throws Exception {
+    void servicesAreListedWithTheirLineAndByteCounts() throws Exception {
         JsonNode counter = get("/api/logs/services").get(0);
         assertThat(counter.path("service").stringValue()).isEqualTo("counter");
         assertThat(counter.path("lines").intValue()).isEqualTo(30);
@@ -182,7 +182,7 @@ class LogsTest {
     }
 
     @Test
-    void badInputIsAnsweredWithWhatIsRight() throws Exception {
+    void invalidInputGetsAnErrorThatNamesTheValidValues() throws Exception {
         assertProblem(service.get("/api/logs?sevrice=a"), 400, "sevrice");
         assertProblem(service.get("/api/logs?level=bad"), 400, "error, warning, info or debug");
         assertProblem(service.get("/api/logs?from=yesterday"), 400, "15m");

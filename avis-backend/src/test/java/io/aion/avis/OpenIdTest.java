@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** To a provider of OpenID Connect and back, through a reverse proxy that takes a prefix away. */
+/** Tests sign-in with OpenID Connect, through a reverse proxy that strips a path prefix. */
 @Timeout(120)
 class OpenIdTest {
 
@@ -28,7 +28,7 @@ class OpenIdTest {
     Path home;
 
     @Test
-    void theProviderSaysWhoItIsAndAionWhatTheyMayDo() throws Exception {
+    void providerIdentifiesTheUserAndAionMapsGroupsToRoles() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 SmallProvider provider = new SmallProvider();
                 Service service = new Service(
@@ -51,7 +51,7 @@ class OpenIdTest {
                             .asString())
                     .isEqualTo("The works");
             assertThat(session(service, "").path("providers")).hasSize(1);
-            assertProblem(send(far(service, "/api/services")), 401, "sign-in");
+            assertProblem(send(viaProxy(service, "/api/services")), 401, "sign-in");
 
             provider.annaIsIn("/maintenance", "/everybody-here");
             JsonNode operator = session(service, cookie(signIn(service, true)));
@@ -70,14 +70,18 @@ class OpenIdTest {
         }
     }
 
-    /** @param own whether the browser that comes back is the one that has gone there */
-    private static HttpResponse<String> signIn(Service service, boolean own) throws Exception {
-        HttpResponse<String> away = send(far(service, "/api/openid?provider=the-Works"));
-        assertThat(away.statusCode()).as(away.body()).isEqualTo(302);
-        HttpResponse<String> there = send(HttpRequest.newBuilder(URI.create(header(away, "Location"))));
-        String back = header(there, "Location");
-        assertThat(back).startsWith(PAGE);
-        return send(far(service, back.substring(PAGE.length())).header("Cookie", own ? cookie(away) : "a=b"));
+    /**
+     * Goes to the provider and back.
+     *
+     * @param sameBrowser whether the browser that returns is the one that started the sign-in
+     */
+    private static HttpResponse<String> signIn(Service service, boolean sameBrowser) throws Exception {
+        HttpResponse<String> redirectToProvider = send(viaProxy(service, "/api/openid?provider=the-Works"));
+        assertThat(redirectToProvider.statusCode()).as(redirectToProvider.body()).isEqualTo(302);
+        HttpResponse<String> providerResponse = send(HttpRequest.newBuilder(URI.create(header(redirectToProvider, "Location"))));
+        String callback = header(providerResponse, "Location");
+        assertThat(callback).startsWith(PAGE);
+        return send(viaProxy(service, callback.substring(PAGE.length())).header("Cookie", sameBrowser ? cookie(redirectToProvider) : "a=b"));
     }
 
     private static void assertRefused(HttpResponse<String> answer) {
@@ -87,11 +91,11 @@ class OpenIdTest {
 
     private static JsonNode session(Service service, String cookie) throws Exception {
         return JsonMapper.shared()
-                .readTree(send(far(service, "/api/session").header("Cookie", cookie))
+                .readTree(send(viaProxy(service, "/api/session").header("Cookie", cookie))
                         .body());
     }
 
-    private static HttpRequest.Builder far(Service service, String path) {
+    private static HttpRequest.Builder viaProxy(Service service, String path) {
         return service.request(path).header("X-Forwarded-Proto", "https");
     }
 

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** All-in-one behind a reverse proxy: other services' calls that need no token are beside the page there. */
+/** Tests all-in-one behind a reverse proxy. There, other services' calls that need no token share the page's port. */
 class OpenPathsTest {
 
     private static final String PEER = "Test-Peer";
@@ -53,7 +53,7 @@ class OpenPathsTest {
         }
     }
 
-    /** A connection from another machine, which a test has not. */
+    /** Provides the open paths, and a filter that simulates a connection from another machine. */
     @RestController
     static class Calls {
 
@@ -89,7 +89,7 @@ class OpenPathsTest {
     }
 
     @Test
-    void throughAProxyTheyNeedASignIn() throws Exception {
+    void openPathsNeedASignInThroughAProxy() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 Service service =
                         new Service(BesideOthers.class, home, "--aion.mongodb.url=" + store.url() + "/open")) {
@@ -98,9 +98,9 @@ class OpenPathsTest {
                     service.request("/api/static/lamp"),
                     service.post("/api/static/lamp", "{}"),
                     service.request("/api/static/lamp").DELETE());
-            assertProblem(send(far(print)), 401, "sign-in");
+            assertProblem(send(viaProxy(print)), 401, "sign-in");
             for (HttpRequest.Builder call : kanban) {
-                assertThat(send(far(call)).statusCode())
+                assertThat(send(viaProxy(call)).statusCode())
                         .as("until there is a user")
                         .isEqualTo(200);
             }
@@ -111,25 +111,25 @@ class OpenPathsTest {
                             .statusCode())
                     .isEqualTo(200);
             for (HttpRequest.Builder call : kanban) {
-                assertProblem(send(far(call)), 401, "sign-in");
-                assertThat(send(withToken(far(call), service)).statusCode()).isEqualTo(200);
+                assertProblem(send(viaProxy(call)), 401, "sign-in");
+                assertThat(send(withToken(viaProxy(call), service)).statusCode()).isEqualTo(200);
                 assertThat(send(call).statusCode()).as("on the machine itself").isEqualTo(200);
-                assertThat(send(direct(call)).statusCode())
+                assertThat(send(fromOtherMachine(call)).statusCode())
                         .as("programs on other machines, which know no token")
                         .isEqualTo(200);
-                assertProblem(send(far(direct(call))), 401, "sign-in");
+                assertProblem(send(viaProxy(fromOtherMachine(call))), 401, "sign-in");
             }
-            assertProblem(send(direct(print)), 401, "sign-in");
+            assertProblem(send(fromOtherMachine(print)), 401, "sign-in");
             assertThat(send(print).statusCode()).as("on the machine itself").isEqualTo(200);
-            assertProblem(send(far(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
+            assertProblem(send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }
     }
 
-    private static HttpRequest.Builder far(HttpRequest.Builder call) {
+    private static HttpRequest.Builder viaProxy(HttpRequest.Builder call) {
         return call.copy().header("X-Forwarded-Proto", "https");
     }
 
-    private static HttpRequest.Builder direct(HttpRequest.Builder call) {
+    private static HttpRequest.Builder fromOtherMachine(HttpRequest.Builder call) {
         return call.copy().header(PEER, "198.51.100.9");
     }
 

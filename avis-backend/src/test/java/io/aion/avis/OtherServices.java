@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A server in place of the other services. It answers each call with the authorization that came with it, and sends events without an end. */
+/** Stands in for the other services. Echoes the authorization of each call, and serves an endless event stream. */
 final class OtherServices implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -17,9 +17,9 @@ final class OtherServices implements AutoCloseable {
 
     OtherServices() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> show(exchange, "Authorization"));
+        server.createContext("/", exchange -> echoHeader(exchange, "Authorization"));
         server.createContext("/api/board/events", OtherServices::events);
-        server.createContext("/api/file/diff", exchange -> show(exchange, "Aion-User"));
+        server.createContext("/api/file/diff", exchange -> echoHeader(exchange, "Aion-User"));
         server.setExecutor(threads);
         server.start();
     }
@@ -28,7 +28,7 @@ final class OtherServices implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private static void show(HttpExchange exchange, String header) throws IOException {
+    private static void echoHeader(HttpExchange exchange, String header) throws IOException {
         try (exchange) {
             byte[] shown = ("[" + exchange.getRequestHeaders().getFirst(header) + "]").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, shown.length);

@@ -34,17 +34,17 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a browser gets of RabbitMQ's log, before and after a restart of AION. */
+/** Tests what a browser receives from RabbitMQ's log stream, before and after a restart of AION. */
 @OnRabbitMq
 class PageFeedTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final String WANTED = "{'services':['press'],'show':true,";
+    private static final String SUBSCRIPTION_START = "{'services':['press'],'show':true,";
 
     private final int port = FreePorts.next();
 
     @Test
-    void aScreenGetsWhatCameWhileItAndAionWereAway(TestVirtualHost host, @TempDir Path home) throws Exception {
+    void screenReceivesTheKanbanSentWhileItAndAionWereOffline(TestVirtualHost host, @TempDir Path home) throws Exception {
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("services.yml"), """
                 microservices:
                   press: {readyMade: {modbus: {host: plc, read: {bar: 40001}, write: {speed: 40002 INT 0..1500}}}}
@@ -58,15 +58,15 @@ class PageFeedTest {
             channel.exchangeDeclare("after.press", "topic");
             channel.queueBind(Names.LOG_STREAM, "after.press", "#");
 
-            long asleep;
+            long lastPosition;
             try (Service _ = new Service(Composed.class, home, "--aion.rabbitmq.url=" + host.amqp())) {
-                Browser browser = new Browser(WANTED + "'position':0}");
+                Browser browser = new Browser(SUBSCRIPTION_START + "'position':0}");
                 browser.awaitOne(
                         "state", state -> state.at("/state/problem").asString().isEmpty());
-                finish(channel, "{'bar':240,'name':'Kim \\ud83d'}");
+                publishKanban(channel, "{'bar':240,'name':'Kim \\ud83d'}");
                 JsonNode kanban = browser.awaitOne("kanban", _ -> true);
                 assertThat(kanban.at("/kanban/metadata/name").asString()).isEqualTo("Kim \ud83d");
-                asleep = kanban.path("position").asLong();
+                lastPosition = kanban.path("position").asLong();
 
                 JsonNode show =
                         browser.awaitOne("show", one -> isShown(one, "240")).path("show");
@@ -74,14 +74,14 @@ class PageFeedTest {
                 String typed = "{\"revision\":" + show.path("revision") + ",\"value\":\"1501\"}";
                 assertProblem(send(to("/aion/show/1").POST(BodyPublishers.ofString(typed))), 400, "between 0 and 1500");
             }
-            finish(channel, "{'bar':90}");
-            finish(channel, "{'bar':120}");
+            publishKanban(channel, "{'bar':90}");
+            publishKanban(channel, "{'bar':120}");
 
             try (Service _ = new Service(Composed.class, home, "--aion.rabbitmq.url=" + host.amqp())) {
-                new Browser(WANTED + "'position':" + asleep + "}")
+                new Browser(SUBSCRIPTION_START + "'position':" + lastPosition + "}")
                         .awaitOne(
                                 "kanban", one -> one.at("/kanban/metadata/bar").asInt() == 120);
-                Browser reloaded = new Browser(WANTED + "'latest':['press']}");
+                Browser reloaded = new Browser(SUBSCRIPTION_START + "'latest':['press']}");
                 reloaded.awaitOne(
                         "latest", one -> one.at("/kanban/metadata/bar").asInt() == 120);
                 reloaded.awaitOne("show", one -> isShown(one, "120"));
@@ -109,7 +109,7 @@ class PageFeedTest {
                 .timeout(LIMIT);
     }
 
-    private static void finish(Channel channel, String metadata) throws Exception {
+    private static void publishKanban(Channel channel, String metadata) throws Exception {
         Clock clock = Clock.systemUTC();
         Trail trail = Trail.first(KanbanId.newFlowId(clock), "press", 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
@@ -118,7 +118,7 @@ class PageFeedTest {
         channel.waitForConfirmsOrDie(LIMIT.toMillis());
     }
 
-    /** Its socket ends with the server. */
+    /** A WebSocket client. Its socket closes when the server stops. */
     private final class Browser implements WebSocket.Listener {
 
         private final List<JsonNode> messages = new CopyOnWriteArrayList<>();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page as a browser finds it, with a small one of the test's own in the jar's place. */
+/** Tests how the web page is served. A small test page replaces the one in the jar. */
 class PageTest {
 
     private static final String SCRIPT = "/assets/app-0a1b2c3d.js";
@@ -46,7 +46,7 @@ class PageTest {
     }
 
     @Test
-    void thePageIsStrictAndAlwaysFresh() throws Exception {
+    void pageHasStrictSecurityHeadersAndIsNeverCached() throws Exception {
         HttpResponse<String> page = service.get("/");
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body()).contains("A page for tests");
@@ -61,7 +61,7 @@ class PageTest {
     }
 
     @Test
-    void aFileNamedByItsContentIsKeptForAYear() throws Exception {
+    void assetWithAContentHashIsCachedForAYear() throws Exception {
         HttpResponse<String> script = service.get(SCRIPT);
         assertThat(header(script, "Cache-Control")).contains("max-age=31536000", "immutable");
         assertThat(header(script, "Content-Type")).startsWith("text/javascript");
@@ -69,7 +69,7 @@ class PageTest {
     }
 
     @Test
-    void itComesCompressedToWhoTakesIt() throws Exception {
+    void assetsAreCompressedIfTheClientAcceptsGzip() throws Exception {
         String plain = service.get(SCRIPT).body();
         HttpResponse<byte[]> packed = Service.HTTP.send(
                 service.request(SCRIPT)
@@ -89,14 +89,14 @@ class PageTest {
     }
 
     @Test
-    void aHeadHasNoBody() throws Exception {
+    void headRequestReturnsTheContentLength() throws Exception {
         HttpResponse<String> head = Service.send(service.request("/").method("HEAD", BodyPublishers.noBody()));
         assertThat(head.statusCode()).isEqualTo(200);
         assertThat(Integer.parseInt(header(head, "Content-Length"))).isGreaterThan(100);
     }
 
     @Test
-    void whatIsNotOfThePageStaysUnknown() throws Exception {
+    void pathsOutsideThePageReturn404() throws Exception {
         for (String path :
                 new String[] {"/nothing.js", "/assets", "/assets/", "/a/../index.html", "/page/index.html", "/api"}) {
             assertThat(service.get(path).statusCode()).as(path).isEqualTo(404);
@@ -109,7 +109,7 @@ class PageTest {
     }
 
     @Test
-    void actuatorIsNotThePage() throws Exception {
+    void managementPortDoesNotServeThePage() throws Exception {
         assertThat(Service.send(HttpRequest.newBuilder(service.actuator("/actuator/health/liveness")))
                         .body())
                 .contains("UP");
@@ -117,9 +117,9 @@ class PageTest {
                 .isEqualTo(404);
     }
 
-    /** Behind a proxy that takes a prefix away, all that the page names is below that prefix. */
+    /** Behind a proxy that strips a path prefix, all URLs in the page must resolve below that prefix. */
     @Test
-    void itWorksBelowAPrefix() throws Exception {
+    void pageWorksBelowAPathPrefix() throws Exception {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/device/", exchange -> {
             try (exchange) {
@@ -149,7 +149,7 @@ class PageTest {
     }
 
     @Test
-    void withoutAPageItSaysHowToGetOne(@TempDir Path other) throws Exception {
+    void buildWithoutThePageExplainsHowToBuildIt(@TempDir Path other) throws Exception {
         try (Service without = new Service(WithoutPage.class, other)) {
             HttpResponse<String> page = without.get("/");
             assertThat(page.statusCode()).isEqualTo(200);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Picks, as the page asks for them and changes them. */
+/** Tests the API through which the page reads and changes picks (important log lines). */
 @Timeout(60)
 @OnMongoDb
 class PicksTest {
@@ -108,7 +108,7 @@ class PicksTest {
     }
 
     @Test
-    void aPickSaysWhatWhereWhenAndWhy() throws Exception {
+    void pickHasItsTextInstanceCountsContextAndReason() throws Exception {
         write("reader", 2, "loading labels.onnx", "ERROR no such file: labels.onnx", "waiting");
         write("reader", 2, "loading other.onnx", "ERROR no such file: other.onnx", "waiting");
         await().until(() -> !picks("reader", "").isEmpty()
@@ -134,7 +134,7 @@ class PicksTest {
     }
 
     @Test
-    void whatIsAcknowledgedComesBackWhenItHappensAgain() throws Exception {
+    void acknowledgedPickReturnsWhenItRecurs() throws Exception {
         write("door", 1, "ERROR closed");
         String id = pick("door").path("id").stringValue();
         change("POST", "/api/picks/" + id + "/acknowledge", "");
@@ -147,7 +147,7 @@ class PicksTest {
     }
 
     @Test
-    void whatIsMutedIsShownOnlyToWhoAsksForIt() throws Exception {
+    void mutedPickIsListedOnlyOnRequest() throws Exception {
         write("fan", 1, "ERROR too slow");
         String id = pick("fan").path("id").stringValue();
         change("POST", "/api/picks/" + id + "/mute", "{\"for\":\"1d\"}");
@@ -167,7 +167,7 @@ class PicksTest {
     }
 
     @Test
-    void aPickNamesAllInstancesThatSaidIt() throws Exception {
+    void pickListsAllInstancesThatLoggedIt() throws Exception {
         write("belt", 3, "ERROR torn");
         write("belt", 1, "ERROR torn");
         await().until(() ->
@@ -177,7 +177,7 @@ class PicksTest {
     }
 
     @Test
-    void groupsAreMergedAndComeApart() throws Exception {
+    void groupsCanBeMergedAndSeparatedAgain() throws Exception {
         write("mixer", 1, "ERROR stopped", "ERROR the lid is open");
         await().until(() -> picks("mixer", "").size() == 2);
         List<String> groups = picks("mixer", "").stream()
@@ -193,7 +193,7 @@ class PicksTest {
     private record Groups(List<String> groups) {}
 
     @Test
-    void aSplitIsSaidAndTakenBack() throws Exception {
+    void splitIsReportedAndCanBeUndone() throws Exception {
         write("oven", 1, "ERROR door 1 is open", "ERROR door 2 is open");
         await().until(() ->
                 picks("oven", "").size() == 1 && pick("oven").path("count").intValue() == 2);
@@ -212,7 +212,7 @@ class PicksTest {
     }
 
     @Test
-    void whatIsErasedFromTheLogsLeavesThePicksToo() throws Exception {
+    void erasingLogLinesAlsoErasesTheirPicks() throws Exception {
         write("gate", 1, "ERROR lost", "anna came in", "ERROR no badge", "ERROR unknown face of anna");
         await().until(() -> picks("gate", "").size() == 3);
         ErasureCriteria wanted = new ErasureCriteria(
@@ -224,7 +224,7 @@ class PicksTest {
         write("gate", 1, "ERROR no badge");
         await().until(() -> picks("gate", "").size() == 2);
         assertThat(picks("gate", "?muted=true").toString()).doesNotContain("anna");
-        // As if the clock had been set back by a day since it was written.
+        // Acts as if the clock had been set back by a day since the line was written.
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         write("gate", 1, "\u001B[1mben\u001B[0m came in");
         ErasureCriteria ahead =
@@ -300,7 +300,7 @@ class PicksTest {
     }
 
     @Test
-    void badInputIsAnsweredWithWhatIsRight() throws Exception {
+    void invalidInputGetsAnErrorThatNamesTheValidValues() throws Exception {
         assertProblem(service.get("/api/picks?from=yesterday"), 400, "15m");
         assertProblem(service.get("/api/picks?from=1h&to=2h"), 400, "'from' must be earlier than 'to'");
         assertProblem(send("POST", "/api/picks/ab-1/acknowledge", ""), 404, "with the ID ab-1");

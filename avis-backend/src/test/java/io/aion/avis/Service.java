@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** avis-backend as it runs, and how a caller finds it. */
+/** Runs avis-backend on free ports, and builds HTTP requests to it. */
 final class Service implements AutoCloseable {
 
     static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -28,7 +28,11 @@ final class Service implements AutoCloseable {
     private final Path home;
     private final ConfigurableApplicationContext context;
 
-    /** @param program the whole of it, or what all-in-one composes */
+    /**
+     * Starts avis-backend.
+     *
+     * @param program the standalone application, or the part that all-in-one includes
+     */
     Service(Class<?> program, Path home, String... settings) {
         this.home = home;
         List<String> all = new ArrayList<>(List.of(settings));
@@ -71,7 +75,7 @@ final class Service implements AutoCloseable {
         return send(request(path));
     }
 
-    /** Action, person, subject and result of each entry of the audit log. */
+    /** Returns the action, person, subject and result of each entry in the audit log. */
     List<String> audit() throws IOException {
         List<String> entries = new ArrayList<>();
         bean(AuditLog.class)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** From the token over a code to the token again. */
+/** Tests sign-in codes: the token creates a code, and the page exchanges the code for the token. */
 class SignInTest {
 
     private static final String CODES = "/api/page/codes";
@@ -22,7 +22,7 @@ class SignInTest {
     Path home;
 
     @Test
-    void aCodeIsMadeWithTheTokenAndExchangedOnceForIt() throws Exception {
+    void creatingACodeNeedsTheTokenAndTheCodeWorksOnlyOnce() throws Exception {
         try (Service service = new Service(Composed.class, home, "--aion.avis-backend.sign-in.tries-a-minute=3")) {
             assertProblem(send(service.post(CODES, "")), 401, "AION_HOME/token");
             assertProblem(send(service.post(CODES, "").header("Authorization", "Bearer wrong")), 401, "token");
@@ -43,18 +43,18 @@ class SignInTest {
 
     private static void badInputAndTooManyTriesAreRefused(Service service) throws Exception {
         assertThat(send(service.post(SIGN_IN, "{")).statusCode()).isEqualTo(400);
-        HttpRequest.Builder elsewhere =
+        HttpRequest.Builder crossOrigin =
                 service.post(SIGN_IN, "{\"code\":\"x\"}").header("Origin", "https://elsewhere.example");
-        assertThat(send(elsewhere).statusCode()).isEqualTo(403);
+        assertThat(send(crossOrigin).statusCode()).isEqualTo(403);
         assertProblem(send(service.post(SIGN_IN, "{}")), 403, "this sign-in code");
         assertProblem(send(service.post(SIGN_IN, "{\"code\":\"x\"}")), 403, "this sign-in code");
-        String right = code(service);
-        assertProblem(send(service.post(SIGN_IN, "{\"code\":\"" + right + "\"}")), 429, "in a minute");
+        String validCode = code(service);
+        assertProblem(send(service.post(SIGN_IN, "{\"code\":\"" + validCode + "\"}")), 429, "in a minute");
     }
 
     private static String code(Service service) throws Exception {
-        HttpResponse<String> made = send(service.post(CODES, "").header("Authorization", "Bearer " + service.token()));
-        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
-        return JsonMapper.shared().readTree(made.body()).path("code").asString();
+        HttpResponse<String> response = send(service.post(CODES, "").header("Authorization", "Bearer " + service.token()));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonMapper.shared().readTree(response.body()).path("code").asString();
     }
 }

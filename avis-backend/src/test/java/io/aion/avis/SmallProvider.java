@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** As much of OpenID Connect as a sign-in needs. Whoever comes is Anna, of the groups that the test gives her. */
+/** A minimal OpenID Connect provider. It signs in every caller as Anna, with the groups that the test sets. */
 final class SmallProvider implements AutoCloseable {
 
     private static final String CLIENT = "aion";
@@ -61,14 +61,14 @@ final class SmallProvider implements AutoCloseable {
         groups = List.of(names);
     }
 
-    /** Sends the browser back at once. Its code is the nonce, which the token has to have. */
+    /** Redirects the browser back at once. The code is the nonce, because the ID token must contain the nonce. */
     private void authorize(HttpExchange exchange) throws IOException {
-        Map<String, String> asked = parameters(exchange.getRequestURI().getRawQuery());
+        Map<String, String> request = parameters(exchange.getRequestURI().getRawQuery());
         exchange.getResponseHeaders()
                 .set(
                         "Location",
-                        asked.get("redirect_uri") + "?code=" + encoded(asked.getOrDefault("nonce", "")) + "&state="
-                                + encoded(asked.getOrDefault("state", "")));
+                        request.get("redirect_uri") + "?code=" + encoded(request.getOrDefault("nonce", "")) + "&state="
+                                + encoded(request.getOrDefault("state", "")));
         exchange.sendResponseHeaders(302, -1);
         exchange.close();
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets what from the server of a page. UserPagesTest in system-tests has the kanban. */
+/** Tests what the server of a user-defined page serves, and to whom. UserPagesTest in system-tests covers kanban. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserPageServingTest {
 
@@ -57,7 +57,7 @@ class UserPageServingTest {
         write("config/web/sub/app.mjs", "let a");
         write("config/web/.env", "secret");
         Files.createSymbolicLink(home.resolve("config/web/out.txt"), home.resolve("config/services.yml"));
-        services("");
+        writeServices("");
         service =
                 new Service(Composed.class, home, "--aion.rabbitmq.url=amqp://127.0.0.1:" + FreePorts.next() + "/none");
         await().atMost(LIMIT)
@@ -93,7 +93,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void servesItsFolderAsWebServersDo() throws Exception {
+    void servesRedirectsRouteFallbacksAndContentTypes() throws Exception {
         assertThat(header(send(to(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
         String navigation = "text/html,*/*;q=0.8";
         for (String route : List.of("/orders/17", "/orders/", "/people/kim.sato")) {
@@ -127,7 +127,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void showGrantsOnlyWhatItNames() throws Exception {
+    void showGrantsAccessOnlyToTheFieldsItLists() throws Exception {
         assertThat(send(to(kiosk, "/aion/history/vault?field=bar&span=60000")).body())
                 .contains("\"points\":[]");
         assertProblem(
@@ -158,7 +158,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void originsStayApart() throws Exception {
+    void crossOriginRequestsAreRefused() throws Exception {
         String origin = "http://127.0.0.1:" + kiosk;
         assertProblem(send(to(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
         assertProblem(send(service.post("/api/static/keys", "{}").header("Origin", origin)), 403, "another origin");
@@ -181,7 +181,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void aSessionCountsForOnePageAndEndsWithItsUser() throws Exception {
+    void sessionIsValidForOnePageAndEndsWhenItsUserIsRemoved() throws Exception {
         assertThat(send(user("anna")
                                 .PUT(BodyPublishers.ofString(
                                         "{\"role\":\"viewer\",\"password\":\"" + PASSWORD + "\"}")))
@@ -216,7 +216,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void aJapaneseOperatorSignsInWithAnyLetters() throws Exception {
+    void signInFormSupportsJapaneseAndNonAsciiCredentials() throws Exception {
         String name = URLEncoder.encode("夜勤", StandardCharsets.UTF_8);
         send(user(name).PUT(BodyPublishers.ofString("{\"role\":\"viewer\",\"password\":\"grüne-wiese-1234\"}")));
         HttpRequest.Builder form = signIn(staff, "wrong").header("Accept-Language", "de,ja;q=0.9,en;q=0.8");
@@ -227,7 +227,7 @@ class UserPageServingTest {
     }
 
     @Test
-    void theRoleScreenShelvesButDoesNotForget() throws Exception {
+    void screenRoleMayShelveAlarmsButMayNotUseForget() throws Exception {
         assertThat(send(to(office, "/aion/sign-in")).body()).contains("aionctl web user add NAME --role screen");
         send(user("anna").PUT(BodyPublishers.ofString("{\"role\":\"screen\",\"password\":\"" + PASSWORD + "\"}")));
         assertThat(send(to(office, "/aion/sign-in")).body()).doesNotContain("web user add");
@@ -246,10 +246,10 @@ class UserPageServingTest {
     }
 
     @Test
-    void aPageComesWithItsCertificateAndGoesWithItsEntry() throws Exception {
+    void httpsPageStartsOnceItsCertificateIsValidAndStopsWhenItsEntryIsRemoved() throws Exception {
         UserPages pages = service.bean(UserPages.class);
         write("secrets/shop.pem", "no certificate");
-        services("  secure: {folder: web, port: %d, certificate: shop.pem}".formatted(secure));
+        writeServices("  secure: {folder: web, port: %d, certificate: shop.pem}".formatted(secure));
         await().atMost(LIMIT).until(() -> pages.problem().contains("the secret shop.pem must hold"));
         assertThat(send(service.request("/api/pages")).body())
                 .contains("\"name\":\"secure\"", "the secret shop.pem must hold");
@@ -262,7 +262,7 @@ class UserPageServingTest {
             await().atMost(LIMIT).until(() -> pages.problem().isEmpty());
             assertThat(https.send(index, BodyHandlers.ofString()).body()).isEqualTo("<h1>Desk</h1>");
         }
-        services("");
+        writeServices("");
         await().atMost(LIMIT).ignoreExceptions().until(() -> {
             try (ServerSocket free = new ServerSocket(secure, 1, InetAddress.getLoopbackAddress())) {
                 return free.isBound();
@@ -270,7 +270,7 @@ class UserPageServingTest {
         });
     }
 
-    /** Writes the secret, and returns what trusts it. */
+    /** Writes a certificate and its key as a secret, and returns an SSL context that trusts the certificate. */
     private SSLContext certificate() throws Exception {
         Path file = home.resolve("key.p12");
         List<String> keytool = new ArrayList<>(List.of(
@@ -299,7 +299,7 @@ class UserPageServingTest {
                 .formatted(kind, Base64.getMimeEncoder().encodeToString(content));
     }
 
-    private void services(String more) throws IOException {
+    private void writeServices(String more) throws IOException {
         write("config/services.yml", """
                 microservices: {desk: {}, vault: {}}
                 pages:
@@ -312,7 +312,7 @@ class UserPageServingTest {
                 """.formatted(kiosk, staff, office, admin, more));
     }
 
-    /** At once, because AION may read the file at any moment. */
+    /** Writes atomically, because AION may read the file at any moment. */
     private void write(String path, String text) throws IOException {
         Files.createDirectories(home.resolve(path).getParent());
         Files.move(Files.writeString(home.resolve("new"), text), home.resolve(path), StandardCopyOption.ATOMIC_MOVE);
@@ -339,7 +339,9 @@ class UserPageServingTest {
                 .timeout(LIMIT);
     }
 
-    /** On a new connection: the server closes one that has been idle for 5 s, and a POST is not repeated then. */
+    /**
+     * Uses a new connection, because the server closes one after 5 idle seconds and the client does not retry a POST.
+     */
     private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(request.build(), BodyHandlers.ofString());

@@ -12,12 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class GatewayRoutesTest {
 
-    /** A line of the table that the controllers make: {@code | service-broker | `GET /api/dead` |}. */
+    /**
+     * Matches a row of the table that is generated from the controllers: {@code | service-broker | `GET /api/dead` |}.
+     */
     private static final Pattern CALL = Pattern.compile("\\| ([\\w-]+) \\| `[A-Z]+ (/api/\\S*)` \\|");
 
-    /** A new call of a service needs a line in {@link GatewayRoutes}, unless the path above it has one. */
+    /** A service's new call needs an entry in {@link GatewayRoutes}, unless its parent path has one. */
     @Test
-    void everyCallInTheDocsHasItsWay() throws IOException {
+    void everyDocumentedCallIsRoutedToItsService() throws IOException {
         List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/reference/ports.md")))
                 .results()
                 .toList();
@@ -32,7 +34,7 @@ class GatewayRoutesTest {
     }
 
     @Test
-    void otherPathsHaveNone() {
+    void otherPathsHaveNoRoute() {
         for (String path : List.of("/api", "/api/", "/api/boards", "/api/page/codes", "/api/nothing")) {
             assertThat(GatewayRoutes.serviceFor(path)).as(path).isEmpty();
         }

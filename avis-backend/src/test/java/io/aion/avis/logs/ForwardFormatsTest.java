@@ -29,13 +29,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Compressed chunks, and lines that come in pieces. */
+/** Tests compressed chunks, and lines that arrive in pieces. */
 @Timeout(120)
 class ForwardFormatsTest {
 
     private static final long SECOND = 1_769_853_600;
     private static final int DOCKER_PIECE = 16 << 10;
-    /** The entries "frame 0 read" to "frame 4 read", as the program {@code zstd} packs a stream. */
+    /** The entries "frame 0 read" to "frame 4 read", compressed as a stream by the {@code zstd} program. */
     private static final String FRAME =
             "28b52ffd0458750100140292ce697dd2a081a36c6f67ac6672616d65203020726561643132333420"
                     + "726561640400a016501fa819eb4d3c221b548b";
@@ -63,7 +63,7 @@ class ForwardFormatsTest {
         database.close();
     }
 
-    private static List<LogLine> of(String service) {
+    private static List<LogLine> linesOf(String service) {
         return logs.stored().stream()
                 .filter(line -> line.service().equals(service))
                 .toList();
@@ -83,7 +83,7 @@ class ForwardFormatsTest {
         return HexFormat.of().parseHex(text);
     }
 
-    /** Fluentd appends a frame to its chunk each time that it gets entries. */
+    /** Fluentd appends a frame to its chunk each time it receives entries. */
     @Test
     void zstdIsReadFrameByFrame() throws Exception {
         ByteArrayOutputStream large = new ByteArrayOutputStream();
@@ -99,7 +99,7 @@ class ForwardFormatsTest {
             sendPacked(sender, "zstd", large.toByteArray(), "a");
             assertThat(sender.acknowledged()).isEqualTo("a");
         }
-        assertThat(of("zstd"))
+        assertThat(linesOf("zstd"))
                 .extracting(LogLine::text)
                 .hasSize(10_010)
                 .startsWith("label 0 printed")
@@ -107,14 +107,14 @@ class ForwardFormatsTest {
     }
 
     @Test
-    void aChunkThatCanNotBeReadIsNotAcknowledged() throws Exception {
+    void unreadableChunkIsNotAcknowledged() throws Exception {
         List<String> unreadable = List.of(
                 FRAME.substring(0, FRAME.length() - 2),
                 FRAME + "28b5",
                 FRAME.replace(FRAME.substring(40, 48), "ffffffff"),
-                // A window of 1 GiB, and then 2 GB of one byte.
+                // A zstd frame with a 1 GiB window that expands to 2 GB of a single byte.
                 "28b52ffd00a0" + "02001090".repeat(16_000) + "010000",
-                // Cut-off gzip, Snappy, a cut-off entry, and an entry without a record.
+                // Truncated gzip, Snappy, a truncated entry, and an entry without a record.
                 "1f8b08000000",
                 "ff060000734e61507059",
                 "920181a3",
@@ -128,7 +128,7 @@ class ForwardFormatsTest {
         }
     }
 
-    /** As Docker's log driver does: it cuts by bytes, also within a character. */
+    /** Sends one piece of a line. Like Docker's log driver, it splits by bytes, even within a character. */
     private static void sendPiece(ForwardSender sender, String container, String line, int ordinal) throws IOException {
         byte[] all = line.getBytes(UTF_8);
         int end = Math.min(all.length, ordinal * DOCKER_PIECE);
@@ -167,30 +167,30 @@ class ForwardFormatsTest {
                 sendPiece(sender, "shop", plain, ordinal);
             }
         }
-        assertThat(of("shop")).extracting(LogLine::text).containsExactly(error, plain);
-        assertThat(of("shop").getFirst().level()).isEqualTo(LineLevel.ERROR);
+        assertThat(linesOf("shop")).extracting(LogLine::text).containsExactly(error, plain);
+        assertThat(linesOf("shop").getFirst().level()).isEqualTo(LineLevel.ERROR);
     }
 
     @Test
-    void aJoinedLineThatIsTooLongSaysHowMuchIsCutOff() throws Exception {
+    void overlongJoinedLineReportsHowMuchWasTruncated() throws Exception {
         try (ForwardSender sender = new ForwardSender(server.port())) {
             for (int ordinal = 1; ordinal <= 10; ordinal++) {
                 sendPiece(sender, "long", "x".repeat(10 * DOCKER_PIECE), ordinal);
             }
         }
-        String text = of("long").getFirst().text();
+        String text = linesOf("long").getFirst().text();
         assertThat(text).endsWith("… (" + (10 * DOCKER_PIECE - text.indexOf('…')) + " more characters)");
     }
 
     @Test
-    void aLineWithoutItsLastPieceIsStoredWhenItsSenderGoes() throws Exception {
+    void incompleteLineIsStoredWhenItsSenderDisconnects() throws Exception {
         try (ForwardSender sender = new ForwardSender(server.port())) {
             sendPiece(sender, "killed", "x".repeat(20_000), 1);
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> of("killed").size() == 1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> linesOf("killed").size() == 1);
     }
 
-    /** As Fluent Bit's parser {@code cri} hands on what containerd writes. */
+    /** The records are those that Fluent Bit's {@code cri} parser produces from containerd's output. */
     @Test
     void piecesOfCriBecomeOneLine() throws Exception {
         try (ForwardSender sender = new ForwardSender(server.port())) {
@@ -204,6 +204,6 @@ class ForwardFormatsTest {
                 assertThat(sender.acknowledged()).isEqualTo("a");
             }
         }
-        assertThat(of("cri")).extracting(LogLine::text).containsExactly("other", "abcd", "next");
+        assertThat(linesOf("cri")).extracting(LogLine::text).containsExactly("other", "abcd", "next");
     }
 }

@@ -10,14 +10,14 @@ import org.msgpack.core.MessagePacker;
 import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.Value;
 
-/** A sender of logs, by the words of the protocol. */
+/** A minimal client for Fluentd's forward protocol. */
 final class ForwardSender implements AutoCloseable {
 
     private final Socket socket;
     private final MessagePacker out;
     private final MessageUnpacker in;
 
-    /** Writes something. */
+    /** Writes MessagePack values. */
     interface Writing {
         void to(MessagePacker packer) throws IOException;
     }
@@ -43,12 +43,12 @@ final class ForwardSender implements AutoCloseable {
         return this;
     }
 
-    /** The next answer. */
+    /** Reads the server's next response. */
     Value answer() throws IOException {
         return in.unpackValue();
     }
 
-    /** The chunk that is acknowledged next. */
+    /** Waits for the next acknowledgement and returns its chunk id. */
     String acknowledged() throws IOException {
         return answer().asMapValue().map().values().iterator().next().toString();
     }
@@ -57,7 +57,7 @@ final class ForwardSender implements AutoCloseable {
         return !in.hasNext();
     }
 
-    /** Date and record: the date as seconds and nanoseconds. */
+    /** Writes an entry: its time in seconds and nanoseconds, and then its record. */
     static void entry(MessagePacker packer, long seconds, int nanos, String... record) throws IOException {
         packer.packArrayHeader(2);
         eventTime(packer, seconds, nanos);

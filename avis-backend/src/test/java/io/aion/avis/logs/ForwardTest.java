@@ -42,7 +42,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.msgpack.value.Value;
 
-/** The forward protocol, as senders speak it. */
+/** Tests the server for Fluentd's forward protocol over real connections. */
 @Timeout(60)
 class ForwardTest {
 
@@ -80,7 +80,7 @@ class ForwardTest {
         return new ForwardSender(to.port());
     }
 
-    private static List<LogLine> of(String service) {
+    private static List<LogLine> linesOf(String service) {
         return logs.stored().stream()
                 .filter(line -> line.service().equals(service))
                 .toList();
@@ -95,7 +95,7 @@ class ForwardTest {
     }
 
     @Test
-    void everyModeIsTakenAndAcknowledgedOnceItIsStored() throws Exception {
+    void everyMessageModeIsAcceptedAndAcknowledgedAfterStoring() throws Exception {
         byte[] entries = bytes(packer -> {
             entry(packer, SECOND, 123_000_000, "message", "packed 1");
             entry(packer, SECOND, 0, "message", "packed 2");
@@ -123,14 +123,14 @@ class ForwardTest {
             assertThat(List.of(sender.acknowledged(), sender.acknowledged(), sender.acknowledged()))
                     .containsExactly("b", "c", "d");
         }
-        assertThat(of("modes"))
+        assertThat(linesOf("modes"))
                 .extracting(LogLine::text)
                 .containsExactly("one", "two {\"user\":\"<b>\"}", "packed 1", "packed 2", "packed 1", "packed 2");
-        assertThat(of("modes").get(2).timestamp()).isEqualTo(SECOND * 1_000 + 123);
+        assertThat(linesOf("modes").get(2).timestamp()).isEqualTo(SECOND * 1_000 + 123);
     }
 
     @Test
-    void aSenderThatLeavesWithoutReadingItsAcknowledgementsFreesItsPlace() throws Exception {
+    void senderThatDisconnectsWithoutReadingAcknowledgementsFreesItsConnectionSlot() throws Exception {
         try (ForwardServer single = new ForwardServer(
                 new ForwardSettings("127.0.0.1", 0, 1, "", Map.of(), Optional.empty()),
                 logs.writer,
@@ -159,7 +159,7 @@ class ForwardTest {
     }
 
     @Test
-    void aContainerIsTheServiceAndItsLevelAndStreamAreKnown() throws Exception {
+    void containerNameBecomesTheServiceAndLevelAndStreamAreDetected() throws Exception {
         try (ForwardSender sender = sender(server)) {
             sender.send(packer -> {
                 packer.packArrayHeader(4).packString("2f1e").packLong(SECOND);
@@ -177,14 +177,13 @@ class ForwardTest {
             });
             assertThat(sender.acknowledged()).isEqualTo("a");
         }
-        assertThat(of("camera"))
+        assertThat(linesOf("camera"))
                 .containsExactly(
                         new LogLine("camera", 0, StandardStream.ERR, LineLevel.WARNING, SECOND * 1_000, "WARN dark"));
     }
 
-    /** Good, bad, good. */
     @Test
-    void afterBadInputTheNextGoodLineArrives() throws Exception {
+    void validLinesAreStoredBeforeAndAfterInvalidInput() throws Exception {
         byte[] broken = bytes(packer -> {
             entry(packer, SECOND, 0, "message", "before");
             packer.packString("no entry");
@@ -194,7 +193,7 @@ class ForwardTest {
                 packer.packArrayHeader(3).packString("bad").packBinaryHeader(broken.length);
                 packer.writePayload(broken);
                 chunk(packer, "a");
-                // A clock that is years off, no date, control characters, and what is no record.
+                // A time far in the future, control characters, an invalid time, and a value that is not a record.
                 packer.packArrayHeader(3).packString("bad").packLong(Long.MAX_VALUE);
                 record(packer, "message", "\u0000\u001b[31m\uD800");
                 packer.packArrayHeader(3).packString("bad").packLong(-5).packBoolean(true);
@@ -222,19 +221,19 @@ class ForwardTest {
             });
             assertThat(sender.acknowledged()).isEqualTo("c");
         }
-        assertThat(of("bad"))
+        assertThat(linesOf("bad"))
                 .extracting(LogLine::text)
                 .startsWith("before")
                 .endsWith("after")
                 .hasSize(5);
-        assertThat(of("bad").get(1).timestamp())
+        assertThat(linesOf("bad").get(1).timestamp())
                 .isEqualTo(Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli());
-        assertThat(of("bad").get(3).text()).endsWith(" more characters)").hasSizeLessThan(40_000);
+        assertThat(linesOf("bad").get(3).text()).endsWith(" more characters)").hasSizeLessThan(40_000);
     }
 
     @Test
     @Timeout(600)
-    void aMillionTagsAreNoMillionServices() throws Exception {
+    void manyDifferentTagsCreateOnlyALimitedNumberOfServices() throws Exception {
         int count = Boolean.getBoolean("aion.long") ? 1_000_000 : 20_000;
         try (Logs own = new Logs(database, "tags");
                 ForwardServer to = serve(own, "", Map.of(), 0);
@@ -262,7 +261,7 @@ class ForwardTest {
     }
 
     @Test
-    void whoDoesNotKnowTheKeyIsRefused() throws Exception {
+    void senderWithAWrongKeyOrPasswordIsRefused() throws Exception {
         try (ForwardServer guarded = serve(logs, "tiger", Map.of("camera", "lion"), 0)) {
             assertThat(ping(guarded, "wrong", "camera", "lion").get(2).toString())
                     .isEqualTo("shared_key mismatch");
@@ -278,9 +277,9 @@ class ForwardTest {
         }
     }
 
-    /** Fluentd takes a server with its own name for itself, and hangs up. */
+    /** Fluentd disconnects from a server that has its own host name, because it assumes that it has reached itself. */
     @Test
-    void theServerNeverHasTheNameOfItsSender() throws Exception {
+    void serverHostNameDiffersFromTheSendersHostName() throws Exception {
         try (ForwardServer guarded = serve(logs, "tiger", Map.of(), 0)) {
             assertThat(ping(guarded, "tiger", "", "").get(3).toString())
                     .isNotEmpty()
@@ -307,8 +306,8 @@ class ForwardTest {
                     .packString(user)
                     .packString(digest(salt, user.getBytes(), password.getBytes())));
             List<Value> pong = sender.answer().asArrayValue().list();
-            boolean taken = pong.get(1).asBooleanValue().getBoolean();
-            if (taken) {
+            boolean accepted = pong.get(1).asBooleanValue().getBoolean();
+            if (accepted) {
                 assertThat(pong.get(4).toString())
                         .isEqualTo(
                                 digest("salt".getBytes(), pong.get(3).toString().getBytes(), nonce, key.getBytes()));
@@ -331,13 +330,13 @@ class ForwardTest {
         }
     }
 
-    /** One that has lost its power says nothing, not even that it has gone. */
+    /** A sender that loses power never closes its connection. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aSenderThatSaysNothingIsAskedWhetherItIsThere() throws Exception {
+    void idleConnectionHasTcpKeepAlive() throws Exception {
         try (ForwardSender _ = sender(server)) {
             String port = "%04X".formatted(server.port());
-            // Established, with a timer of less than 2 minutes that asks.
+            // Looks for an established connection with a keep-alive timer of less than 2 minutes.
             await().until(() -> connections().stream()
                     .anyMatch(fields -> fields[1].endsWith(":" + port)
                             && fields[3].equals("01")
@@ -346,7 +345,7 @@ class ForwardTest {
         }
     }
 
-    /** As Linux lists them. */
+    /** Returns the TCP connections that Linux lists, each split into its fields. */
     private static List<String[]> connections() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("/proc/net/tcp")));
         lines.addAll(Files.readAllLines(Path.of("/proc/net/tcp6")));
@@ -354,7 +353,7 @@ class ForwardTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamedAndWaitedFor() throws Exception {
+    void serverReportsAPortInUseAndBindsOnceItIsFree() throws Exception {
         ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         try (ForwardServer late = serve(logs, "", Map.of(), other.getLocalPort())) {
             await().until(() -> late.problem().contains("aion.avis-backend.forward.port"));

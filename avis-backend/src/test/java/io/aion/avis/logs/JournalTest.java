@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The journal, with a program in the place of {@code journalctl} that prints what that does. */
+/** Tests the import of the systemd journal, with a script that stands in for {@code journalctl}. */
 @Timeout(60)
 class JournalTest {
 
@@ -33,34 +33,34 @@ class JournalTest {
     Path folder;
 
     @Test
-    void entriesAreLinesAndNoneComesTwice() throws Exception {
-        Path said = folder.resolve("said");
+    void entriesAreStoredAsLinesOnceEvenAfterARestart() throws Exception {
+        Path callLog = folder.resolve("said");
         Path program = Files.writeString(
                 folder.resolve("journalctl"),
-                "echo \"$@\" >>" + said + "\ncase \"$*\" in *--after-cursor=s=3*) ;; *) cat <<'END'\n" + ENTRIES
+                "echo \"$@\" >>" + callLog + "\ncase \"$*\" in *--after-cursor=s=3*) ;; *) cat <<'END'\n" + ENTRIES
                         + "END\nesac\necho 'No journal files were found.'\n");
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory())) {
             try (Logs logs = new Logs(database, "journal");
                     JournalImporter journal = journal(logs, program)) {
                 journal.start();
-                await().until(() -> Files.exists(said)
-                        && Files.readAllLines(said).size() > 1
+                await().until(() -> Files.exists(callLog)
+                        && Files.readAllLines(callLog).size() > 1
                         && !journal.problem().isEmpty());
                 assertThat(journal.problem()).endsWith("No journal files were found.");
                 assertThat(logs.stored())
                         .containsExactly(
                                 line(LineLevel.ERROR, 1_769_853_600_123L, "kernel: Out of memory"),
                                 line(LineLevel.INFO, 1_769_853_602_000L, "\u001b[1m€"));
-                // Closing waits only a moment for the write.
+                // Flushes explicitly, because close() waits only briefly for the write.
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }
             try (Logs logs = new Logs(database, "journal");
                     JournalImporter journal = journal(logs, program)) {
                 journal.start();
-                await().until(() -> Files.readAllLines(said).size() > 2);
+                await().until(() -> Files.readAllLines(callLog).size() > 2);
             }
         }
-        List<String> calls = Files.readAllLines(said);
+        List<String> calls = Files.readAllLines(callLog);
         assertThat(calls.getFirst()).startsWith("--quiet --follow").endsWith("--lines=1000");
         assertThat(calls.subList(1, calls.size())).allMatch(call -> call.endsWith("--no-tail --after-cursor=s=3"));
     }

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever takes logs in is killed under load, with the store in the same process: what was acknowledged is there. */
+/**
+ * Kills a process that runs the log receiver and its store under load, and checks that no acknowledged line is lost.
+ */
 @Timeout(120)
 class KillTest {
 
-    /** Ten in the long form. */
+    /** The long test run kills ten times. */
     private static final int KILLS = Integer.getInteger("aion.kills", 1) > 1 ? 10 : 1;
 
     private static final int LINES = 50;
@@ -36,10 +38,10 @@ class KillTest {
 
     @Test
     void noAcknowledgedLineIsLost() {
-        Seeds.once(this::killed);
+        Seeds.once(this::killRepeatedly);
     }
 
-    private void killed(Random random) throws Exception {
+    private void killRepeatedly(Random random) throws Exception {
         Set<String> acknowledged = new HashSet<>();
         for (int kill = 0; kill < KILLS; kill++) {
             Process process = new ProcessBuilder(
@@ -53,8 +55,8 @@ class KillTest {
                             folder.toString())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            try (BufferedReader said = process.inputReader();
-                    ForwardSender sender = new ForwardSender(port(said))) {
+            try (BufferedReader output = process.inputReader();
+                    ForwardSender sender = new ForwardSender(port(output))) {
                 sendUntilKilled(sender, process, kill, 1 + random.nextInt(15), acknowledged);
             } finally {
                 process.destroyForcibly().waitFor();
@@ -64,8 +66,8 @@ class KillTest {
         assertThat(stored()).containsAll(acknowledged);
     }
 
-    private static int port(BufferedReader said) throws IOException {
-        for (String line = said.readLine(); line != null; line = said.readLine()) {
+    private static int port(BufferedReader output) throws IOException {
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith("port ")) {
                 return Integer.parseInt(line.substring("port ".length()));
             }
@@ -73,7 +75,7 @@ class KillTest {
         throw new IOException("it did not start");
     }
 
-    /** One chunk after the other, three ahead of what is acknowledged. */
+    /** Sends chunks, staying three ahead of the acknowledgements, and then kills the process. */
     private static void sendUntilKilled(
             ForwardSender sender, Process process, int round, int chunks, Set<String> acknowledged) throws Exception {
         for (int chunk = 0; chunk < chunks + 3; chunk++) {
@@ -120,7 +122,7 @@ class KillTest {
             server.start();
             await().until(() -> server.port() != 0);
             System.out.println("port " + server.port());
-            // Ends with the test, should that end without killing this.
+            // Exits when standard input closes, in case the test ends without killing this process.
             System.in.transferTo(OutputStream.nullOutputStream());
             System.exit(0);
         }

@@ -38,7 +38,7 @@ class LineErasureTest {
     }
 
     @Test
-    void linesGoWhileOthersComeAndAfterARestartTheyAreStillGone() throws Exception {
+    void linesAreErasedDuringConcurrentWritesAndStayErasedAfterARestart() throws Exception {
         try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inMemory())) {
             String url = TestMongo.insteadOf(server.url()) + "/erase";
             try (Logs logs = new Logs(url, Clock.systemUTC())) {

@@ -22,7 +22,7 @@ import java.util.Date;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Messages as Fluentd publishes them for the original's Avis. */
+/** Tests the import of log messages from RabbitMQ, in the format that Fluentd publishes for the original Avis. */
 @OnRabbitMq
 @Timeout(60)
 class LogQueueTest {
@@ -30,9 +30,9 @@ class LogQueueTest {
     private static final String QUEUE = "avis-client-kube-queue";
     private static final Instant SENT = Instant.parse("2026-01-31T10:00:00Z");
 
-    /** Good, bad, good. The queue is deleted meanwhile, and made again. */
+    /** The test also deletes the queue, which the consumer must declare again. */
     @Test
-    void messagesAreStoredAndABrokenOneIsNamed(TestVirtualHost host) throws Exception {
+    void messagesAreStoredAndInvalidJsonIsReported(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "queue");
                 LogQueueConsumer queue =
@@ -98,9 +98,9 @@ class LogQueueTest {
         }
     }
 
-    /** AMQP counts seconds, but not all senders do. */
+    /** AMQP timestamps are in seconds, but some senders use other units. */
     @Test
-    void everyDateIsOneThatCanBeRead(TestVirtualHost host) throws Exception {
+    void implausibleTimestampsAreConvertedOrReplaced(TestVirtualHost host) throws Exception {
         try (EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory());
                 Logs logs = new Logs(database, "dates");
                 LogQueueConsumer queue =

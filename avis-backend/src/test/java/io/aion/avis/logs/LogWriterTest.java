@@ -39,7 +39,7 @@ class LogWriterTest {
             Semaphore runs = new Semaphore(0);
             LogLine line = new LogLine("reader", 1, StandardStream.ANY, LineLevel.INFO, clock.millis(), "ready");
 
-            // The lock delays the write, so that the writer's own thread adds the task at the end of it.
+            // The lock delays the write, so that the writer's own thread adds the task when the write completes.
             synchronized (writer) {
                 var _ = writer.write(List.of(line)).thenRun(() -> writer.runBetweenWrites(runs::release));
             }

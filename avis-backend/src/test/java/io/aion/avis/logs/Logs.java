@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What stores lines, without the service around it. */
+/** The components that store log lines, without the Spring application. */
 final class Logs implements AutoCloseable {
 
     final BlockIndex index = new BlockIndex();
@@ -21,7 +21,11 @@ final class Logs implements AutoCloseable {
     final LogWriter writer;
     private final List<LogLine> stored = new ArrayList<>();
 
-    /** @param database name of one that no other test uses */
+    /**
+     * Starts the log writer.
+     *
+     * @param database the name of a database that no other test uses
+     */
     Logs(EmbeddedStore server, String database) {
         this(server, database, Clock.systemUTC());
     }
@@ -41,7 +45,7 @@ final class Logs implements AutoCloseable {
         lines.forEach(line -> stored.add(line.line()));
     }
 
-    /** All lines since this was made, as those see them who watch. */
+    /** Returns all lines that the writer has passed to its live listener so far. */
     synchronized List<LogLine> stored() {
         return List.copyOf(stored);
     }

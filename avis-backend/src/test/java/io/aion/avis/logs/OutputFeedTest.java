@@ -27,15 +27,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Output of microservices, before a server that speaks as the service broker does. */
+/** Tests the import of microservice output from a fake service broker. */
 @Timeout(60)
 class OutputFeedTest {
 
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
 
-    /** The first answer breaks off, and the second one goes on behind what was stored; so does another process. */
+    /** The first response ends early. The next request, and a restarted feed, must resume after the stored output. */
     @Test
-    void whatIsStoredIsNotAskedForAgain() throws Exception {
+    void feedResumesAfterTheStoredPosition() throws Exception {
         HttpServer broker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 EmbeddedStore database = EmbeddedStore.open(StoreOptions.inMemory())) {
@@ -45,24 +45,24 @@ class OutputFeedTest {
             int port = broker.getAddress().getPort();
             try (Logs logs = new Logs(database, "output");
                     OutputFeed feed = feed(logs, port)) {
-                await().until(() -> asked.size() >= 2 && logs.stored().size() >= 2);
+                await().until(() -> requests.size() >= 2 && logs.stored().size() >= 2);
                 assertThat(feed.problem()).isEmpty();
                 assertThat(logs.stored().subList(0, 2))
                         .extracting(LogLine::service, LogLine::instanceNumber, LogLine::level, LogLine::text)
                         .containsExactly(
                                 tuple("camera", 2, LineLevel.NONE, "one"),
                                 tuple("camera", 2, LineLevel.ERROR, "ERROR two"));
-                // Closing waits only a moment for the write.
+                // Flushes explicitly, because close() waits only briefly for the write.
                 logs.writer.flush().get(30, TimeUnit.SECONDS);
             }
-            int before = asked.size();
+            int before = requests.size();
             try (Logs logs = new Logs(database, "output");
                     OutputFeed feed = feed(logs, port)) {
-                await().until(() -> asked.size() > before);
+                await().until(() -> requests.size() > before);
                 assertThat(feed.problem()).isEmpty();
             }
-            assertThat(asked.getFirst()).isEqualTo("{\"reached\":{}}");
-            assertThat(asked.subList(1, asked.size())).containsOnly("{\"reached\":{\"camera-002.3\":\"a-17\"}}");
+            assertThat(requests.getFirst()).isEqualTo("{\"reached\":{}}");
+            assertThat(requests.subList(1, requests.size())).containsOnly("{\"reached\":{\"camera-002.3\":\"a-17\"}}");
         } finally {
             broker.stop(0);
         }
@@ -88,7 +88,7 @@ class OutputFeedTest {
                     : "\n{\"instance\":\"camera-002.3\",\"service\":\"camera\",\"number\":2,\"reached\":\"a-17\",\"at\":0,"
                             + "\"text\":\"one\\nERROR two\\n\"}\n";
             exchange.getResponseBody().write(line.getBytes(StandardCharsets.UTF_8));
-            asked.add(body);
+            requests.add(body);
         }
     }
 }

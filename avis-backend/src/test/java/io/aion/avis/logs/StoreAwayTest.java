@@ -25,7 +25,7 @@ class StoreAwayTest {
     Path folder;
 
     @Test
-    void nothingIsAcknowledgedWhileTheStoreIsAwayAndAllIsThereAfterwards() throws Exception {
+    void writesAreNotAcknowledgedWhileTheStoreIsDownAndCompleteAfterwards() throws Exception {
         StoreOptions options = StoreOptions.inFolder(folder).withPort(FreePorts.next());
         EmbeddedStore first = EmbeddedStore.open(options);
         try (Logs logs = new Logs(first, "away")) {

@@ -20,21 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 class WrongClockTest {
 
     @Test
-    void aClockThatJumpsAYearAheadRemovesNoLineAlsoAfterAnotherStart(@TempDir Path folder) throws Exception {
+    void clockJumpOfAYearDeletesNoLinesUntilTheNewTimeHasLastedForHours(@TempDir Path folder) throws Exception {
         Clock clock = Clock.systemUTC();
         Clock ahead = Clock.offset(clock, Duration.ofDays(365));
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder))) {
-            assertThat(services(store, clock, "before")).containsExactly("before");
-            assertThat(services(store, ahead, "jumped")).containsExactlyInAnyOrder("before", "jumped");
-            assertThat(services(store, ahead, "restarted")).containsExactlyInAnyOrder("before", "jumped", "restarted");
-            Clock stood = Clock.offset(ahead, Duration.ofHours(7));
-            assertThat(services(store, stood, "stood")).contains("stood");
-            assertThat(services(store, stood, "believed")).doesNotContain("before");
+            assertThat(servicesAfterStart(store, clock, "before")).containsExactly("before");
+            assertThat(servicesAfterStart(store, ahead, "jumped")).containsExactlyInAnyOrder("before", "jumped");
+            assertThat(servicesAfterStart(store, ahead, "restarted")).containsExactlyInAnyOrder("before", "jumped", "restarted");
+            Clock hoursLater = Clock.offset(ahead, Duration.ofHours(7));
+            assertThat(servicesAfterStart(store, hoursLater, "stood")).contains("stood");
+            assertThat(servicesAfterStart(store, hoursLater, "believed")).doesNotContain("before");
         }
     }
 
-    /** Who has lines when a start has removed what is too old, and has stored a line of this service. */
-    private static List<String> services(EmbeddedStore store, Clock clock, String service) throws Exception {
+    /** Starts the logs, which applies the retention, and stores a line. Returns the services that still have lines. */
+    private static List<String> servicesAfterStart(EmbeddedStore store, Clock clock, String service) throws Exception {
         try (Logs logs = new Logs(store, "clock", clock)) {
             logs.writer
                     .write(List.of(new LogLine(service, 0, StandardStream.ANY, LineLevel.NONE, 0, "a line")))

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Before a server that speaks as the service broker does. */
+/** Tests how crashes that a fake service broker reports become picks (important log lines). */
 @Timeout(60)
 class CrashPollerTest {
 
     private HttpServer broker;
     private EmbeddedStore store;
     private Scene scene;
-    private CrashPoller endings;
+    private CrashPoller poller;
     private volatile String answer = "[]";
 
     @BeforeEach
@@ -43,7 +43,7 @@ class CrashPollerTest {
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "endings").started();
         URI address = URI.create("http://127.0.0.1:" + broker.getAddress().getPort());
-        endings = new CrashPoller(_ -> Optional.of(address), scene.picker, JsonMapper.shared());
+        poller = new CrashPoller(_ -> Optional.of(address), scene.picker, JsonMapper.shared());
     }
 
     @AfterEach
@@ -53,18 +53,18 @@ class CrashPollerTest {
         broker.stop(0);
     }
 
-    private static String ended(int copy, Instant at) {
+    private static String crashedInstance(int copy, Instant at) {
         return "{\"number\":1,\"copy\":" + copy + ",\"state\":\"backing-off\",\"lastExit\":{\"code\":3,\"at\":\"" + at
                 + "\",\"how\":\"exited 3\",\"failed\":true}}";
     }
 
     @Test
-    void theLastErrorBeforeAnEndIsPickedForIt() throws Exception {
+    void lastErrorBeforeACrashIsPickedAsItsCause() throws Exception {
         scene.say("loading labels.onnx", "ERROR no such file: labels.onnx", "closing");
         await().until(() -> !scene.picks().isEmpty());
-        answer = "[{\"name\":\"reader\",\"instances\":[" + ended(1, Instant.now()) + "]}]";
-        endings.poll();
-        endings.poll();
+        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now()) + "]}]";
+        poller.poll();
+        poller.poll();
         assertThat(scene.views()).singleElement().satisfies(view -> {
             assertThat(view.reason().code()).isEqualTo("before-end");
             assertThat(view.reason().values()).containsEntry("times", 1).containsEntry("code", 3);
@@ -76,25 +76,25 @@ class CrashPollerTest {
         });
     }
 
-    /** Copies of an instance have its number. */
+    /** All copies of an instance have the same instance number. */
     @Test
-    void eachCopyEndsOnce() throws Exception {
+    void crashOfEachCopyCountsOnce() throws Exception {
         scene.say("ERROR no such file: labels.onnx");
         await().until(() -> !scene.picks().isEmpty());
         Instant now = Instant.now();
-        answer = "[{\"name\":\"reader\",\"instances\":[" + ended(1, now) + "," + ended(2, now.plusSeconds(120)) + "]}]";
-        endings.poll();
-        endings.poll();
+        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, now) + "," + crashedInstance(2, now.plusSeconds(120)) + "]}]";
+        poller.poll();
+        poller.poll();
         assertThat(scene.views())
                 .singleElement()
                 .satisfies(view -> assertThat(view.reason().values()).containsEntry("times", 2));
     }
 
     @Test
-    void onlyWhatRunsIsExpectedToSaySomething() throws Exception {
-        answer = "[{\"name\":\"reader\",\"instances\":[" + ended(1, Instant.now())
+    void serviceCountsAsStoppedUnlessAnInstanceIsRunning() throws Exception {
+        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now())
                 + "]},{\"name\":\"camera\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}]";
-        endings.poll();
+        poller.poll();
         assertThat(scene.picker.isStopped("camera")).isFalse();
         assertThat(scene.picker.isStopped("reader")).isTrue();
         assertThat(scene.picker.isStopped("renamed")).isTrue();

@@ -33,21 +33,21 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Picks go to a server of this test. */
+/** Tests notifications about picks (important log lines). One HTTP server acts as all webhooks and microservices. */
 @Timeout(60)
 class PickNotifierTest {
 
     @TempDir
     Path home;
 
-    private final List<String> asked = new CopyOnWriteArrayList<>();
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final CountDownLatch releaseHanging = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile boolean away = true;
+    private volatile boolean unavailable = true;
     private HttpServer server;
     private EmbeddedStore store;
     private Scene scene;
-    private PickNotifier handOn;
+    private PickNotifier notifier;
 
     @BeforeEach
     void start() throws IOException {
@@ -60,10 +60,10 @@ class PickNotifierTest {
         Files.writeString(home.resolve("token"), "aions\n");
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "hand-on").started();
-        handOn = handOn(Duration.ofSeconds(30), Duration.ofDays(1));
+        notifier = notifier(Duration.ofSeconds(30), Duration.ofDays(1));
     }
 
-    private PickNotifier handOn(Duration within, Duration longest) {
+    private PickNotifier notifier(Duration within, Duration longest) {
         return new PickNotifier(
                 scene.picker,
                 new AionHome(home),
@@ -76,8 +76,8 @@ class PickNotifierTest {
 
     @AfterEach
     void stop() {
-        end.countDown();
-        handOn.close();
+        releaseHanging.countDown();
+        notifier.close();
         scene.close();
         store.close();
         server.stop(0);
@@ -92,9 +92,9 @@ class PickNotifierTest {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String path = exchange.getRequestURI().getPath();
-            asked.add(path + " " + exchange.getRequestHeaders().getFirst("Authorization") + " " + body);
+            requests.add(path + " " + exchange.getRequestHeaders().getFirst("Authorization") + " " + body);
             switch (path) {
-                case "/hangs" -> end.await();
+                case "/hangs" -> releaseHanging.await();
                 case "/moved" -> exchange.getResponseHeaders().add("Location", address() + "/elsewhere");
                 default -> {}
             }
@@ -102,7 +102,7 @@ class PickNotifierTest {
                 case "/moved" -> 307;
                 case "/refused" -> 404;
                 case "/broken" -> 500;
-                case "/away" -> away ? 503 : 204;
+                case "/away" -> unavailable ? 503 : 204;
                 default -> 204;
             };
             exchange.sendResponseHeaders(status, -1);
@@ -111,8 +111,8 @@ class PickNotifierTest {
         }
     }
 
-    private List<String> asked(String path) {
-        return asked.stream().filter(one -> one.startsWith(path + " ")).toList();
+    private List<String> requests(String path) {
+        return requests.stream().filter(one -> one.startsWith(path + " ")).toList();
     }
 
     private void rules(String rules) {
@@ -121,133 +121,133 @@ class PickNotifierTest {
                 .orElseThrow());
     }
 
-    private void until(String path, int times) {
+    private void sendUntilCalled(String path, int times) {
         await().atMost(Duration.ofSeconds(40)).until(() -> {
-            handOn.sendDue();
-            return asked(path).size() == times;
+            notifier.sendDue();
+            return requests(path).size() == times;
         });
     }
 
     @Test
-    void aWebhookAndAMicroserviceAreToldOnce() throws Exception {
+    void webhookAndMicroserviceAreEachNotifiedOnce() throws Exception {
         rules("  - {name: a, pattern: no camera, webhook: '" + address()
                 + "/${secret:hook}', token: '${secret:hook}', service: alarm}\n");
         scene.say("no camera");
-        until("/api/services/alarm/1/kanban", 1);
-        assertThat(asked("/s3cret"))
+        sendUntilCalled("/api/services/alarm/1/kanban", 1);
+        assertThat(requests("/s3cret"))
                 .singleElement()
                 .asString()
                 .startsWith("/s3cret Bearer s3cret {")
                 .contains("no camera");
-        assertThat(asked("/api/services/alarm/1/kanban"))
+        assertThat(requests("/api/services/alarm/1/kanban"))
                 .singleElement()
                 .asString()
                 .contains(" Bearer aions {\"metadata\":{\"id\":", "no camera");
         scene.say("no camera");
         await().until(() -> scene.picks().equals(List.of("2 no camera")));
-        handOn.sendDue();
+        notifier.sendDue();
         rules("  - {name: b, pattern: no labels, webhook: '" + address() + "/other'}\n");
         scene.say("no labels");
-        until("/other", 1);
-        assertThat(asked).hasSize(3);
+        sendUntilCalled("/other", 1);
+        assertThat(requests).hasSize(3);
     }
 
-    private void look() {
-        if (handOn.hasDueNotifications()) {
-            handOn.sendDue();
+    private void sendIfDue() {
+        if (notifier.hasDueNotifications()) {
+            notifier.sendDue();
         }
     }
 
-    /** The link is down for long, and then one of them has been told already. */
+    /** The webhook is unavailable for many retries. The rule's microservice must still be notified only once. */
     @Test
-    void whoCannotBeReachedIsToldLater() throws Exception {
+    void unavailableWebhookIsNotifiedLater() throws Exception {
         rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n"
                 + "  - {name: b, pattern: no labels, webhook: '" + address() + "/well'}\n");
         scene.say("no camera");
         await().until(() -> {
-            handOn.sendDue();
-            return !asked("/away").isEmpty();
+            notifier.sendDue();
+            return !requests("/away").isEmpty();
         });
         await().until(() -> {
-            look();
-            return asked("/away").size() > 10;
+            sendIfDue();
+            return requests("/away").size() > 10;
         });
         scene.say("no labels");
-        until("/well", 1);
-        away = false;
-        untilAllIsTold();
-        int tries = asked.size();
-        handOn.sendDue();
-        assertThat(handOn.hasDueNotifications()).isFalse();
-        assertThat(asked).hasSize(tries);
-        assertThat(asked("/api/services/alarm/1/kanban")).hasSize(1);
+        sendUntilCalled("/well", 1);
+        unavailable = false;
+        sendUntilNoneIsPending();
+        int tries = requests.size();
+        notifier.sendDue();
+        assertThat(notifier.hasDueNotifications()).isFalse();
+        assertThat(requests).hasSize(tries);
+        assertThat(requests("/api/services/alarm/1/kanban")).hasSize(1);
     }
 
-    /** While its webhook is away, a rule still starts its microservice each time. */
+    /** While its webhook is unavailable, a rule still starts its microservice for each occurrence. */
     @Test
-    void whatHappensAgainIsToldToWhoeverCanBeReached() throws Exception {
+    void recurrenceIsSentToTheReachableRecipient() throws Exception {
         rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n");
         scene.say("no camera");
-        until("/api/services/alarm/1/kanban", 1);
+        sendUntilCalled("/api/services/alarm/1/kanban", 1);
         String id = scene.views().getFirst().id();
         scene.picker.change(picks -> picks.changes().acknowledge(id, true));
         scene.say("no camera");
-        until("/api/services/alarm/1/kanban", 2);
-        away = false;
-        untilAllIsTold();
-        assertThat(asked("/api/services/alarm/1/kanban")).hasSize(2);
+        sendUntilCalled("/api/services/alarm/1/kanban", 2);
+        unavailable = false;
+        sendUntilNoneIsPending();
+        assertThat(requests("/api/services/alarm/1/kanban")).hasSize(2);
     }
 
-    /** What a rule picks while somebody hears of the line before is told next. */
+    /** A line that a rule picks while the previous notification is in flight gets its own notification. */
     @Test
-    void whatHappensMeanwhileIsToldToo() throws Exception {
+    void pickDuringANotificationIsNotifiedAfterwards() throws Exception {
         rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n");
         scene.say("no camera");
-        until("/hangs", 1);
+        sendUntilCalled("/hangs", 1);
         String id = scene.views().getFirst().id();
         scene.picker.change(picks -> picks.changes().acknowledge(id, true));
         scene.say("no camera");
         await().until(() -> scene.picks().equals(List.of("2 no camera")));
-        handOn.sendDue();
-        end.countDown();
-        untilAllIsTold();
-        assertThat(asked("/hangs")).hasSize(2);
+        notifier.sendDue();
+        releaseHanging.countDown();
+        sendUntilNoneIsPending();
+        assertThat(requests("/hangs")).hasSize(2);
     }
 
-    /** Neither those who hang nor those who fail keep others waiting, and nobody is asked for ever. */
+    /** Webhooks that hang or fail do not delay the others, and retries are limited. */
     @Test
-    void whoNeverAnswersIsGivenUp() throws Exception {
+    void notifierGivesUpOnAWebhookThatNeverSucceeds() throws Exception {
         rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n"
                 + "  - {name: b, pattern: no labels, webhook: '" + address() + "/broken'}\n"
                 + "  - {name: c, pattern: no power, webhook: '" + address() + "/moved'}\n"
                 + "  - {name: d, pattern: no light, webhook: '" + address() + "/well'}\n"
                 + "  - {name: e, pattern: no door, webhook: '" + address() + "/refused'}\n");
         scene.say("no camera", "no labels", "no power", "no light", "no door", "waiting");
-        until("/refused", 1);
-        await().until(() -> due().size() == 3);
+        sendUntilCalled("/refused", 1);
+        await().until(() -> pending().size() == 3);
 
-        // Short limits only now: those who answer might miss them on a busy machine, and be asked again.
-        handOn.close();
-        handOn = handOn(Duration.ofSeconds(1), Duration.ofSeconds(2));
-        handOn.sendDue();
-        untilAllIsTold();
-        int tries = asked.size();
-        handOn.sendDue();
-        assertThat(handOn.hasDueNotifications()).isFalse();
-        assertThat(asked).hasSize(tries);
-        assertThat(asked("/well")).hasSize(1);
-        assertThat(asked("/refused")).hasSize(1);
-        assertThat(asked("/elsewhere")).isEmpty();
+        // Shortens the limits only now. On a busy machine, working webhooks could exceed them and be called twice.
+        notifier.close();
+        notifier = notifier(Duration.ofSeconds(1), Duration.ofSeconds(2));
+        notifier.sendDue();
+        sendUntilNoneIsPending();
+        int tries = requests.size();
+        notifier.sendDue();
+        assertThat(notifier.hasDueNotifications()).isFalse();
+        assertThat(requests).hasSize(tries);
+        assertThat(requests("/well")).hasSize(1);
+        assertThat(requests("/refused")).hasSize(1);
+        assertThat(requests("/elsewhere")).isEmpty();
     }
 
-    private void untilAllIsTold() {
+    private void sendUntilNoneIsPending() {
         await().atMost(Duration.ofSeconds(40)).until(() -> {
-            look();
-            return due().isEmpty();
+            sendIfDue();
+            return pending().isEmpty();
         });
     }
 
-    private List<Picks.PendingNotification> due() {
+    private List<Picks.PendingNotification> pending() {
         return scene.picker.query(
                 picks -> picks.pendingNotifications(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
     }

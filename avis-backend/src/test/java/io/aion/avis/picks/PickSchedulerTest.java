@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Round by round, before a server that is the service broker and a webhook. */
+/** Runs the scheduler one round at a time. One HTTP server acts as the service broker and as a webhook. */
 @Timeout(60)
 class PickSchedulerTest {
 
     @TempDir
     Path home;
 
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile int status = 503;
     private volatile List<DeviceTrouble> troubles = List.of();
     private HttpServer server;
@@ -48,7 +48,7 @@ class PickSchedulerTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
-                asked.add(exchange.getRequestURI().getPath());
+                requests.add(exchange.getRequestURI().getPath());
                 exchange.getRequestBody().readAllBytes();
                 byte[] none = "[]".getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(status, none.length);
@@ -80,7 +80,7 @@ class PickSchedulerTest {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    private PickNotifier handOn(Scene scene) {
+    private PickNotifier notifier(Scene scene) {
         return new PickNotifier(
                 scene.picker,
                 new AionHome(home),
@@ -90,65 +90,65 @@ class PickSchedulerTest {
                 PickNotifier.NotificationRetries.DEFAULT);
     }
 
-    private PickScheduler rounds(Scene scene, PickNotifier handOn) {
+    private PickScheduler scheduler(Scene scene, PickNotifier notifier) {
         return new PickScheduler(
                 scene.picker,
                 new PickRules(new AionHome(home), scene.picker),
                 new CrashPoller(_ -> Optional.of(address()), scene.picker, JsonMapper.shared()),
                 new TroublePoller(new TroubleReader(() -> Optional.of(address())), scene.picker, Clock.systemUTC()),
-                handOn);
+                notifier);
     }
 
-    private long times(String path) {
-        return asked.stream().filter(path::equals).count();
+    private long requestCount(String path) {
+        return requests.stream().filter(path::equals).count();
     }
 
     /** Repeats rounds as the scheduler's thread does, because an attempt that times out is retried in a later round. */
-    private void runUntilNotified(PickScheduler rounds, int notifications) {
+    private void runUntilNotified(PickScheduler scheduler, int notifications) {
         await().until(() -> {
-            rounds.runRound(1);
-            return times("/hook") == notifications;
+            scheduler.runRound(1);
+            return requestCount("/hook") == notifications;
         });
     }
 
     @Test
-    void whoCouldNotBeReachedBeforeARestartIsToldAfterIt() throws Exception {
+    void notificationThatFailedBeforeARestartIsSentAfterIt() throws Exception {
         Files.createDirectories(home.resolve("config"));
         Files.writeString(
                 home.resolve("config/avis-rules.yml"),
                 "rules: [{name: a, pattern: no camera, webhook: '" + address() + "/hook'}]\n");
         try (Scene scene = new Scene(store, "rounds");
-                PickNotifier handOn = handOn(scene)) {
-            PickScheduler rounds = rounds(scene, handOn);
-            rounds.runRound(0);
+                PickNotifier notifier = notifier(scene)) {
+            PickScheduler scheduler = scheduler(scene, notifier);
+            scheduler.runRound(0);
             scene.picker.start();
             scene.say("no camera");
             await().until(() -> !scene.picks().isEmpty());
-            runUntilNotified(rounds, 1);
+            runUntilNotified(scheduler, 1);
         }
         status = 200;
         try (Scene scene = new Scene(store, "rounds");
-                PickNotifier handOn = handOn(scene)) {
-            PickScheduler rounds = rounds(scene, handOn);
-            // Before it is known what was picked.
-            rounds.runRound(0);
+                PickNotifier notifier = notifier(scene)) {
+            PickScheduler scheduler = scheduler(scene, notifier);
+            // Runs a round before the picker has loaded its picks.
+            scheduler.runRound(0);
             scene.picker.start();
-            // If only its line was stored, the pick comes a moment after the loading.
+            // If only the line was stored, the pick appears shortly after loading.
             await().until(() -> !scene.picks().isEmpty());
-            runUntilNotified(rounds, 2);
+            runUntilNotified(scheduler, 2);
         }
     }
 
     @Test
-    void eachTroubleIsPickedOnceUnlessItIsOldOrBrief() throws Exception {
+    void eachHealthAlertIsPickedOnceUnlessItIsOldOrBrief() throws Exception {
         DeviceTrouble outage = PipelineTrouble.OUTAGE.createAlert("press", "no PLC");
         DeviceTrouble stop = PipelineTrouble.ROLLOUT.createAlert("", "press gave up");
         DeviceTrouble cycle = PipelineTrouble.CYCLE.createAlert("control", "").withFigures(Map.of("onTime", 97.5));
         DeviceTrouble down = PipelineTrouble.DOWN.createAlert("reader", "exited 1");
         try (Scene scene = new Scene(store, "troubles").started();
-                PickNotifier handOn = handOn(scene)) {
+                PickNotifier notifier = notifier(scene)) {
             await().until(scene.picker::isLoaded);
-            PickScheduler rounds = rounds(scene, handOn);
+            PickScheduler scheduler = scheduler(scene, notifier);
             for (List<DeviceTrouble> now : List.of(
                     List.of(
                             outage,
@@ -158,7 +158,7 @@ class PickSchedulerTest {
                     List.of(cycle, stop.withStart("2999-01-01T10:00:00Z"), down),
                     List.of(cycle, outage, down, outage.withWorker("a-worker")))) {
                 troubles = now;
-                rounds.runRound(0);
+                scheduler.runRound(0);
             }
 
             assertThat(scene.views())
@@ -172,27 +172,27 @@ class PickSchedulerTest {
         }
     }
 
-    /** An end is only known until the microservice has run once more. */
+    /** The service broker reports a crash only until the microservice has run again. */
     @Test
-    void eachRoundLooksForEndsWhileMicroservicesPrint() throws Exception {
+    void eachRoundPollsForCrashesWhileMicroservicesPrint() throws Exception {
         status = 200;
         try (Scene scene = new Scene(store, "ends");
-                PickNotifier handOn = handOn(scene)) {
-            PickScheduler rounds = rounds(scene, handOn);
-            // A line that comes while the picker catches up may be counted twice.
+                PickNotifier notifier = notifier(scene)) {
+            PickScheduler scheduler = scheduler(scene, notifier);
+            // A line that arrives while the picker catches up may be counted twice.
             scene.say("frame read");
             scene.picker.start();
             await().until(() -> scene.picker.microserviceLineCount() == 1);
-            rounds.runRound(0);
+            scheduler.runRound(0);
             for (int round = 1; round < 4; round++) {
                 int lines = 1 + round;
                 scene.say("frame read");
                 await().until(() -> scene.picker.microserviceLineCount() == lines);
-                rounds.runRound(round);
-                assertThat(times("/api/services")).isEqualTo(1 + round);
+                scheduler.runRound(round);
+                assertThat(requestCount("/api/services")).isEqualTo(1 + round);
             }
-            rounds.runRound(4);
-            assertThat(times("/api/services")).as("while nothing is printed").isEqualTo(4);
+            scheduler.runRound(4);
+            assertThat(requestCount("/api/services")).as("while nothing is printed").isEqualTo(4);
         }
     }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class PickStoreTest {
 
-    /** As it was before several rules could tell of one pick, and before silences were stored. */
-    private static final String EARLIER = """
+    /** The stored format from before several rules could notify about one pick, and before silences were stored. */
+    private static final String OLD_FORMAT = """
             {"name":"reader","since":1769853600000,"last":7,"waiting":{},"microservice":true,
              "pace":{"window":5899512,"count":2,"most":0.0,"windows":0},"longestPause":60000,"ends":{"1":1769853600000},
              "lines":[117990240,2],"picked":[117990240,1],"lastTime":1769853600000,"hits":{"door":[1769853600000]},
@@ -32,10 +32,10 @@ class PickStoreTest {
             """;
 
     @Test
-    void whatEarlierReleasesStoredOpens() throws Exception {
+    void loadsPicksStoredByEarlierReleases() throws Exception {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
-            out.write(EARLIER.getBytes(StandardCharsets.UTF_8));
+            out.write(OLD_FORMAT.getBytes(StandardCharsets.UTF_8));
         }
         try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inMemory());
                 LogStore logs =

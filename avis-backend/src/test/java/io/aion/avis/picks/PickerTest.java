@@ -42,7 +42,7 @@ class PickerTest {
                 await().until(() -> scene.picks().equals(List.of("2 no camera")));
             }
             try (Scene scene = new Scene(store, "restart")) {
-                // Nobody picks yet.
+                // The picker has not started yet.
                 scene.say("ERROR no camera", "ERROR no labels");
                 scene.picker.start();
                 await().until(() -> scene.picks().size() == 2);
@@ -51,7 +51,7 @@ class PickerTest {
         }
     }
 
-    /** Nothing was stored of what the first one knew. */
+    /** The first picker is still open, so it has not stored its state. */
     @Test
     void aKillLosesNothing() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
@@ -65,13 +65,13 @@ class PickerTest {
     }
 
     @Test
-    void whatComesTooFastIsReadFromTheStore() throws Exception {
+    void linesThatOverflowTheQueueAreReadFromTheStore() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 Scene scene = new Scene(store, "fast").started()) {
             scene.say("ERROR no camera");
             await().until(() -> !scene.picks().isEmpty());
             String long30k = " " + "x".repeat(30_000);
-            // More than may wait.
+            // These lines exceed the capacity of the queue.
             scene.say(IntStream.range(0, 300)
                     .mapToObj(i -> "ERROR no camera" + (i % 2 == 0 ? "" : long30k))
                     .toArray(String[]::new));
@@ -81,13 +81,13 @@ class PickerTest {
     }
 
     @Test
-    void whatMongoDbWithholdsIsReadLater() throws Exception {
+    void missedLinesAreReadOnceMongoDbIsBack() throws Exception {
         StoreOptions options = StoreOptions.inFolder(folder).withPort(FreePorts.next());
         EmbeddedStore first = EmbeddedStore.open(options);
         try (Scene scene = new Scene(first, "withheld", Duration.ofSeconds(2)).started()) {
             scene.say("ERROR no camera");
             await().until(() -> !scene.picks().isEmpty());
-            // While the picker stands still.
+            // The picker is blocked while this change runs.
             scene.picker.change(picks -> {
                 scene.feed.markMissed();
                 scene.say("ERROR no labels");
@@ -102,14 +102,14 @@ class PickerTest {
         }
     }
 
-    /** A million in the long form. */
+    /** The long test run uses a million lines. */
     private static final int FLOOD = Integer.getInteger("aion.kills", 1) > 1 ? 1_000_000 : 30_000;
 
-    /** In a process with a third of the memory that AION has for all of its services. */
+    /** Runs in a process with a third of the memory that AION has for all its services. */
     @Test
     @Timeout(900)
-    void aFloodOfDifferentLinesTakesNoMoreMemoryOrTimeAndHidesNothing() throws Exception {
-        Path said = folder.resolve("said");
+    void floodOfDistinctLinesKeepsMemoryAndCpuFlatAndHidesNoError() throws Exception {
+        Path output = folder.resolve("said");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -120,11 +120,11 @@ class PickerTest {
                         Flood.class.getName(),
                         String.valueOf(FLOOD))
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
+                .redirectOutput(output.toFile())
                 .start();
         try {
             assertThat(process.waitFor(14, TimeUnit.MINUTES)).isTrue();
-            String[] found = Files.readString(said).strip().split(" ");
+            String[] found = Files.readString(output).strip().split(" ");
             assertThat(found)
                     .as("picked, memory and time, as %s", String.join(" ", found))
                     .hasSize(3);
@@ -138,7 +138,10 @@ class PickerTest {
         }
     }
 
-    /** Lines of ten services, none like another, in ten parts with an error in each. Compares the last parts with those before. */
+    /**
+     * Feeds distinct lines from ten services to the picks, in ten parts with one error each. Prints the number of
+     * picked errors, and the growth of memory and processor time.
+     */
     static final class Flood {
         private static final int PARTS = 10;
 
@@ -154,7 +157,7 @@ class PickerTest {
                 for (int line = 0; line < part; line++) {
                     date++;
                     boolean error = line == part / 2;
-                    picks.add(line(date, error ? "no camera" : different(random), error), new PickTime(date, date));
+                    picks.add(line(date, error ? "no camera" : randomText(random), error), new PickTime(date, date));
                 }
                 time[i] = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begun;
                 System.gc();
@@ -173,7 +176,7 @@ class PickerTest {
             return new StoredLine(place, 1, new LogLine("s" + place % 10, 1, StandardStream.ANY, level, place, text));
         }
 
-        private static String different(Random random) {
+        private static String randomText(Random random) {
             char[] text = new char[60];
             for (int at = 0; at < text.length; at++) {
                 text[at] = at % 6 == 5 ? ' ' : (char) ('a' + random.nextInt(26));
@@ -181,7 +184,7 @@ class PickerTest {
             return String.valueOf(text);
         }
 
-        /** Of the last three over the three before them that are not the first ones: those fill what is limited. */
+        /** Returns the ratio of the last three parts to the three before them. Earlier parts fill the caches. */
         private static double growth(double[] parts) {
             return DoubleStream.of(parts).skip(7).sum()
                     / DoubleStream.of(parts).skip(4).limit(3).sum();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a microservice prints comes from the service broker, which has both streams as one text. */
+/** A microservice's output comes from the service broker, which merges standard output and standard error. */
 @Timeout(60)
 class PrintedTraceTest {
 
@@ -67,7 +67,7 @@ class PrintedTraceTest {
                         _ -> Optional.of(address), scene.writer, scene.index, JsonMapper.shared(), Clock.systemUTC())) {
             feed.start();
             await().until(() -> !scene.picks().isEmpty());
-            // Behind it everything is known that came before.
+            // Once this line is picked, all earlier lines have been processed.
             scene.say("ERROR no camera");
             await().until(() -> scene.picks().size() > 1);
             assertThat(scene.picks())

@@ -27,41 +27,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Log lines, picks and curves of a release in {@code testing/system-tests/stored}. They age, so these tests go by the time of that release. */
+/**
+ * Reads the log lines, picks and curves that a release stored in {@code testing/system-tests/stored}. They expire, so
+ * the tests fix the clock at the time of that release.
+ */
 class ReleasedStateTest {
 
     @TempDir
-    static Path taken;
+    static Path unpacked;
 
     private static Curve curve;
-    private static Clock then;
+    private static Clock releaseClock;
 
     @BeforeAll
     static void unpack() throws Exception {
         Process tar = new ProcessBuilder(
-                        "tar", "-xzf", "../testing/system-tests/stored/a26fb969.tar.gz", "-C", taken.toString())
+                        "tar", "-xzf", "../testing/system-tests/stored/a26fb969.tar.gz", "-C", unpacked.toString())
                 .start();
         assertThat(tar.waitFor()).isZero();
-        curve = JsonMapper.shared().readValue(taken.resolve("curve.json"), Curve.class);
-        then = Clock.fixed(Instant.ofEpochMilli(curve.to()), ZoneOffset.UTC);
+        curve = JsonMapper.shared().readValue(unpacked.resolve("curve.json"), Curve.class);
+        releaseClock = Clock.fixed(Instant.ofEpochMilli(curve.to()), ZoneOffset.UTC);
     }
 
     @Test
-    void aCurveIsAsItWas() {
+    void storedCurveIsUnchanged() {
         FieldPath bar = new FieldPath("gauge", "bar");
-        SeriesStore series = new SeriesStore(taken.resolve("state/home/avis/pages/curves"), then);
+        SeriesStore series = new SeriesStore(unpacked.resolve("state/home/avis/pages/curves"), releaseClock);
         series.recordOnly(Set.of(bar));
 
         assertThat(series.curve(bar, "3600000").points()).isNotEmpty().isEqualTo(curve.points());
     }
 
     @Test
-    void linesAndPicksAreThere() throws Exception {
+    void storedLinesAndPicksAreLoaded() throws Exception {
         BlockIndex index = new BlockIndex();
-        try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inFolder(taken.resolve("state/store")));
+        try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inFolder(unpacked.resolve("state/store")));
                 LogStore logs = new LogStore(StoreDatabase.connect(server.url() + "/aion", Duration.ofSeconds(30)));
                 LogWriter writer = new LogWriter(
-                        logs, index, new LogRetention(Duration.ofDays(1).toMillis(), 1 << 20), then, _ -> {})) {
+                        logs, index, new LogRetention(Duration.ofDays(1).toMillis(), 1 << 20), releaseClock, _ -> {})) {
             writer.start();
             writer.indexLoaded().get(60, TimeUnit.SECONDS);
             List<String> texts = new ArrayList<>();

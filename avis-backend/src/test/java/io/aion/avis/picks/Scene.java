@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Logs and what picks from them, without the service around it. */
+/** The log store and the picker, which selects important log lines, without the Spring application. */
 final class Scene implements AutoCloseable {
 
     final LineFeed feed = new LineFeed();
@@ -26,12 +26,20 @@ final class Scene implements AutoCloseable {
     final LogWriter writer;
     final Picker picker;
 
-    /** @param database name of one that no other test uses */
+    /**
+     * Starts the log writer, but not the picker.
+     *
+     * @param database the name of a database that no other test uses
+     */
     Scene(EmbeddedStore server, String database) {
         this(server, database, Duration.ofSeconds(10));
     }
 
-    /** @param timeout until MongoDB counts as away */
+    /**
+     * Starts the log writer, but not the picker.
+     *
+     * @param timeout the time after which MongoDB counts as unreachable
+     */
     Scene(EmbeddedStore server, String database, Duration timeout) {
         Clock clock = Clock.systemUTC();
         store = new LogStore(StoreDatabase.connect(server.url() + "/" + database, timeout));
@@ -53,7 +61,7 @@ final class Scene implements AutoCloseable {
         writer.write(lines).get(30, TimeUnit.SECONDS);
     }
 
-    /** Each pick with its count. */
+    /** Returns the count and the text of each pick. */
     List<String> picks() {
         return views().stream().map(view -> view.count() + " " + view.text()).toList();
     }

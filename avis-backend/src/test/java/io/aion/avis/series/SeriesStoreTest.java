@@ -26,7 +26,7 @@ class SeriesStoreTest {
     Path folder;
 
     @Test
-    void aSaveAppendsOnlyWhatIsNewAndATornOneCostsNoHistory() throws IOException {
+    void saveAppendsOnlyNewPointsAndATornWriteLosesNoHistory() throws IOException {
         SeriesStore store = open();
         for (int second = 10; second < 3_000; second++) {
             store.add(BAR, NOW - second * 1_000L, second);
@@ -43,7 +43,7 @@ class SeriesStoreTest {
     }
 
     @Test
-    void aFileStaysInBounds() throws IOException {
+    void fileSizeStaysBounded() throws IOException {
         SeriesStore store = open();
         for (int save = 0; save < 30; save++) {
             for (int step = 0; step < 700; step++) {

@@ -17,7 +17,7 @@ class TimeSeriesTest {
     private final TimeSeries series = new TimeSeries();
 
     @Test
-    void onePeakShowsInEverySpanAndTheOldestDaysGo() {
+    void singlePeakShowsInEveryTimeRangeAndOldDaysExpire() {
         for (long at = NOW - Duration.ofDays(9).toMillis(); at < NOW; at += 2_500) {
             series.add(
                     at,
@@ -53,7 +53,7 @@ class TimeSeriesTest {
     }
 
     @Test
-    void anOutageIsAGapAndThePauseOfASlowSourceIsNone() {
+    void outageIsAGapButThePauseOfASlowSourceIsNot() {
         for (long every : List.of(1_000L, 7_000L, MINUTE)) {
             TimeSeries one = new TimeSeries();
             for (long ago = 50 * MINUTE; ago > 0; ago -= every) {

@@ -27,35 +27,35 @@ class SessionFileTest {
     @BeforeEach
     void signIn() {
         new Users(folder).put(new User("wall", Role.VIEWER, "{a}one"));
-        opened = started("hall", 0).open(WALL);
+        opened = sessionsAfterStart("hall", 0).open(WALL);
     }
 
     @Test
-    void aSessionOutlastsARestartOnItsOwnPageAndForSomeDays() {
-        Session again = started("hall", 3).findAndTouch(opened.id()).orElseThrow();
+    void sessionSurvivesARestartOnlyOnItsOwnPageAndUntilItExpires() {
+        Session again = sessionsAfterStart("hall", 3).findAndTouch(opened.id()).orElseThrow();
         assertThat(again.person()).isEqualTo(WALL);
         assertThat(again.csrfToken()).isEqualTo(opened.session().csrfToken());
-        assertThat(started("office", 3).findAndTouch(opened.id())).isEmpty();
-        assertThat(started("hall", 14).findAndTouch(opened.id())).isEmpty();
-        assertThat(started("hall", 12).findAndTouch(opened.id())).isPresent();
+        assertThat(sessionsAfterStart("office", 3).findAndTouch(opened.id())).isEmpty();
+        assertThat(sessionsAfterStart("hall", 14).findAndTouch(opened.id())).isEmpty();
+        assertThat(sessionsAfterStart("hall", 12).findAndTouch(opened.id())).isPresent();
         assertThat(folder.resolve("sessions")).content().doesNotContain(opened.id());
     }
 
     @Test
-    void aNewPasswordEndsIt() {
+    void newPasswordEndsTheSession() {
         new Users(folder).put(new User("wall", Role.VIEWER, "{a}two"));
-        assertThat(started("hall", 0).findAndTouch(opened.id())).isEmpty();
+        assertThat(sessionsAfterStart("hall", 0).findAndTouch(opened.id())).isEmpty();
     }
 
     @Test
-    void aSignOutEndsIt() {
-        Sessions sessions = started("hall", 0);
+    void signOutEndsTheSession() {
+        Sessions sessions = sessionsAfterStart("hall", 0);
         sessions.end(sessions.findAndTouch(opened.id()).orElseThrow());
         assertThat(sessions.findAndTouch(opened.id())).isEmpty();
-        assertThat(started("hall", 0).findAndTouch(opened.id())).isEmpty();
+        assertThat(sessionsAfterStart("hall", 0).findAndTouch(opened.id())).isEmpty();
     }
 
-    private Sessions started(String page, int daysLater) {
+    private Sessions sessionsAfterStart(String page, int daysLater) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(daysLater));
         return new Sessions(
                 new Sessions.SessionLimits(3, Duration.ofHours(8)),

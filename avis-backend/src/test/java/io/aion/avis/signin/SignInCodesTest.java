@@ -24,14 +24,14 @@ class SignInCodesTest {
     }
 
     @Test
-    void itEndsAfterItsTime() throws Exception {
+    void codeExpires() throws Exception {
         String code = codes.create("token");
         now = now.plus(Duration.ofMinutes(10));
         assertThat(codes.exchange(code)).isEmpty();
     }
 
     @Test
-    void oneTooManyEndsTheOldest() throws Exception {
+    void creatingTooManyCodesEvictsTheOldest() throws Exception {
         String first = codes.create("first");
         String second = codes.create("second");
         codes.create("third");
@@ -40,7 +40,7 @@ class SignInCodesTest {
     }
 
     @Test
-    void afterTooManyWrongOnesNoneIsTakenForAMinute() throws Exception {
+    void tooManyWrongCodesBlockAllCodesForAMinute() throws Exception {
         String code = codes.create("token");
         for (int i = 0; i < 3; i++) {
             assertThat(codes.exchange("wrong")).isEmpty();

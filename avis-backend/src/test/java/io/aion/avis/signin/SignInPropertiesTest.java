@@ -13,7 +13,7 @@ class SignInPropertiesTest {
     private static final String PREFIX = "aion.avis-backend.sign-in";
 
     @Test
-    void whatCannotBeIsNamedWithItsProperty() {
+    void invalidValueIsRejectedWithItsPropertyName() {
         for (Map.Entry<String, String> wrong : Map.of(
                         "valid-for", "0s", "idle", "0s", "sessions", "0", "proxies", "10.42.0.0/99")
                 .entrySet()) {

@@ -16,7 +16,7 @@ import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
 import tools.jackson.core.JacksonException;
 
-/** The forward protocol, and the JSON records of the log queue and the journal. */
+/** Fuzzes the forward protocol, and the JSON records of the log queue and the journal. */
 class ForwardFuzzTest extends FuzzTarget {
 
     @Override
@@ -60,7 +60,7 @@ class ForwardFuzzTest extends FuzzTarget {
                 packed(gzip.toByteArray()),
                 packed(zstd.toByteArray()),
                 HexFormat.of().parseHex("92a17491" + HexFormat.of().formatHex(entry)),
-                // Each map is the key of the one before.
+                // Each map is the key of the enclosing map.
                 HexFormat.of().parseHex("93a17401" + "81".repeat(30) + "a16b" + "01".repeat(30)),
                 // A time in nested lists.
                 HexFormat.of().parseHex("92a1749192" + "91".repeat(200_000) + "0180"),

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class JsonRecordTest {
 
-    private static final long THEN = Instant.parse("2026-01-31T10:00:00.250Z").toEpochMilli();
+    private static final long EVENT_TIME = Instant.parse("2026-01-31T10:00:00.250Z").toEpochMilli();
     private static final long ARRIVAL = 7;
 
     private static long date(String fields) {
@@ -20,7 +20,7 @@ class JsonRecordTest {
     }
 
     @Test
-    void aTimeMayBeTextWithAnyFormOfZoneOrANumber() {
+    void timeMayBeANumberOrTextWithAnyZoneFormat() {
         for (String time : List.of(
                 "'2026-01-31T19:00:00.25+09:00'",
                 "'2026-01-31T19:00:00.250+0900'",
@@ -34,19 +34,19 @@ class JsonRecordTest {
                 "1769853600250",
                 "1769853600250000",
                 "1769853600250000000")) {
-            assertThat(date("'time': " + time)).as(time).isEqualTo(THEN);
+            assertThat(date("'time': " + time)).as(time).isEqualTo(EVENT_TIME);
         }
-        assertThat(date("'time': 1769853600")).isEqualTo(THEN - 250);
+        assertThat(date("'time': 1769853600")).isEqualTo(EVENT_TIME - 250);
     }
 
     @Test
-    void whatIsNoDateGivesWayToTheNextFieldOrTheArrival() {
+    void invalidTimeFallsBackToTheNextFieldOrTheArrivalTime() {
         for (String time : List.of(
                 "0.25", "-1", "1e400", "null", "{}", "'soon'", "'2026-13-45T10:00:00Z'", "'2026-01-31 10:00:00'")) {
             assertThat(date("'time': " + time)).as(time).isEqualTo(ARRIVAL);
             assertThat(date("'time': " + time + ", '@timestamp': 1769853600.25"))
                     .as(time)
-                    .isEqualTo(THEN);
+                    .isEqualTo(EVENT_TIME);
         }
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LevelDetectorTest {
 
     @Test
-    void aUsualWordAtAUsualPlaceIsTheLevel() {
+    void detectsTheLevelInCommonLogFormats() {
         Map<String, LineLevel> lines = Map.ofEntries(
                 Map.entry("2026-01-31 10:20:30,123 ERROR camera: no frame", LineLevel.ERROR),
                 Map.entry("2026-01-31 10:20:30,123 - camera - WARNING - no frame", LineLevel.WARNING),
@@ -34,7 +34,7 @@ class LevelDetectorTest {
 
     /** {@code ~} stands for the escape character. */
     @Test
-    void coloursHideNoLevel() {
+    void detectsTheLevelDespiteColourCodes() {
         Map<String, LineLevel> lines = Map.ofEntries(
                 Map.entry("~[31merror~[39m: winston", LineLevel.ERROR),
                 Map.entry(

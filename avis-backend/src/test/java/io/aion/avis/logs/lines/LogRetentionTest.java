@@ -12,7 +12,7 @@ class LogRetentionTest {
 
     private static final long NOW = Instant.parse("2026-06-01T00:00:00Z").toEpochMilli();
     private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final LogRetention KEPT = new LogRetention(7 * DAY, 1_000);
+    private static final LogRetention RETENTION = new LogRetention(7 * DAY, 1_000);
 
     private final BlockIndex index = new BlockIndex();
 
@@ -22,50 +22,50 @@ class LogRetentionTest {
         return block;
     }
 
-    private List<Long> gone() {
-        return KEPT.plan(index, NOW).toDelete().stream().map(Block::id).sorted().toList();
+    private List<Long> idsToDelete() {
+        return RETENTION.plan(index, NOW).toDelete().stream().map(Block::id).sorted().toList();
     }
 
     @Test
-    void oneThatFloodsTheLogLosesItsOwnLinesOnly() {
+    void serviceThatFloodsTheLogLosesOnlyItsOwnLines() {
         put("quiet", 1, 300, NOW, Map.of());
         put("other", 2, 200, NOW, Map.of());
         for (int i = 10; i < 20; i++) {
             put("loud", i, 100, NOW, Map.of());
         }
-        assertThat(gone()).containsExactly(10L, 11L, 12L, 13L, 14L, 15L);
+        assertThat(idsToDelete()).containsExactly(10L, 11L, 12L, 13L, 14L, 15L);
     }
 
     @Test
-    void ageCountsFromWhenLinesCame() {
+    void ageCountsFromTheArrivalTime() {
         put("a", 1, 1, NOW - 8 * DAY, Map.of());
         put("a", 2, 1, NOW - 6 * DAY, Map.of());
-        assertThat(gone()).containsExactly(1L);
+        assertThat(idsToDelete()).containsExactly(1L);
     }
 
-    /** A device without a battery begins in 1970, or anywhere. */
+    /** A device without a clock battery starts in 1970, or at an arbitrary time. */
     @Test
-    void aClockThatWasNotSetRemovesNothing() {
+    void blockFromAnUnsetClockIsDeletedOnlyWithTheBlockBeforeIt() {
         put("a", 1, 1, 0, Map.of());
         put("a", 2, 1, NOW - DAY, Map.of());
         put("a", 3, 1, 5_000, Map.of());
         put("a", 4, 1, NOW + 4_000 * DAY, Map.of());
-        assertThat(gone()).isEmpty();
+        assertThat(idsToDelete()).isEmpty();
         put("b", 5, 1, NOW - 8 * DAY, Map.of());
         put("b", 6, 1, NOW + 4_000 * DAY, Map.of());
-        assertThat(gone()).as("came after one that is too old").containsExactly(5L, 6L);
+        assertThat(idsToDelete()).as("came after one that is too old").containsExactly(5L, 6L);
     }
 
     @Test
-    void howFarAnOutputIsStoredStays() {
+    void lastReadPositionOutlivesItsExpiredLines() {
         put("a", 1, 1, NOW - 9 * DAY, Map.of("a-001", "5"));
         Block last = put("a", 2, 1, NOW - 8 * DAY, Map.of("a-001", "9"));
-        LogRetention.DeletionPlan plan = KEPT.plan(index, NOW);
+        LogRetention.DeletionPlan plan = RETENTION.plan(index, NOW);
         assertThat(plan.toDelete()).extracting(Block::id).containsExactly(1L);
         assertThat(plan.toEmpty()).containsExactly(last.withoutLines());
         plan.toDelete().forEach(index::remove);
         plan.toEmpty().forEach(index::put);
-        assertThat(KEPT.plan(index, NOW).isEmpty()).isTrue();
+        assertThat(RETENTION.plan(index, NOW).isEmpty()).isTrue();
         assertThat(index.usage()).isEmpty();
     }
 }

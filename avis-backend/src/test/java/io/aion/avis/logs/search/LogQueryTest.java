@@ -17,7 +17,7 @@ class LogQueryTest {
     }
 
     @Test
-    void theSearchFindsTheTextThatAPersonSees() {
+    void searchIgnoresColourCodesAndUnicodeNormalization() {
         assertThat(finds("error: no port", "\u001B[31merror\u001B[39m: no port"))
                 .isTrue();
         assertThat(finds("Pr\u00FCfung", "read Pru\u0308fung.jpg")).isTrue();

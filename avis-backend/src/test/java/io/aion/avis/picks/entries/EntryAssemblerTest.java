@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class EntryAssemblerTest {
 
     private final List<LogicalEntry> entries = new ArrayList<>();
-    private long place;
+    private long sequence;
 
     private StoredLine line(int number, StandardStream output, String text) {
-        return new StoredLine(++place, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
+        return new StoredLine(++sequence, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
     }
 
     private static List<String> trace(String name) throws IOException {
@@ -30,45 +30,45 @@ class EntryAssemblerTest {
         }
     }
 
-    private List<String> said() {
+    private List<String> messages() {
         return entries.stream()
                 .map(entry -> LineMessage.of(entry.mainLine().line().text()))
                 .toList();
     }
 
     private void read(List<String> lines) {
-        EntryAssembler folding = new EntryAssembler(entries::add);
-        lines.forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
-        folding.flush();
+        EntryAssembler assembler = new EntryAssembler(entries::add);
+        lines.forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
+        assembler.flush();
     }
 
-    /** As the four languages print them. */
+    /** The samples are in the formats of Java, Python, Go and Node.js. */
     @Test
     void aStackTraceIsOneEntryBetweenOthers() throws IOException {
-        assertOne("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
-        assertOne("python-chained", "ValueError: invalid literal for int() with base 10: 'abc'");
-        assertOne("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
-        assertOne("go-panic", "runtime error: index out of range [5] with length 1");
-        assertOne("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
+        assertOneTraceEntry("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
+        assertOneTraceEntry("python-chained", "ValueError: invalid literal for int() with base 10: 'abc'");
+        assertOneTraceEntry("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
+        assertOneTraceEntry("go-panic", "runtime error: index out of range [5] with length 1");
+        assertOneTraceEntry("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
     }
 
     @Test
-    void anExceptionGroupIsOneEntryThatSaysWhatFailedInIt() throws IOException {
-        assertOne("python-group", "ValueError: no labels");
-        assertOne("python-group-logged", "OSError: no device");
-        assertOne("python-group-cause", "RuntimeError: giving up");
-        assertOne("python-group-context", "TimeoutError: no frame");
-        assertOneError("python-group", "ValueError: no labels");
+    void exceptionGroupIsOneEntryThatNamesTheInnerFailure() throws IOException {
+        assertOneTraceEntry("python-group", "ValueError: no labels");
+        assertOneTraceEntry("python-group-logged", "OSError: no device");
+        assertOneTraceEntry("python-group-cause", "RuntimeError: giving up");
+        assertOneTraceEntry("python-group-context", "TimeoutError: no frame");
+        assertOneErrorWhenInterleaved("python-group", "ValueError: no labels");
     }
 
     @Test
-    void aPanicOfRustIsOneEntryWithItsMessage() throws IOException {
-        assertOne("rust-panic", "no weight: ParseIntError { kind: InvalidDigit }");
-        assertOne("rust-backtrace", "assertion `left == right` failed: wrong weight");
+    void rustPanicIsOneEntryWithItsMessage() throws IOException {
+        assertOneTraceEntry("rust-panic", "no weight: ParseIntError { kind: InvalidDigit }");
+        assertOneTraceEntry("rust-backtrace", "assertion `left == right` failed: wrong weight");
         entries.clear();
-        String before173 = "thread 'main' panicked at 'no weight', src/main.rs:2:5";
-        read(List.of(before173, trace("rust-panic").getLast()));
-        assertThat(said()).containsExactly(before173);
+        String formatBeforeRust173 = "thread 'main' panicked at 'no weight', src/main.rs:2:5";
+        read(List.of(formatBeforeRust173, trace("rust-panic").getLast()));
+        assertThat(messages()).containsExactly(formatBeforeRust173);
         assertThat(entries).allMatch(LogicalEntry::isTrace);
     }
 
@@ -77,16 +77,16 @@ class EntryAssemblerTest {
         read(trace("node-cause").stream()
                 .map(text -> "\u001B[90m" + text + "\u001B[39m")
                 .toList());
-        assertThat(said()).containsExactly("TypeError: Cannot read properties of undefined (reading 'x')");
+        assertThat(messages()).containsExactly("TypeError: Cannot read properties of undefined (reading 'x')");
     }
 
-    private void assertOne(String name, String decides) throws IOException {
+    private void assertOneTraceEntry(String name, String expectedMessage) throws IOException {
         List<String> lines = new ArrayList<>(trace(name));
         lines.addFirst("loading labels");
         lines.add("bye");
         entries.clear();
         read(lines);
-        assertThat(said()).containsExactly("loading labels", decides, "bye");
+        assertThat(messages()).containsExactly("loading labels", expectedMessage, "bye");
         LogicalEntry trace = entries.get(1);
         assertThat(trace.isTrace()).isTrue();
         assertThat(trace.level()).isEqualTo(LineLevel.ERROR);
@@ -95,9 +95,9 @@ class EntryAssemblerTest {
         assertThat(trace.context()).hasSizeBetween(1, 5).contains(trace.mainLine());
     }
 
-    /** Two instances and both outputs of each at once, line by line. */
+    /** Interleaves both streams of two instances, line by line. */
     @Test
-    void outputsThatMixKeepTheirTraces() throws IOException {
+    void interleavedStreamsKeepTheirTracesApart() throws IOException {
         List<List<String>> traces =
                 List.of(trace("java-caused"), trace("python-chained"), trace("go-panic"), trace("node-cause"));
         StreamAssemblers outputs = new StreamAssemblers(entries::add);
@@ -113,9 +113,9 @@ class EntryAssemblerTest {
         assertThat(entries).hasSize(4).allMatch(LogicalEntry::isTrace);
     }
 
-    /** A file with both streams, as AION has it of a microservice. */
+    /** AION stores both streams of a microservice in one file, so ordinary lines can interrupt a trace. */
     @Test
-    void ordinaryLinesWithinATraceAreNoPartOfIt() throws IOException {
+    void ordinaryLinesWithinATraceAreSeparateEntries() throws IOException {
         read(List.of(
                 "frame 1 read",
                 "Exception in thread \"main\" java.lang.RuntimeException: the reader can't start",
@@ -131,7 +131,7 @@ class EntryAssemblerTest {
                 "frame 7 read",
                 "\tat App.look(App.java:9)",
                 "frame 8 read"));
-        assertThat(said())
+        assertThat(messages())
                 .containsExactly(
                         "frame 1 read",
                         "java.lang.IllegalStateException: no labels",
@@ -145,13 +145,13 @@ class EntryAssemblerTest {
                         "frame 8 read");
         assertThat(entries.stream().filter(LogicalEntry::isError)).hasSize(2).allMatch(LogicalEntry::isTrace);
 
-        assertOneError("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
-        assertOneError("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
-        assertOneError("go-panic", "runtime error: index out of range [5] with length 1");
-        assertOneError("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
+        assertOneErrorWhenInterleaved("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
+        assertOneErrorWhenInterleaved("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
+        assertOneErrorWhenInterleaved("go-panic", "runtime error: index out of range [5] with length 1");
+        assertOneErrorWhenInterleaved("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
     }
 
-    private void assertOneError(String name, String decides) throws IOException {
+    private void assertOneErrorWhenInterleaved(String name, String expectedMessage) throws IOException {
         List<String> lines = new ArrayList<>();
         for (String text : trace(name)) {
             lines.add(text);
@@ -162,27 +162,27 @@ class EntryAssemblerTest {
         entries.clear();
         read(lines);
         entries.removeIf(entry -> !entry.isError());
-        assertThat(said()).containsExactly(decides);
+        assertThat(messages()).containsExactly(expectedMessage);
         assertThat(entries.getFirst().context())
                 .noneMatch(line -> line.line().text().startsWith("frame"));
     }
 
-    /** Whatever a program prints much later has nothing to do with the trace, and nobody waits for its end. */
+    /** Much later output is unrelated to the trace, so the assembler must not keep waiting for the trace's end. */
     @Test
-    void anInterruptedTraceEndsSoon() {
-        EntryAssembler folding = new EntryAssembler(entries::add);
-        folding.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
-        folding.add(line(1, StandardStream.ANY, "\tat App.look(App.java:9)"), "");
-        folding.add(line(1, StandardStream.ANY, "frame 1 read"), "");
-        assertThat(folding.firstPendingSequence()).isEqualTo(1);
+    void interruptedTraceIsCompletedAfterALimit() {
+        EntryAssembler assembler = new EntryAssembler(entries::add);
+        assembler.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
+        assembler.add(line(1, StandardStream.ANY, "\tat App.look(App.java:9)"), "");
+        assembler.add(line(1, StandardStream.ANY, "frame 1 read"), "");
+        assertThat(assembler.firstPendingSequence()).isEqualTo(1);
         assertThat(entries).isEmpty();
         LogLine late = new LogLine("reader", 1, StandardStream.ANY, LineLevel.NONE, 1_001, "frame 2 read");
-        folding.add(new StoredLine(4, 1, late), "");
-        assertThat(said()).containsExactly("java.io.IOException: no camera", "frame 1 read");
-        assertThat(folding.firstPendingSequence()).isEqualTo(4);
+        assembler.add(new StoredLine(4, 1, late), "");
+        assertThat(messages()).containsExactly("java.io.IOException: no camera", "frame 1 read");
+        assertThat(assembler.firstPendingSequence()).isEqualTo(4);
         for (int i = 0; i < 1_000; i++) {
-            folding.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
-            folding.add(line(1, StandardStream.ANY, "frame read"), "");
+            assembler.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
+            assembler.add(line(1, StandardStream.ANY, "frame read"), "");
         }
         assertThat(entries).hasSizeGreaterThan(1_900);
     }
@@ -197,31 +197,31 @@ class EntryAssemblerTest {
                 "  ERROR frame 2 is empty",
                 "Error: closed",
                 "Error: closed again"));
-        assertThat(said())
+        assertThat(messages())
                 .containsExactly("no camera", "no labels", "reading:", "frame 2 is empty", "closed", "closed again");
         assertThat(entries).noneMatch(LogicalEntry::isTrace);
         assertThat(entries.get(1).context()).hasSize(2);
     }
 
     @Test
-    void whatComesLateBelongsToWhatWasTold() throws IOException {
+    void restOfATraceAfterAPauseCreatesNoSecondEntry() throws IOException {
         List<String> lines = trace("java-caused");
-        EntryAssembler folding = new EntryAssembler(entries::add);
+        EntryAssembler assembler = new EntryAssembler(entries::add);
         for (int i = 0; i < lines.size(); i++) {
-            folding.add(line(1, StandardStream.ERR, lines.get(i)), "");
+            assembler.add(line(1, StandardStream.ERR, lines.get(i)), "");
             if (i == 5) {
-                assertThat(folding.firstPendingSequence()).isEqualTo(1);
-                folding.onPause(false);
-                assertThat(folding.firstPendingSequence()).isZero();
+                assertThat(assembler.firstPendingSequence()).isEqualTo(1);
+                assembler.onPause(false);
+                assertThat(assembler.firstPendingSequence()).isZero();
             }
         }
-        folding.flush();
-        assertThat(said()).containsExactly("java.lang.IllegalStateException: no labels");
+        assembler.flush();
+        assertThat(messages()).containsExactly("java.lang.IllegalStateException: no labels");
     }
 
-    /** As in the output of a microservice, which has both its streams and those of its children. */
+    /** A microservice's output mixes its own streams with those of its child processes. */
     @Test
-    void aLineOfAnotherProcessWithinATraceOfPythonIsNotTheException() {
+    void lineOfAnotherProcessWithinAPythonTraceIsNotTheException() {
         read(List.of(
                 "Traceback (most recent call last):",
                 "  File \"/app/app.py\", line 9, in <module>",
@@ -235,23 +235,23 @@ class EntryAssemblerTest {
                 "  File \"/app/app.py\", line 3, in <module>",
                 "queue.Empty",
                 "camera: frame 3"));
-        assertThat(said()).containsExactly("KeyError: 'onnx'", "queue.Empty", "camera: frame 3");
+        assertThat(messages()).containsExactly("KeyError: 'onnx'", "queue.Empty", "camera: frame 3");
         assertThat(entries.getFirst().context()).hasSize(2);
     }
 
     @Test
-    void anErrorBehindATraceOfPythonIsNotItsException() {
+    void errorAfterAPythonTraceIsASeparateEntry() {
         read(List.of(
                 "Traceback (most recent call last):",
                 "  File \"/app/app.py\", line 3, in <module>",
                 "socket.timeout: timed out",
                 "Error: giving up"));
-        assertThat(said()).containsExactly("socket.timeout: timed out", "giving up");
+        assertThat(messages()).containsExactly("socket.timeout: timed out", "giving up");
     }
 
-    /** One that is not called an error ends its trace all the same. */
+    /** An exception ends its trace even if its name does not contain "Error". */
     @Test
-    void anErrorBehindAnyExceptionOfPythonIsNotItsException() {
+    void errorAfterAPythonExceptionWithAnyNameIsASeparateEntry() {
         for (String exception : List.of("KeyboardInterrupt", "NoLabel: 7", "reader.NoLabel")) {
             for (List<String> between : List.of(List.<String>of(), List.of("frame 1 read"))) {
                 List<String> lines = new ArrayList<>(List.of(
@@ -262,66 +262,66 @@ class EntryAssemblerTest {
                 lines.add("Error: disk full");
                 entries.clear();
                 read(lines);
-                assertThat(said()).startsWith(exception).endsWith("disk full").hasSize(2 + between.size());
+                assertThat(messages()).startsWith(exception).endsWith("disk full").hasSize(2 + between.size());
             }
         }
     }
 
-    /** Node.js writes the code of an error behind its name. */
+    /** Node.js prints an error's code after its name. */
     @Test
-    void twoErrorsOfNodeAtOnceAreTwo() {
+    void consecutiveNodeErrorsAreSeparateEntries() {
         read(List.of(
                 "can't send: Error [ERR_STREAM_DESTROYED]: closed",
                 "    at send (/app/send.js:3:9)",
                 "can't ask: AggregateError [ECONNREFUSED]:",
                 "    at ask (/app/ask.js:7:5)"));
-        assertThat(said())
+        assertThat(messages())
                 .containsExactly(
                         "can't send: Error [ERR_STREAM_DESTROYED]: closed",
                         "can't ask: AggregateError [ECONNREFUSED]:");
         assertThat(entries).allMatch(LogicalEntry::isTrace);
     }
 
-    /** The message was told before the trace came, so the trace is not about it. */
+    /** The message was emitted before the trace arrived, so the trace does not belong to it. */
     @Test
     void aTraceLongAfterAMessageIsAnEntryOfItsOwn() throws IOException {
-        EntryAssembler folding = new EntryAssembler(entries::add);
-        folding.add(line(1, StandardStream.ERR, "WARNING:root:camera slow"), "");
-        folding.onPause(false);
+        EntryAssembler assembler = new EntryAssembler(entries::add);
+        assembler.add(line(1, StandardStream.ERR, "WARNING:root:camera slow"), "");
+        assembler.onPause(false);
         List<String> lines = trace("python-logged");
-        lines.subList(1, lines.size()).forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
-        folding.flush();
-        assertThat(said())
+        lines.subList(1, lines.size()).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
+        assembler.flush();
+        assertThat(messages())
                 .containsExactly(
                         "root:camera slow", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
     }
 
-    /** Python names the exception last, so a pause in between must not end it. */
+    /** Python prints the exception last, so a short pause must not end the trace. */
     @Test
-    void aTraceWithoutItsEndIsWaitedForButNotForEver() throws IOException {
-        EntryAssembler folding = new EntryAssembler(entries::add);
-        trace("python-logged").subList(0, 4).forEach(text -> folding.add(line(1, StandardStream.ERR, text), ""));
-        folding.onPause(false);
+    void incompleteTraceSurvivesAShortPauseButNotALongOne() throws IOException {
+        EntryAssembler assembler = new EntryAssembler(entries::add);
+        trace("python-logged").subList(0, 4).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
+        assembler.onPause(false);
         assertThat(entries).isEmpty();
-        folding.onPause(true);
-        assertThat(said()).containsExactly("root:the labels can't be read");
+        assembler.onPause(true);
+        assertThat(messages()).containsExactly("root:the labels can't be read");
     }
 
     @Test
-    void theMessageIsWithoutDateAndLevel() {
-        assertSays("2026-01-31 10:20:30,123 INFO reader: label 5 read", "reader: label 5 read");
-        assertSays("2026-01-31T10:20:30.123Z  INFO 12345 --- [app] c.e.Reader : Started", "[app] c.e.Reader : Started");
-        assertSays("E0131 10:20:30.123456 reader.go:12] no label", "reader.go:12] no label");
-        assertSays("ERROR:root:no label", "root:no label");
-        assertSays("\u001B[31m[warn]\u001B[0m no label", "no label");
-        assertSays("ERROR 404 not found", "404 not found");
-        assertSays("Error opening labels.onnx", "Error opening labels.onnx");
-        assertSays("10.0.0.1:8080 refused", "10.0.0.1:8080 refused");
-        assertSays("2026-01-31 10:20:30", "2026-01-31 10:20:30");
-        assertSays("{\"level\":\"error\",\"msg\":\"no \\\"label\\\"\",\"time\":1}", "no \"label\"");
+    void messageExcludesTimestampAndLevel() {
+        assertMessage("2026-01-31 10:20:30,123 INFO reader: label 5 read", "reader: label 5 read");
+        assertMessage("2026-01-31T10:20:30.123Z  INFO 12345 --- [app] c.e.Reader : Started", "[app] c.e.Reader : Started");
+        assertMessage("E0131 10:20:30.123456 reader.go:12] no label", "reader.go:12] no label");
+        assertMessage("ERROR:root:no label", "root:no label");
+        assertMessage("\u001B[31m[warn]\u001B[0m no label", "no label");
+        assertMessage("ERROR 404 not found", "404 not found");
+        assertMessage("Error opening labels.onnx", "Error opening labels.onnx");
+        assertMessage("10.0.0.1:8080 refused", "10.0.0.1:8080 refused");
+        assertMessage("2026-01-31 10:20:30", "2026-01-31 10:20:30");
+        assertMessage("{\"level\":\"error\",\"msg\":\"no \\\"label\\\"\",\"time\":1}", "no \"label\"");
     }
 
-    private static void assertSays(String line, String message) {
+    private static void assertMessage(String line, String message) {
         assertThat(LineMessage.of(line)).isEqualTo(message);
     }
 }

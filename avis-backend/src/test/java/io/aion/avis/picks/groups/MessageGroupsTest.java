@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class MessageGroupsTest {
 
-    private static final int MOST = 50;
+    private static final int MAX_GROUPS = 50;
 
     private MessageGroups groups = new MessageGroups(new GroupCache(), 1);
-    private final LineTokenizer words = new LineTokenizer();
+    private final LineTokenizer tokenizer = new LineTokenizer();
     private long now;
 
     private MessageGroup of(String text) {
-        return groups.classify(words.tokenize(text), ++now, true, MOST);
+        return groups.classify(tokenizer.tokenize(text), ++now, true, MAX_GROUPS);
     }
 
     private void assertPattern(String pattern, String... texts) {
@@ -41,14 +41,14 @@ class MessageGroupsTest {
     }
 
     @Test
-    void othersStayApart() {
+    void differentTextsAreSeparateGroups() {
         assertThat(of("connection refused")).isNotSameAs(of("connection reset"));
         assertThat(of("no label")).isNotSameAs(of("no label at all"));
         assertThat(of("")).isSameAs(of(" "));
     }
 
     @Test
-    void aSplitGroupTellsItsPartsApart() {
+    void splitGroupAssignsTextsToSeparateParts() {
         MessageGroup both = of("no such file: labels.onnx");
         assertThat(of("no such file: other.onnx")).isSameAs(both);
         groups.split(both, 3);
@@ -60,7 +60,7 @@ class MessageGroupsTest {
     }
 
     @Test
-    void aSplitCanBeTakenBackWithAllThatCameOfItsParts() {
+    void undoingASplitMergesAllNestedPartsAndTheirPicks() {
         MessageGroup both = of("no such file: labels.onnx on disk 1");
         assertThat(of("no such file: other.onnx on disk 2")).isSameAs(both);
         pick(both, 1, 1);
@@ -91,7 +91,7 @@ class MessageGroupsTest {
     }
 
     @Test
-    void whatAPersonHasMergedStaysOverARestart() {
+    void manualMergeSurvivesARestart() {
         MessageGroup refused = of("connection refused");
         MessageGroup reset = of("connection reset");
         groups.merge(List.of(refused, reset));
@@ -115,7 +115,7 @@ class MessageGroupsTest {
         for (int i = 0; i < 1_000; i++) {
             of("a" + Integer.toString(i, 2).replace('0', 'x').replace('1', 'y') + " has come");
         }
-        assertThat(groups.all()).hasSizeLessThanOrEqualTo(MOST);
+        assertThat(groups.all()).hasSizeLessThanOrEqualTo(MAX_GROUPS);
         assertThat(groups.toStored().overflowed()).isTrue();
         assertThat(of("connection refused")).isSameAs(kept);
         assertThat(of("something else").isNovel()).isFalse();

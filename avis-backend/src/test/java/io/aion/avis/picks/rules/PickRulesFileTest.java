@@ -22,7 +22,7 @@ class PickRulesFileTest {
         return PickRulesFile.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean fits(String rule, LineLevel level, String text) {
+    private static boolean ruleMatches(String rule, LineLevel level, String text) {
         PickRulesFile.ParseResult parsed = parse("rules:\n  - {name: a, " + rule + "}");
         assertThat(parsed.faults()).isEmpty();
         return parsed.rules()
@@ -32,7 +32,7 @@ class PickRulesFileTest {
     }
 
     @Test
-    void aKeyOfTheRuleAmongItsFieldsIsNamed() {
+    void warnsOfARuleKeyIndentedUnderField() {
         String field = "rules:\n  - name: a\n    field:\n";
         assertThat(parse(field + "      status: 5..\n      severity: error\n").faults())
                 .singleElement()
@@ -42,24 +42,24 @@ class PickRulesFileTest {
     }
 
     @Test
-    void conditionsHoldTogether() {
-        assertThat(fits("pattern: 'no label (for|in) [0-9]+ s'", LineLevel.NONE, "no label for 5 s"))
+    void allConditionsOfARuleMustMatch() {
+        assertThat(ruleMatches("pattern: 'no label (for|in) [0-9]+ s'", LineLevel.NONE, "no label for 5 s"))
                 .isTrue();
-        assertThat(fits("pattern: '(?i)NO LABEL', level: warning", LineLevel.INFO, "no label"))
+        assertThat(ruleMatches("pattern: '(?i)NO LABEL', level: warning", LineLevel.INFO, "no label"))
                 .isFalse();
-        assertThat(fits(
+        assertThat(ruleMatches(
                         "field: {status: 5.., path: /api.*}",
                         LineLevel.NONE,
                         "{\"status\": 503, \"path\": \"/api/x\"}"))
                 .isTrue();
-        assertThat(fits("field: {status: 5..}", LineLevel.NONE, "path=/a status=5030"))
+        assertThat(ruleMatches("field: {status: 5..}", LineLevel.NONE, "path=/a status=5030"))
                 .isFalse();
-        assertThat(fits("field: {status: 5..}", LineLevel.NONE, "path=/a status=503"))
+        assertThat(ruleMatches("field: {status: 5..}", LineLevel.NONE, "path=/a status=503"))
                 .isTrue();
     }
 
     @Test
-    void namesEveryFaultWithItsLineAndCure() {
+    void reportsEveryErrorWithItsLineAndAHint() {
         PickRulesFile.ParseResult parsed = parse("""
             rules:
               - pattern: a
@@ -103,17 +103,17 @@ class PickRulesFileTest {
         assertThat(parse("rules:\n").rules().orElseThrow()).isEmpty();
     }
 
-    /** With java.util.regex this would not end before the test is old. */
+    /** With java.util.regex, backtracking would make this match run almost forever. */
     @Test
-    void aPatternThatOthersChokeOnNeedsNoTime() {
-        long begun = System.nanoTime();
-        assertThat(fits("pattern: '(a*)*b'", LineLevel.NONE, "a".repeat(30_000)))
+    void pathologicalPatternMatchesQuickly() {
+        long startNanos = System.nanoTime();
+        assertThat(ruleMatches("pattern: '(a*)*b'", LineLevel.NONE, "a".repeat(30_000)))
                 .isFalse();
-        assertThat(System.nanoTime() - begun).isLessThan(5_000_000_000L);
+        assertThat(System.nanoTime() - startNanos).isLessThan(5_000_000_000L);
     }
 
     @Test
-    void theExamplesOfTheManualAreRight() throws IOException {
+    void examplesInTheManualAreValid() throws IOException {
         List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "operating", "picks.md")))
                 .results()
                 .map(found -> found.group(1))

@@ -16,27 +16,27 @@ class RuleTimeBudgetTest {
 
     private long nanos;
 
-    /** How many of so many lines a rule picks, if each takes that long. */
+    /** Returns how many of the lines a rule picks if evaluating one line takes the given time. */
     private long picked(int lines, Duration each) {
-        // It is asked at the beginning, and then before and after each line.
+        // The budget reads the clock at the start, and then before and after each line.
         RuleTimeBudget budget = new RuleTimeBudget(() -> nanos += each.toNanos() / 2);
         PickRulesFile.ParseResult rules = PickRulesFile.parse(
                 "rules: [{name: crack, pattern: crack, reason: The glass is broken}]".getBytes(StandardCharsets.UTF_8));
-        PickRuleEvaluator watch = new PickRuleEvaluator(rules.rules().orElseThrow(), "camera", budget, 0);
+        PickRuleEvaluator evaluator = new PickRuleEvaluator(rules.rules().orElseThrow(), "camera", budget, 0);
         long picked = IntStream.range(0, lines)
-                .filter(line -> watch.evaluate(LINE, line, line) != null)
+                .filter(line -> evaluator.evaluate(LINE, line, line) != null)
                 .count();
         assertThat(budget.skippedLines()).isEqualTo(lines - picked);
         return picked;
     }
 
     @Test
-    void aBusyMachineHidesNoLine() {
+    void fewSlowEvaluationsSkipNoLine() {
         assertThat(picked(3, Duration.ofMillis(600))).isEqualTo(3);
     }
 
     @Test
-    void rulesThatTakeLongLeaveLinesOut() {
+    void persistentlySlowRulesSkipLines() {
         assertThat(picked(100, Duration.ofMillis(10))).isLessThan(60);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A pick's count is the number of its lines. */
+/** Checks that a pick's count equals the number of its lines. */
 class PickCountsTest extends PicksFixture {
 
     private void repeat(int times, String text) {
@@ -35,7 +35,7 @@ class PickCountsTest extends PicksFixture {
     }
 
     @Test
-    void similarLinesThatTheRuleIsNotForDoNotCount() {
+    void similarLinesThatTheRuleDoesNotMatchAreNotCounted() {
         rules("rules: [{name: faults, field: {status: '500'}, times: 3 in 5m}]");
         for (int i = 0; i < 5; i++) {
             say("web", "GET /labels status=200");
@@ -52,7 +52,7 @@ class PickCountsTest extends PicksFixture {
     }
 
     @Test
-    void aLineThatARulePickedDoesNotCountAgainAsTheLastBeforeAnEnd() {
+    void linePickedByARuleIsNotCountedAgainForACrash() {
         rules("rules: [{name: port, pattern: serial port}]");
         for (int run = 0; run < 3; run++) {
             say("reader", "no serial port");
@@ -88,7 +88,7 @@ class PickCountsTest extends PicksFixture {
     }
 
     @Test
-    void aRuleFindsTheTextThatAPersonSees() {
+    void ruleIgnoresColourCodesAndUnicodeNormalization() {
         rules("rules: [{name: check, pattern: '^Pr\u00FCfung failed', field: {status: '500'}}]");
         say("reader", "\u001B[1mPru\u0308fung\u001B[0m failed \u001B[36mstatus\u001B[0m=500");
         assertThat(all()).extracting(PickView::count).containsExactly(1);

@@ -28,7 +28,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void whatIsNewIsToldOnceTheServiceIsKnown() {
+    void newMessageIsPickedOnlyAfterTheLearningPeriod() {
         say("reader", "the lens is dirty");
         work("reader", 70);
         assertThat(all()).isEmpty();
@@ -40,7 +40,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void farMoreThanEverIsTold() {
+    void burstOfAMessageIsPicked() {
         work("reader", 40);
         for (int i = 0; i < 60; i++) {
             say("reader", "frame " + i + " read");
@@ -53,7 +53,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void aServiceThatFallsSilentOrGetsLoudIsTold() {
+    void unusualSilenceOrLogVolumeIsPicked() {
         work("reader", 60);
         pass(8 * MINUTE);
         assertThat(all()).isEmpty();
@@ -75,7 +75,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void nobodyIsSilentWhileMongoDbIsAway() {
+    void noSilenceIsReportedWhileMongoDbIsUnreachable() {
         rules("rules: [{name: pulse, from: reader, pattern: frame, silence: 30m}]");
         work("reader", 60);
         away = true;
@@ -92,7 +92,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void theLastLinesBeforeAnEndAreTold() {
+    void lastLinesBeforeACrashArePicked() {
         say("reader", "loading labels.onnx");
         say("reader", "Traceback (most recent call last):");
         say("reader", "  File \"/app/reader.py\", line 3, in <module>");
@@ -109,7 +109,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void anEndIsInTheListWhateverWasSaidLongBefore() {
+    void crashIsListedEvenIfTheLastErrorIsOld() {
         rules("rules: [{name: noise, pattern: harmless, severity: none}]");
         say("reader", "ERROR no labels");
         say("writer", "ERROR no disk");
@@ -133,9 +133,9 @@ class PickReasonsTest extends PicksFixture {
                 .containsExactlyInAnyOrder("1 before-end frame 1 read", "1 before-end no disk");
     }
 
-    /** As of a program that says why it tries again, and nothing else. */
+    /** Simulates a program that logs only why it retries. */
     @Test
-    void anEndIsInTheListAlsoWhereARuleSaysThatItsLinesAreHarmless() {
+    void crashIsListedEvenIfARuleIgnoresItsLines() {
         rules("rules: [{name: harmless, pattern: reset by peer, severity: none}]");
         say("reader", "ERROR connection reset by peer");
         say("reader", "ERROR connection reset by peer");
@@ -146,9 +146,9 @@ class PickReasonsTest extends PicksFixture {
                 .containsExactly("error before-end {code=1, times=1} connection reset by peer");
     }
 
-    /** The picker may be a moment behind what is stored. */
+    /** The picker may lag slightly behind the store. */
     @Test
-    void anErrorThatComesAfterItsEndCountsOnce() {
+    void errorProcessedAfterItsCrashCountsOnce() {
         say("reader", "loading labels.onnx");
         StoredLine error = new StoredLine(
                 ++place,
@@ -168,7 +168,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void aClockThatIsSetBackHidesNoEndAndNoAlarm() {
+    void settingTheClockBackHidesNoCrashOrNotification() {
         rules("rules: [{name: door, pattern: door open, webhook: 'http://localhost/'}]");
         say("reader", "ERROR no labels");
         say("reader", "door open");
@@ -185,7 +185,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void whatIsErasedIsStoredNoMore() {
+    void erasedTextIsRemovedFromTheStoredPicks() {
         say("reader", "ERROR face of anna");
         say("reader", "ERROR face of otto");
         PickView both = all().getFirst();
@@ -204,9 +204,9 @@ class PickReasonsTest extends PicksFixture {
         assertThat(all()).extracting(PickView::text).containsExactly("face of anna");
     }
 
-    /** As for a microservice and a span of time. */
+    /** Simulates the erasure of a microservice's lines in a time range. */
     @Test
-    void whatOtherLinesHaveTooStays() {
+    void erasureKeepsAPickThatAlsoHasLaterLines() {
         say("reader", "ERROR no labels");
         say("reader", "ERROR no camera");
         long end = now + 1;
@@ -219,9 +219,9 @@ class PickReasonsTest extends PicksFixture {
         assertThat(all()).extracting(PickView::text).containsExactly("no camera");
     }
 
-    /** As containers without a name: each has another one. */
+    /** Simulates unnamed containers, each of which appears as a different service. */
     @Test
-    void manySendersThatComeOncePushOutNoPicks() {
+    void manyOneOffServicesEvictNoPicks() {
         for (int i = 1; i <= 50; i++) {
             say("reader", "ERROR " + "x".repeat(i));
         }
@@ -239,7 +239,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void manySendersThatComeOncePushOutNoPatternsOfABusyService() {
+    void manyOneOffServicesEvictNoPatternsOfABusyService() {
         List<String> busy = IntStream.range(1, 41).mapToObj("x"::repeat).toList();
         busy.forEach(text -> say("reader", text));
         for (int i = 0; i < 400; i++) {
@@ -258,7 +258,7 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void noPickGoesWhileAnotherServiceHasALineThatNobodyPicked() {
+    void unpickedGroupsOfAnyServiceAreEvictedBeforePicks() {
         for (int service = 0; service < 25; service++) {
             for (int i = 1; i <= 38; i++) {
                 say("s" + service, "ERROR " + "x".repeat(i));
@@ -270,7 +270,7 @@ class PickReasonsTest extends PicksFixture {
         assertThat(all().size()).isEqualTo(25 * 38);
     }
 
-    /** As after a kill: what was stored, and then all lines once more. */
+    /** Simulates a kill: the stored state is restored, and then all lines are read again. */
     @Test
     void eachLineCountsOnceOverARestart() {
         say("reader", "ERROR one");

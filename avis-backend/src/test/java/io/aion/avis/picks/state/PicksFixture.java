@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Services that say something, and what is picked of it. */
+/**
+ * Base class for tests that log lines on a simulated clock and check the resulting picks (important log lines). {@code
+ * say} logs a line, {@code pass} advances the clock, and {@code all} returns the picks.
+ */
 abstract class PicksFixture {
 
     static final long MINUTE = Duration.ofMinutes(1).toMillis();
@@ -23,7 +26,7 @@ abstract class PicksFixture {
     long now = Instant.parse("2026-01-31T10:00:00Z").toEpochMilli();
     long place;
     boolean rests;
-    /** Whether MongoDB is. */
+    /** Whether MongoDB is unreachable. */
     boolean away;
 
     final List<StoredLine> said = new ArrayList<>();
@@ -32,7 +35,7 @@ abstract class PicksFixture {
         return new Picks(new PickLimits(1_000, HOUR, false), new RuleTimeBudget(() -> 0));
     }
 
-    /** By how much somebody has set the clock back. */
+    /** How far the wall clock has been set back, in milliseconds. */
     long setBack;
 
     PickTime moment() {
@@ -51,7 +54,7 @@ abstract class PicksFixture {
         picks.tick(moment(), name -> rests, away);
     }
 
-    /** One line a minute. */
+    /** Logs one ordinary line per minute. */
     void work(String service, int minutes) {
         for (int i = 0; i < minutes; i++) {
             say(service, "frame " + i + " read");
@@ -87,7 +90,11 @@ abstract class PicksFixture {
         restart(rules, 0);
     }
 
-    /** @param uptime of the machine, in milliseconds: one that starts anew begins to count at 0 */
+    /**
+     * Restarts from the stored state.
+     *
+     * @param uptime the machine's uptime in milliseconds, which is 0 after a reboot
+     */
     void restart(String rules, long uptime) {
         List<StoredService> stored = picks.takeChanged();
         picks = none();

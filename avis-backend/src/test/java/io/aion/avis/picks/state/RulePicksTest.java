@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What rules pick, and whom they tell. */
+/** Tests which lines the rules pick, and when the rules send notifications. */
 class RulePicksTest extends PicksFixture {
 
     @Test
-    void rulesPickCountMissAndIgnore() {
+    void rulesIgnoreLinesCountRepeatsAndDetectSilence() {
         rules("""
             rules:
               - {name: noise, pattern: harmless, severity: none}
@@ -36,7 +36,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void aRuleTellsOnceAlsoOfLinesThatWerePickedBefore() {
+    void ruleNotifiesOnceEvenIfItsLinesWereAlreadyPicked() {
         rules("rules: [{name: door, pattern: door open, times: 3 in 10m, webhook: 'http://localhost/'}]");
         say("reader", "ERROR door open");
         say("reader", "ERROR door open");
@@ -60,7 +60,7 @@ class RulePicksTest extends PicksFixture {
 
     /** Lines that differ in a number are one group. */
     @Test
-    void eachRuleOfAGroupTellsForItselfAndTheWorstIsShown() {
+    void eachRuleOfAGroupNotifiesSeparatelyAndTheHighestSeverityIsShown() {
         rules("""
             rules:
               - {name: guests, field: {status: '401'}, severity: notice, webhook: 'http://localhost/'}
@@ -95,7 +95,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void aRuleThatCountsFewerLinesThanBeforePicks() {
+    void loweredThresholdAppliesToLinesAlreadyCounted() {
         rules("rules: [{name: door, pattern: door open, times: 10 in 5m}]");
         for (int i = 0; i < 9; i++) {
             say("reader", "door open");
@@ -107,7 +107,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void aSilenceGoesOnOverRestartsAndOtherRulesAndIsToldOnce() {
+    void silenceSurvivesRestartsAndRuleChangesAndIsReportedOnce() {
         String rules = "rules: [{name: pulse, from: heart, pattern: beat, silence: 25h}]";
         rules(rules);
         say("heart", "beat");
@@ -131,7 +131,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void whatARuleHasYetToTellIsErasedToo() {
+    void erasureAlsoRemovesPendingNotifications() {
         rules("rules: [{name: guests, pattern: anna, webhook: 'http://localhost/'}]");
         say("door", "ERROR face of anna");
         for (int i = 0; i < 6; i++) {
@@ -144,7 +144,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void aLongerSilenceIsToldAfterAShorterOne() {
+    void silenceIsReportedAgainWhenItReachesARaisedThreshold() {
         String rules = "rules: [{name: pulse, from: heart, pattern: beat, silence: 5m}]";
         rules(rules);
         say("heart", "beat");
@@ -164,7 +164,7 @@ class RulePicksTest extends PicksFixture {
     }
 
     @Test
-    void aRuleForOtherLinesBeginsAnew() {
+    void changingARulesPatternRestartsItsSilenceTimer() {
         String rules = "rules: [{name: pulse, from: heart, pattern: baet, silence: 5m}]";
         rules(rules);
         pass(6 * MINUTE);
@@ -189,9 +189,9 @@ class RulePicksTest extends PicksFixture {
         assertThat(all()).hasSize(1);
     }
 
-    /** The log writer may have its problem before the first look. */
+    /** The log writer may report the outage before the first tick. */
     @Test
-    void anOutageRightAfterARestartLeavesASilenceAsItWas() {
+    void outageRightAfterARestartDoesNotResetASilence() {
         String rules = "rules: [{name: pulse, from: heart, pattern: beat, silence: 25h}]";
         rules(rules);
         say("heart", "beat");

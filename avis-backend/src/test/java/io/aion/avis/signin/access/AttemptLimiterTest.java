@@ -13,7 +13,7 @@ class AttemptLimiterTest {
             new AttemptLimiter(new AttemptLimiter.AttemptLimits(2, Duration.ofMinutes(15), 8), () -> now);
 
     @Test
-    void anAddressWaitsAfterTooManyWrongPasswords() {
+    void addressIsBlockedAfterTooManyWrongPasswords() {
         assertThat(attempts.tryBegin("a", "anna")).isTrue();
         assertThat(attempts.tryBegin("a", "otto")).isTrue();
         assertThat(attempts.tryBegin("a", "emil")).isFalse();
@@ -23,7 +23,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void oneAddressAloneLocksNobodyOut() {
+    void singleAddressCannotLockAUserOut() {
         for (String address : new String[] {"a", "a", "a", "b", "b", "b"}) {
             attempts.tryBegin(address, "anna");
         }
@@ -33,7 +33,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void whereNoAddressIsKnownOnlyTheUserWaits() {
+    void withoutAnAddressOnlyTheUserIsBlocked() {
         for (int i = 0; i < 6; i++) {
             assertThat(attempts.tryBegin("", "anna")).isTrue();
         }
@@ -42,7 +42,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void aRightPasswordDoesNotCountAndForgivesNothing() {
+    void correctPasswordNeitherCountsNorResetsTheFailures() {
         for (int i = 0; i < 10; i++) {
             assertThat(attempts.tryBegin("a", "anna")).isTrue();
             attempts.recordSuccess("a", "anna");
@@ -54,9 +54,9 @@ class AttemptLimiterTest {
         assertThat(attempts.tryBegin("a", "anna")).isFalse();
     }
 
-    /** Names that somebody makes up must not fill the memory. */
+    /** Invented names must not exhaust the memory. */
     @Test
-    void onlySoManyAreRemembered() {
+    void numberOfTrackedNamesAndAddressesIsLimited() {
         attempts.tryBegin("a", "anna");
         attempts.tryBegin("a", "anna");
         for (int i = 0; i < 3; i++) {

@@ -7,88 +7,88 @@ import org.junit.jupiter.api.Test;
 
 class CallerTest {
 
-    private static final String HERE = "127.0.0.1";
+    private static final String LOOPBACK = "127.0.0.1";
 
     @Test
-    void aBrowserOnTheMachineOrBehindATunnelIsHere() {
-        assertThat(caller(HERE, true, List.of("host", "accept", "origin")).remote())
+    void browserOnTheMachineOrBehindATunnelIsLocal() {
+        assertThat(caller(LOOPBACK, true, List.of("host", "accept", "origin")).remote())
                 .isFalse();
         assertThat(caller("0:0:0:0:0:0:0:1", true, List.of("host")).remote()).isFalse();
     }
 
     @Test
-    void everyTraceOfAnotherMachineCounts() {
+    void anySignOfAnotherMachineMakesTheCallerRemote() {
         assertThat(caller("192.0.2.7", true, List.of("host")).remote()).isTrue();
-        assertThat(caller(HERE, false, List.of("host")).remote()).isTrue();
+        assertThat(caller(LOOPBACK, false, List.of("host")).remote()).isTrue();
         for (String header : List.of("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "via")) {
-            assertThat(caller(HERE, true, List.of("host", header)).remote())
+            assertThat(caller(LOOPBACK, true, List.of("host", header)).remote())
                     .as(header)
                     .isTrue();
         }
     }
 
     @Test
-    void onlyAProxyThatIsKnownIsBelieved() {
-        assertThat(forwarded(HERE, "198.51.100.9", "https")).isEqualTo(new Caller(true, true, true, "198.51.100.9"));
+    void forwardedHeadersAreTrustedOnlyFromKnownProxies() {
+        assertThat(forwarded(LOOPBACK, "198.51.100.9", "https")).isEqualTo(new Caller(true, true, true, "198.51.100.9"));
         assertThat(forwarded("10.1.2.3", "198.51.100.9", "https"))
                 .isEqualTo(new Caller(true, true, true, "198.51.100.9"));
         assertThat(forwarded("192.0.2.7", "198.51.100.9", "https"))
                 .isEqualTo(new Caller(true, true, false, "192.0.2.7"));
     }
 
-    /** Else everybody who opens the page could use what programs use without a token. */
+    /** Otherwise, anyone who opens the page could use the calls that programs make without a token. */
     @Test
-    void aProxyIsToldFromAProgram() {
+    void proxyIsDistinguishedFromADirectCaller() {
         assertThat(caller("192.0.2.7", false, List.of("host")).proxied()).isFalse();
         assertThat(caller("192.0.2.7", false, List.of("host", "forwarded")).proxied())
                 .isTrue();
-        assertThat(caller(HERE, false, List.of("host")).proxied())
+        assertThat(caller(LOOPBACK, false, List.of("host")).proxied())
                 .as("it passes on the name only")
                 .isTrue();
-        assertThat(caller(HERE, true, List.of("host")).proxied()).isFalse();
+        assertThat(caller(LOOPBACK, true, List.of("host")).proxied()).isFalse();
     }
 
-    /** What the caller writes itself stands before what the proxies add. */
+    /** Addresses that the caller supplies come before those that the proxies append. */
     @Test
-    void theAddressIsTheLastThatNoProxyHas() {
-        assertThat(forwarded(HERE, "203.0.113.1, 198.51.100.9, 10.1.2.3", "https")
+    void callerAddressIsTheLastOneThatIsNotAProxy() {
+        assertThat(forwarded(LOOPBACK, "203.0.113.1, 198.51.100.9, 10.1.2.3", "https")
                         .address())
                 .isEqualTo("198.51.100.9");
-        assertThat(forwarded(HERE, "x".repeat(9_000), "https").address()).isEmpty();
-        assertThat(forwarded(HERE, "", "https").address()).isEmpty();
+        assertThat(forwarded(LOOPBACK, "x".repeat(9_000), "https").address()).isEmpty();
+        assertThat(forwarded(LOOPBACK, "", "https").address()).isEmpty();
         assertThat(forwarded("10.1.2.3", "10.42.0.1", "https").address())
                 .as("a balancer has put its own address in place of the caller's")
                 .isEmpty();
-        assertThat(forwarded(HERE, "2001:db8::1", "https").address())
+        assertThat(forwarded(LOOPBACK, "2001:db8::1", "https").address())
                 .as("one household")
-                .isEqualTo(forwarded(HERE, "2001:db8::ffff:2", "https").address())
-                .isNotEqualTo(forwarded(HERE, "2001:db9::1", "https").address());
+                .isEqualTo(forwarded(LOOPBACK, "2001:db8::ffff:2", "https").address())
+                .isNotEqualTo(forwarded(LOOPBACK, "2001:db9::1", "https").address());
     }
 
-    /** Else all callers would share one count of wrong passwords. */
+    /** Otherwise, all callers would share one count of wrong passwords. */
     @Test
-    void aPortIsNoPartOfTheAddress() {
-        assertThat(forwarded(HERE, "198.51.100.9:51234, 10.1.2.3:80, 127.0.0.1:443", "https")
+    void portIsStrippedFromTheAddress() {
+        assertThat(forwarded(LOOPBACK, "198.51.100.9:51234, 10.1.2.3:80, 127.0.0.1:443", "https")
                         .address())
                 .isEqualTo("198.51.100.9");
         for (String node : List.of("[2001:db8::1]:51234", "[2001:db8::1]", "2001:db8::1:51234")) {
-            assertThat(forwarded(HERE, node, "https").address())
+            assertThat(forwarded(LOOPBACK, node, "https").address())
                     .as(node)
                     .isNotEmpty()
-                    .isEqualTo(forwarded(HERE, "2001:db8::1", "https").address());
+                    .isEqualTo(forwarded(LOOPBACK, "2001:db8::1", "https").address());
         }
     }
 
     @Test
-    void whatACallerWroteCountsNotEvenIfTheProxyHidesTheAddress() {
-        assertThat(forwarded(HERE, "203.0.113.1, unknown", "https").address()).isEmpty();
+    void addressSuppliedByTheCallerIsIgnoredEvenIfTheProxyHidesTheRealOne() {
+        assertThat(forwarded(LOOPBACK, "203.0.113.1, unknown", "https").address()).isEmpty();
     }
 
     @Test
-    void everyPartOfTheWayMustBeEncrypted() {
-        assertThat(forwarded(HERE, "", "HTTPS").encrypted()).isTrue();
+    void everyHopMustBeEncrypted() {
+        assertThat(forwarded(LOOPBACK, "", "HTTPS").encrypted()).isTrue();
         for (String proto : List.of("", "http", "https,http", "http,https", "https,")) {
-            assertThat(forwarded(HERE, "", proto).encrypted()).as(proto).isFalse();
+            assertThat(forwarded(LOOPBACK, "", proto).encrypted()).as(proto).isFalse();
         }
     }
 
@@ -96,9 +96,9 @@ class CallerTest {
         return Caller.of(new Caller.Request(peer, loopbackNames, false, headers, "", ""), proxy -> false);
     }
 
-    private static Caller forwarded(String peer, String by, String proto) {
+    private static Caller forwarded(String peer, String forwardedFor, String proto) {
         return Caller.of(
-                new Caller.Request(peer, true, false, List.of("x-forwarded-for"), by, proto),
+                new Caller.Request(peer, true, false, List.of("x-forwarded-for"), forwardedFor, proto),
                 address -> address.startsWith("10."));
     }
 }

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 class LegacyOpenPathsTest {
 
     @Test
-    void thoseAreOpenAndNoOthers() {
-        for (String early : List.of(
+    void onlyTheLegacyPathsAreOpen() {
+        for (String legacyPath : List.of(
                 "/api/board",
                 "/api/board/events",
                 "/api/dead/x",
@@ -18,11 +18,11 @@ class LegacyOpenPathsTest {
                 "/api/services/x/explain",
                 "/api/services/x/1/log",
                 "/api/trace/x")) {
-            assertThat(LegacyOpenPaths.isReadOnly(early)).as(early).isTrue();
+            assertThat(LegacyOpenPaths.isReadOnly(legacyPath)).as(legacyPath).isTrue();
         }
-        for (String later :
+        for (String newerPath :
                 List.of("/api/kanban/x", "/api/data", "/api/logs", "/api/picks", "/api/trust", "/api/users")) {
-            assertThat(LegacyOpenPaths.isReadOnly(later)).as(later).isFalse();
+            assertThat(LegacyOpenPaths.isReadOnly(newerPath)).as(newerPath).isFalse();
         }
         assertThat(LegacyOpenPaths.isStaticKanban("/api/static/lamp")).isTrue();
         assertThat(LegacyOpenPaths.isStaticKanban("/api/output/lines")).isFalse();

@@ -10,15 +10,15 @@ class RoleRulesTest {
 
     private static final RoleRules GROUPS = new RoleRules("groups", List.of("maintenance"), List.of("/works/press"));
 
-    private static Map<String, Object> in(String... groups) {
+    private static Map<String, Object> claimsWithGroups(String... groups) {
         return Map.of("sub", "4711", "groups", List.of(groups));
     }
 
     @Test
-    void aGroupOfKeycloakComesAsItsPath() {
-        assertThat(GROUPS.roleFor(in("/maintenance"))).contains(Role.OPERATOR);
-        assertThat(GROUPS.roleFor(in("/works/press"))).contains(Role.VIEWER);
-        assertThat(GROUPS.roleFor(in("/guests/maintenance", "/maintenance/former", "press")))
+    void keycloakGroupIsMatchedByItsFullPath() {
+        assertThat(GROUPS.roleFor(claimsWithGroups("/maintenance"))).contains(Role.OPERATOR);
+        assertThat(GROUPS.roleFor(claimsWithGroups("/works/press"))).contains(Role.VIEWER);
+        assertThat(GROUPS.roleFor(claimsWithGroups("/guests/maintenance", "/maintenance/former", "press")))
                 .isEmpty();
     }
 
@@ -32,8 +32,8 @@ class RoleRulesTest {
     }
 
     @Test
-    void aRefusalNamesWhatCame() {
-        assertThat(GROUPS.refusalReason(in("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
+    void refusalListsTheReceivedGroupsOrClaims() {
+        assertThat(GROUPS.refusalReason(claimsWithGroups("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
         assertThat(GROUPS.refusalReason(Map.of("sub", "4711", "roles", "x")))
                 .contains("no value for the role claim groups", "[roles, sub]")
                 .doesNotContain("4711");

@@ -48,7 +48,7 @@ class SessionsTest {
     }
 
     @Test
-    void nobodyDrivesOutOthers() {
+    void usersExtraSessionsEvictOnlyTheirOwnOldestSession() {
         Sessions.OpenedSession otto = sessions.open(OTTO);
         Sessions.OpenedSession first = sessions.open(ANNA);
         now = now.plusSeconds(1);
@@ -60,7 +60,7 @@ class SessionsTest {
     }
 
     @Test
-    void aUserLosesTheirSessionsAndNobodyElse() {
+    void endingAUsersSessionsLeavesOtherSessionsOpen() {
         Sessions.OpenedSession anna = sessions.open(ANNA);
         Sessions.OpenedSession otto = sessions.open(OTTO);
         Sessions.OpenedSession provided = sessions.open(new SignedInPerson("anna", Role.VIEWER, Source.PROVIDER));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class UserTest {
 
     @Test
-    void whatIsWrittenIsRead() {
+    void usersSurviveARoundTrip() {
         User anna = new User("anna@site-1", Role.VIEWER, "{bcrypt}$2a$10$abc");
         User tanaka = new User("田中", Role.OPERATOR, "{bcrypt}$2a$10$def");
         assertThat(User.parse(anna.toLine() + tanaka.toLine())).containsExactly(anna, tanaka);
@@ -17,17 +17,17 @@ class UserTest {
     }
 
     @Test
-    void aDamagedFileIsNamedByItsLineOnly() {
+    void parseErrorNamesTheLineButNotItsContent() {
         assertThatThrownBy(() -> User.parse("anna:viewer:{bcrypt}x\notto:boss:{bcrypt}secret\n"))
                 .hasMessageContaining("line 2")
                 .hasMessageNotContaining("secret");
     }
 
     @Test
-    void aNameIsTheSameHoweverItIsTyped() {
+    void namesAreNormalizedAndInvalidNamesRejected() {
         assertThat(User.name("u\u0308nal")).isEqualTo(User.name(" \u00fcnal ")).isPresent();
-        for (String none : List.of("", " ", "a:b", "a b", "a\nb", "a/b", "<b>", "x".repeat(65), "x".repeat(1 << 20))) {
-            assertThat(User.name(none)).isEmpty();
+        for (String invalid : List.of("", " ", "a:b", "a b", "a\nb", "a/b", "<b>", "x".repeat(65), "x".repeat(1 << 20))) {
+            assertThat(User.name(invalid)).isEmpty();
         }
     }
 }

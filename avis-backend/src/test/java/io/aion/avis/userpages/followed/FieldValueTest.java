@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class FieldValueTest {
 
     @Test
-    void anAnswerWithoutTheRowReplacesTheValueAndAKanbanWithoutRowsDoesNot() {
+    void missingRowClearsTheValueButAKanbanWithoutRowsDoesNot() {
         Map<String, ?> answer = Map.of("rows", List.of(Map.of("verdict", "passed")));
         assertThat(FieldValue.find(answer, "rows.0.verdict")).contains(new FoundValue("passed"));
         assertThat(FieldValue.find(answer, "rows.1")).contains(new FoundValue(null));

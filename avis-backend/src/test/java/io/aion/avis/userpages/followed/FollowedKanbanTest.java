@@ -62,24 +62,24 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void aBrowserThatWasAwayGetsTheNewestKanbanHoweverManyOthersCame() {
+    void reconnectingBrowserGetsTheNewestKanbanDespiteManyFromOtherServices() {
         finish("door", "{'open':false}");
-        long asleep = followed.position();
+        long positionAtDisconnect = followed.position();
         finish("door", "{'open':true}");
-        long awake = followed.position();
+        long currentPosition = followed.position();
         for (int i = 0; i < 2_001; i++) {
             finish("camera", "{}");
         }
-        assertThat(followed.since(asleep, DOOR).kanban()).singleElement().satisfies(item -> {
+        assertThat(followed.since(positionAtDisconnect, DOOR).kanban()).singleElement().satisfies(item -> {
             assertThat(item.kanban().json()).contains("\"open\":true");
             assertThat(item.gap()).isTrue();
         });
-        assertThat(followed.since(awake, DOOR).kanban()).isEmpty();
-        assertThat(followed.since(awake, DOOR).servicesWithGap()).isEmpty();
+        assertThat(followed.since(currentPosition, DOOR).kanban()).isEmpty();
+        assertThat(followed.since(currentPosition, DOOR).servicesWithGap()).isEmpty();
     }
 
     @Test
-    void itSaysAtOnceWhatItCannotKnow() {
+    void gapIsReportedImmediatelyAndClearsTheLatestKanban() {
         finish("door", "{'open':false}");
         long before = followed.position();
         followed.markGap();
@@ -89,14 +89,14 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void allOutlastsARestartAndHalfAnEmojiDoesToo() throws IOException {
-        long asleep = followed.position();
+    void stateSurvivesARestartEvenWithAnUnpairedSurrogate() throws IOException {
+        long positionAtDisconnect = followed.position();
         finish("door", "{'name':'Kim \\ud83d'},'fileList':['a b.jpg']");
         finish("press", "{'oil':{'bar':240},'order':340123450000000017}");
         String link = link();
         restartAfter(Duration.ofDays(3));
         assertThat(followed.logPosition()).extracting(LogPosition::offset).isEqualTo(offset);
-        assertThat(followed.since(asleep, DOOR).kanban().getFirst().kanban().json())
+        assertThat(followed.since(positionAtDisconnect, DOOR).kanban().getFirst().kanban().json())
                 .contains("Kim \ud83d");
         assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
         assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");
@@ -107,7 +107,7 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void aValueGoesByTheTimeOfItsFlowAndANullIsNoNumber() {
+    void valuesAreOrderedByFlowTimeAndNullAddsNoPoint() {
         finish("press", "{'oil':{'bar':2}}");
         finish("press", "{'oil':{'bar':1}}", Duration.ofMinutes(30));
         finish("press", "{'order':'other field'}");
@@ -175,7 +175,7 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void atTheLimitOnlyASilentThingMakesRoom() {
+    void atTheLimitOnlyASilentThingIsEvicted() {
         finish("press", "{'tool.id':'silent','oil.bar':1}", Duration.ofHours(2));
         for (int id = 1; id <= 501; id++) {
             finish("press", "{'tool.id':" + id + ",'oil.bar':1}");

@@ -20,7 +20,7 @@ class PlantWatchTest {
             .orElseThrow();
 
     @Test
-    void theOutageOfOneOfManyMachinesLocksNoControl() {
+    void outageOfOneOfManyMachinesDisablesNoControl() {
         assertThat(locks(PipelineTrouble.OUTAGE, "one")).isTrue();
         assertThat(locks(PipelineTrouble.OUTAGE, "many")).isFalse();
         assertThat(locks(PipelineTrouble.DOWN, "many")).isTrue();

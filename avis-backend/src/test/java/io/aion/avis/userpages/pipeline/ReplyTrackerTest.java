@@ -42,7 +42,7 @@ class ReplyTrackerTest {
     }
 
     @Test
-    void fromChoosesAmongSeveralEnds() {
+    void fromSelectsAmongSeveralFinalMicroservices() {
         assertThat(outcomes(
                         "notify", DESK, output("r", "d", "record", "default"), output("n", "d", "notify", "default")))
                 .containsExactly(GOES_ON, GOES_ON, ANSWER);

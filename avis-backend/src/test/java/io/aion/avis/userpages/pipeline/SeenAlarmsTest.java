@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SeenAlarmsTest {
 
     @Test
-    void anAlarmThatWasSeenBeforeTheUpgradeStaysSeenUntilItIsRaisedAgain(@TempDir Path folder) throws IOException {
+    void alarmAcknowledgedBeforeTheUpgradeStaysAcknowledgedUntilRaisedAgain(@TempDir Path folder) throws IOException {
         AtomicFile file = new AtomicFile(folder.resolve("seen-alarms.json"));
         file.write("{\"warm 2026-03-01T06:00:00Z f07\":{\"at\":1000,\"user\":\"night\"}}");
         SeenAlarms earlier = new SeenAlarms(file);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CallRateLimiterTest {
 
     @Test
-    void aQuietTimeSavesTheCallsOfOneSecondAtMost() {
+    void idleTimeAllowsABurstOfAtMostOneSecondsCalls() {
         AtomicLong nanos = new AtomicLong();
         CallRateLimiter rate = new CallRateLimiter(2, nanos::get);
         nanos.addAndGet(Duration.ofHours(1).toNanos());

@@ -22,7 +22,7 @@ class AlarmHistoryTest {
             """;
 
     @Test
-    void eventsAreToldApartAsTheRuleTellsItsAlarmsApart() {
+    void eventsUseTheSameGroupingKeysAsTheRule() {
         assertThat(keys("when: heat > 80")).containsExactly("oven-1", "oven-2");
         assertThat(keys("when: heat > 80, by: line")).containsExactly("7", "8");
         assertThat(keys("limits: limits.csv")).containsExactly("oven-1, heat, trip", "oven-2, heat");
@@ -31,7 +31,7 @@ class AlarmHistoryTest {
     }
 
     @Test
-    void anAlarmKeepsApartWhatTheRuleBeforeItKeepsApart() {
+    void alarmInheritsTheGroupingKeysOfTheUpstreamRule() {
         String window = "readyMade: {window: {every: 10s, by: line, fields: {heat: [max]}}}";
         assertThat(read(window, "when: heat.max > 80", json(TWO_OVENS), null, "")
                         .events())
@@ -45,7 +45,7 @@ class AlarmHistoryTest {
     }
 
     @Test
-    void aMachinesHistoryHasBothEndsOfASharedAlarm() {
+    void machinesHistoryHasTheRaiseAndClearOfASharedAlarm() {
         assertThat(read("silence: 30s", null, "oven-1").events()).hasSize(2);
         assertThat(read("when: heat > 80", null, "oven-1").events())
                 .map(event -> event.machine() + " " + event.priority())
@@ -107,7 +107,7 @@ class AlarmHistoryTest {
         assertThat(limit(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
         assertThat(limit(limits, "'side': 'high', 'level': '= 99', 'high': 99")).isEqualTo("°C");
         assertThat(limit("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
-        // The limit has been raised since, so the present one did not cause this alarm.
+        // The limit has been raised since the alarm, so the current limit did not cause it.
         assertThat(limit("when: heat > 120", "'heat': 99")).isEqualTo("°C");
     }
 

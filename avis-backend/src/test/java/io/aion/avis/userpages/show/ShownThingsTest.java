@@ -16,7 +16,7 @@ class ShownThingsTest {
     }
 
     @Test
-    void theFullNameWins() {
+    void fullNameTakesPrecedence() {
         assertThat(owner("machine.name", "press1", "broker/press1")).contains("broker/press1");
     }
 
