@@ -5,15 +5,15 @@ import axe from "axe-core";
 
 const url = process.env.AION_URL ?? "http://127.0.0.1:11080";
 
-/** What `aionctl web` buys for a person: the right to change something. */
+/** Returns the API token, which permits changes. A user gets it through `aionctl web`. */
 export const token = () => readFileSync(join(process.env.AION_HOME ?? "", "token"), "utf8").trim();
 
-/** Opens the page as one who may change something. */
+/** Gives the page the API token, so that it may make changes. */
 export async function signIn(page: Page) {
   await page.addInitScript((own) => sessionStorage.setItem("aion.token", own), token());
 }
 
-/** Hands a kanban to a microservice, and returns its flow. */
+/** Sends a kanban to a microservice, and returns its flow id. */
 export async function send(service: string, number: number, metadata: Record<string, unknown>): Promise<string> {
   const answer = await fetch(`${url}/api/services/${service}/${number}/kanban`, {
     method: "POST",
@@ -25,7 +25,7 @@ export async function send(service: string, number: number, metadata: Record<str
   return (JSON.parse(text) as { flow: string }).flow;
 }
 
-/** Answers each call in AION's place, by its path below `api/`, for states that no machine for tests has. A test may change `answers` meanwhile. */
+/** Stubs the API by path below `api/`, for states that a test machine cannot produce. A test may modify `answers` later. */
 export async function answerWith(page: Page, answers: Record<string, unknown>) {
   await page.route("**/api/**", (route) => {
     const call = new URL(route.request().url()).pathname.replace(/^.*?\/api\//, "");
@@ -36,18 +36,18 @@ export async function answerWith(page: Page, answers: Record<string, unknown>) {
   });
 }
 
-/** The box of a service in the graph. */
+/** Locates a service's box in the graph. */
 export const box = (page: Page, service: string) => page.locator(`#box-${service}`);
 
-/** Takes a picture for docs/images, where that is wanted. */
+/** Takes a screenshot for docs/images if PICTURES=yes. */
 export async function picture(page: Page, name: string) {
   if (process.env.PICTURES !== "yes") return;
-  // Nothing looks as if somebody pointed at it.
+  // Moves the mouse away, so that no element shows its hover style.
   await page.mouse.move(0, 0);
   await page.screenshot({ path: `../docs/images/avis-${name}.png` });
 }
 
-/** Nothing on the page keeps anybody out, as far as a program can tell, and nothing reaches beyond the sides of the screen. */
+/** Asserts that axe finds no accessibility violations, and that the page does not scroll horizontally. */
 export async function accessible(page: Page) {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate(() => (window as unknown as { axe: typeof axe }).axe.run());
@@ -56,9 +56,9 @@ export async function accessible(page: Page) {
 }
 
 /**
- * A test that looks at a page in light and dark, in English and Japanese, each on a desk, a tablet and a phone.
+ * Defines a test that runs in light and dark mode, in English and Japanese, and at desktop, tablet and phone width.
  *
- * @param look `pictured` once: as docs/images shows the page
+ * @param look the test body. Its `pictured` is true only for the variant that docs/images shows.
  */
 export function inEveryLook(title: string, look: (page: Page, pictured: boolean) => Promise<void>) {
   for (const colorScheme of ["light", "dark"] as const) {

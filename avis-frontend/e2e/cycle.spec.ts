@@ -19,8 +19,8 @@ const LATE = cycle({
   lateByStep: Array.from({ length: 60 }, (_, step) => (step === 30 ? 500 : step % 15 === 1 ? 10 : 0)),
 });
 
-/** Of the two instances of `control`, the second misses its goal. */
-const controlled = (page: Page) =>
+/** Stubs two instances of `control`, of which the second misses its goal. */
+const stubCycles = (page: Page) =>
   answerWith(page, {
     services: [service("sensor", "control"), service("control", "", {}, { number: 2 })],
     board: { ...board([line("sensor"), line("control"), line("control", { number: 2 })]), cycles: [cycle({}), LATE] },
@@ -28,8 +28,8 @@ const controlled = (page: Page) =>
     file: "microservices:\n  control:\n    cycle: 1ms\n",
   });
 
-test("leads from the sentence to the late cycles of the worst instance, and to their causes", async ({ page }) => {
-  await controlled(page);
+test("links from the status line to the worst instance's late cycles and their causes", async ({ page }) => {
+  await stubCycles(page);
   await page.goto("./");
   await expect(box(page, "control")).toContainText("99.1 % on time");
   await answer(page).getByRole("link", { name: "control is on time in 99.1 % of its cycles." }).click();
@@ -45,7 +45,7 @@ test("leads from the sentence to the late cycles of the worst instance, and to t
 });
 
 inEveryLook("is accessible", async (page) => {
-  await controlled(page);
+  await stubCycles(page);
   await page.goto("./#cycle/control");
   await expect(page.getByRole("row")).toHaveCount(2);
   await accessible(page);

@@ -5,7 +5,7 @@ import { address, SecondDevice } from "./second";
 const answer = (page: Page) => page.getByRole("status").first();
 const device = (page: Page, name: string) => page.locator(".peers > li").filter({ has: page.getByRole("heading", { name, exact: true }) });
 
-test("says what one could do without other devices", async ({ page }) => {
+test("explains how to add a device when there is none", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Device" }).click();
   await expect(answer(page)).toContainText("No other device has joined.");
@@ -13,7 +13,7 @@ test("says what one could do without other devices", async ({ page }) => {
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
 
-test("says why a code is wrong, without a mouse", async ({ page }) => {
+test("explains why a join code is invalid, using only the keyboard", async ({ page }) => {
   await signIn(page);
   await page.goto("./#devices");
   await page.getByLabel("Code").focus();
@@ -22,7 +22,7 @@ test("says why a code is wrong, without a mouse", async ({ page }) => {
   await expect(page.getByRole("alert")).toContainText("a join code must look like");
 });
 
-test("invites a device, says what it may do, and removes it", async ({ page }) => {
+test("invites a device, changes its permissions, and removes it", async ({ page }) => {
   test.setTimeout(400_000);
   const second = await SecondDevice.start("packing-line");
   try {
@@ -66,8 +66,8 @@ const transfer = (at: number) => ({
 });
 const idle = { state: "idle", why: "", queued: 0, limit: null, rate: 0, transfers: [] as unknown[] };
 
-/** Answers as AION does with these devices, which no machine for tests has. */
-async function pretend(page: Page, traffic: ({ device: string } & typeof idle)[]) {
+/** Stubs the API with these devices, which a test machine does not have. */
+async function stubDevices(page: Page, traffic: ({ device: string } & typeof idle)[]) {
   await page.route("**/api/transfers**", (route) => route.fulfill({ json: traffic }));
   await page.route("**/api/transfers/events", (route) =>
     route.fulfill({ contentType: "text/event-stream", body: `data: ${JSON.stringify(traffic)}\n\n` }),
@@ -76,15 +76,15 @@ async function pretend(page: Page, traffic: ({ device: string } & typeof idle)[]
   await page.route("**/api/trust", (route) => route.fulfill({ json: trusted }));
 }
 
-const SOME = [
+const SAMPLE_DEVICES = [
   { ...idle, device: "edge-2", state: "crossing", queued: 3, rate: 24_000_000, transfers: [0, 3, 4].map(transfer) },
   { ...idle, device: "head-office", state: "waiting", queued: 1_204, why: "head-office has not been connected since 09:12" },
   { ...idle, device: "packing-line" },
 ];
 
-test("shows what crosses, and pauses and cancels it", async ({ page }) => {
+test("shows transfers, and pauses and cancels them", async ({ page }) => {
   await signIn(page);
-  await pretend(page, SOME);
+  await stubDevices(page, SAMPLE_DEVICES);
   await page.goto("./#devices");
   await expect(answer(page)).toContainText("1,204 kanban wait for head-office. The other devices are healthy.");
   const edge = device(page, "edge-2");
@@ -100,10 +100,10 @@ test("shows what crosses, and pauses and cancels it", async ({ page }) => {
   expect(new URL(cancelled.url()).pathname).toBe("/api/transfers/edge-2/kanban-0");
 });
 
-test("has room for 40 devices with long names and 200 transfers", async ({ page }) => {
+test("fits 40 devices with long names and 200 transfers", async ({ page }) => {
   const name = (at: number) => (at % 7 === 0 ? `the-gateway-of-the-second-press-in-hall-number-four-${at}` : `edge-${at}`);
   const many = Array.from({ length: 40 }, (_, at) => ({ ...idle, device: name(at), transfers: at === 1 ? Array.from({ length: 200 }, (__, each) => transfer(each)) : [] }));
-  await pretend(page, many);
+  await stubDevices(page, many);
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 800 });
     await page.goto("./#devices");
@@ -114,7 +114,7 @@ test("has room for 40 devices with long names and 200 transfers", async ({ page 
   await expect(page.getByRole("progressbar")).toHaveCount(200);
 });
 
-test("says what it does not know", async ({ page }) => {
+test("says when the status of other devices is unavailable", async ({ page }) => {
   const away = { status: 503, json: { detail: "send-anything does not answer" } };
   await page.route(/\/api\/(trust|transfers)/, (route) => route.fulfill(away));
   await page.goto("./#devices");
@@ -124,7 +124,7 @@ test("says what it does not know", async ({ page }) => {
 
 inEveryLook("is accessible", async (page) => {
   await signIn(page);
-  await pretend(page, SOME);
+  await stubDevices(page, SAMPLE_DEVICES);
   await page.goto("./#devices");
   await page.locator(".peers button[aria-expanded=false]").first().click();
   await expect(page.locator(".change").first()).toBeVisible();

@@ -15,14 +15,14 @@ test.beforeAll(() => {
   writeFileSync(join(home, "config/data-sweeper.yml"), "rules:\n  - service: disk-test\n    olderThan: 1s\n    every: 30d\n");
 });
 
-test("says how full the disk is, and what stays", async ({ page }) => {
+test("shows how full the disk is, and which files are kept", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Device" }).click();
   await page.getByRole("link", { name: "Disk" }).click();
   await expect(answer(page)).toContainText(/The disk is \d+ % full\.|The disk stays \d+ % full\.|The disk will be full in/);
   await expect(page.getByText(/^[\d.]+ [GT]B of [\d.]+ [GT]B$/)).toBeVisible();
   await expect(section(page, "What stays, and why")).toContainText("No rule matches it");
-  // Who only looks can change nothing.
+  // A viewer cannot change anything.
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
 
@@ -43,8 +43,8 @@ test("keeps a file and releases it, without a mouse", async ({ page }) => {
   await expect(kept).toHaveCount(0);
 });
 
-test("deletes what the rules name, once somebody has said yes", async ({ page }) => {
-  // No file goes that is younger than a minute.
+test("deletes the files that match the rules after confirmation", async ({ page }) => {
+  // The sweeper deletes no file that is less than a minute old.
   test.setTimeout(240_000);
   await signIn(page);
   const goes = section(page, "What a sweep would delete now");
@@ -54,7 +54,7 @@ test("deletes what the rules name, once somebody has said yes", async ({ page })
     await expect(goes).toContainText("Older than the rule allows", { timeout: 5_000 });
   }).toPass({ timeout: 180_000 });
   await picture(page, "disk");
-  // Hours later, the question has the figures of that moment.
+  // The confirmation must show current figures, even if the page has been open for hours.
   await page.route("**/api/sweeps/plan", async (route) => {
     const answer = await route.fetch();
     const plan = (await answer.json()) as { files: { files: number }[] };
@@ -73,8 +73,8 @@ test("deletes what the rules name, once somebody has said yes", async ({ page })
   await expect(section(page, "Recently deleted")).toContainText("by hand");
 });
 
-test("looks anew at what would go, and says when it did", async ({ page }) => {
-  // The board carries the device's time, and would undo the jump of the page's clock.
+test("refreshes the deletion plan, and shows its time", async ({ page }) => {
+  // The live status carries the device's time, which would undo the jump of the page's clock.
   await page.route(/\/api\/board/, (route) => route.abort());
   await page.clock.install();
   await page.goto("./#disk");
@@ -87,7 +87,7 @@ test("looks anew at what would go, and says when it did", async ({ page }) => {
   await expect(goes.getByText("This list is as of")).not.toHaveText(before ?? "");
 });
 
-test("warns on the pipeline before the disk is full", async ({ page }) => {
+test("warns on the pipeline page before the disk is full", async ({ page }) => {
   const disk = { folders: ["Data"], bytes: 64e9, freeBytes: 16e9, inodes: 0, freeInodes: 0, hoursUntilFull: 5.2, staysFull: false };
   await page.route("**/api/sweeps/disk", (route) => route.fulfill({ json: { fullPercent: 80, enoughPercent: 70, disks: [disk] } }));
   await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble("disk-fills", "", { figures: { hours: 5.2 } })] } }));
@@ -97,7 +97,7 @@ test("warns on the pipeline before the disk is full", async ({ page }) => {
   await expect(answer(page)).toContainText("The disk will be full in 5 h. The disk is 75 % full.");
 });
 
-test("says what it does not know, and since when there is no news", async ({ page }) => {
+test("says when the sweeper is not responding, and since when there are no updates", async ({ page }) => {
   await page.route("**/api/sweeps**", (route) => route.fulfill({ status: 503, json: { detail: "data-sweeper does not answer" } }));
   await page.goto("./#disk");
   await expect(answer(page)).toContainText("The data-sweeper is not responding.");

@@ -3,7 +3,7 @@ import { accessible, answerWith, box, inEveryLook } from "./aion";
 
 const TRACE = "java.lang.IllegalStateException: <b>no stock</b>\n\tat shop.Stock.reserve(Stock.java:31)";
 
-/** Answers as an idle pipeline whose `stock` has two dead letters. Only the second one has a stack trace in the log. */
+/** Stubs an idle pipeline whose `stock` has two dead letters. Only the second has a stack trace in the log. */
 async function failInStock(page: Page) {
   const at = new Date().toISOString();
   const instances = [{ number: 1, copy: 1, mode: "always", state: "running", reason: "", since: at, restarts: 0, failures: 0, waiting: 0 }];

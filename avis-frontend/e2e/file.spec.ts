@@ -7,17 +7,17 @@ const answer = (page: Page) => page.getByRole("status").first();
 const field = (page: Page) => page.getByRole("textbox", { name: "services.yml" });
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const changed = (page: Page, service: string) => page.locator(".changes > li").filter({ has: page.getByRole("heading", { name: service }) });
-/** The file itself, which somebody may also change with an editor. */
+/** The path of the file on the device, where a user may also edit it directly. */
 const onDevice = join(process.env.AION_HOME ?? "", "config", "services.yml");
 
-/** As another person does it with `aionctl apply`. */
+/** Applies a file through the API, as another user would with `aionctl apply`. */
 async function put(request: APIRequestContext, file: string) {
   const answered = await request.put("./api/file", { headers: { Authorization: `Bearer ${token()}`, "Content-Type": "application/yaml" }, data: file });
   expect(answered.status(), await answered.text()).toBe(200);
 }
 
-/** Puts the cursor behind a line and types there. */
-async function typeBehind(page: Page, line: string, text: string) {
+/** Moves the cursor to the end of a line and types there. */
+async function typeAfterLine(page: Page, line: string, text: string) {
   await field(page).getByText(line, { exact: true }).first().click();
   await page.keyboard.press("End");
   await page.keyboard.type(text);
@@ -27,7 +27,7 @@ const original = readFileSync("e2e/services.yml", "utf8");
 test.beforeEach(async ({ request }) => put(request, original));
 test.afterAll(async ({ request }) => put(request, original));
 
-test("changes a microservice without a mouse: completes, shows the fault and the difference, applies", async ({ page }) => {
+test("edits a microservice by keyboard: completion, error, diff and apply", async ({ page }) => {
   await signIn(page);
   await page.goto("./#service/recorder");
   await page.getByRole("link", { name: /line \d+/i }).focus();
@@ -40,7 +40,7 @@ test("changes a microservice without a mouse: completes, shows the fault and the
   await page.keyboard.type("  sca");
   await expect(page.getByRole("option", { name: "scale" })).toBeVisible();
   await expect(page.getByText("number of instances, each with its own queue")).toBeVisible();
-  // The editor takes no Enter for a list that has been there for less than 75 ms: nobody has read it by then.
+  // The editor ignores Enter during the first 75 ms of a completion list.
   await page.waitForTimeout(100);
   await page.keyboard.press("Enter");
   await page.keyboard.type("none");
@@ -58,7 +58,7 @@ test("changes a microservice without a mouse: completes, shows the fault and the
   await expect(answer(page)).toContainText("1 change. Not applied yet.");
   await expect(changed(page, "recorder")).toContainText("scale: 1 → 2");
   await expect(page.getByRole("region", { name: "The pipeline after the change" })).toContainText("recorder~changed");
-  // A look at another page loses nothing.
+  // The draft survives a visit to another page.
   await page.getByRole("link", { name: "Pipeline", exact: true }).click();
   await page.goBack();
   await expect(answer(page)).toContainText("1 change.");
@@ -78,7 +78,7 @@ test("changes a microservice without a mouse: completes, shows the fault and the
 test("shows a difference as a graph", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file/alert-report");
-  await typeBehind(page, "alert-report:", "\n  withoutKanban: no");
+  await typeAfterLine(page, "alert-report:", "\n  withoutKanban: no");
   await expect(answer(page)).toContainText("Only the text differs.");
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(original.replaceAll("alert-report", "text-message").replace("deviceName:", "debug: no\ndeviceName:"));
@@ -93,13 +93,13 @@ test("shows a difference as a graph", async ({ page }) => {
   await expect(answer(page)).toContainText("This file is in effect.");
 });
 
-test("overwrites nothing unseen, and compares both texts", async ({ page, request }) => {
+test("does not overwrite a concurrent change, and compares both texts", async ({ page, request }) => {
   await signIn(page);
   await page.goto("./#file/recorder");
-  await typeBehind(page, "recorder:", "\n  scale: 2");
+  await typeAfterLine(page, "recorder:", "\n  scale: 2");
   await expect(changed(page, "recorder")).toBeVisible();
   await put(request, original.replace("deviceName: press-line-2", "deviceName: press-line-3"));
-  // On a slow machine the page has seen it by itself by now, and the button is off.
+  // On a slow machine, the page has already noticed the change and disabled the button.
   await button(page, "Apply").dispatchEvent("click");
   await expect(page.getByRole("alert")).toContainText("Somebody else has changed the file meanwhile.");
   await accessible(page);
@@ -112,7 +112,7 @@ test("overwrites nothing unseen, and compares both texts", async ({ page, reques
   expect(readFileSync(onDevice, "utf8")).toMatch(/press-line-3[^]*recorder:\n {4}scale: 2/);
 });
 
-test("stays where somebody reads when the file changes", async ({ page, request }) => {
+test("keeps the scroll position when the file changes", async ({ page, request }) => {
   await signIn(page);
   await page.goto("./#file");
   const text = page.locator(".cm-scroller");
@@ -125,7 +125,7 @@ test("stays where somebody reads when the file changes", async ({ page, request 
   await expect.poll(async () => Math.round(((await read.boundingBox())?.y ?? 0) - before)).toBe(0);
 });
 
-test("asks before a file ends every microservice", async ({ page }) => {
+test("asks for confirmation before a file stops every microservice", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file/recorder");
   await expect(field(page)).toBeFocused();
@@ -158,7 +158,7 @@ test("rolls back", async ({ page, request }) => {
   expect(readFileSync(onDevice, "utf8")).toBe(original);
 });
 
-test("shows who may only look no secrets and no buttons", async ({ page, request }) => {
+test("hides secrets and buttons from a viewer", async ({ page, request }) => {
   await put(request, original.replace("MODEL: /models/labels.onnx", "MODEL: /models/labels.onnx\n      API_TOKEN: hunter2"));
   await page.goto("./#file/label-reader");
   await expect(field(page)).toContainText("API_TOKEN: ***");
@@ -166,7 +166,7 @@ test("shows who may only look no secrets and no buttons", async ({ page, request
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
 
-test("opens the file that lies there, also with errors", async ({ page }) => {
+test("opens the file on the device even if it has errors", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file");
   await expect(answer(page)).toContainText("This file is in effect.");
@@ -180,7 +180,7 @@ test("opens the file that lies there, also with errors", async ({ page }) => {
 inEveryLook("is accessible", async (page) => {
   await signIn(page);
   await page.goto("./#file/recorder");
-  await typeBehind(page, "recorder:", "\n  scale: two");
+  await typeAfterLine(page, "recorder:", "\n  scale: two");
   await expect(page.locator(".cm-line.error")).toBeVisible();
   await accessible(page);
   for (let i = 0; i < 3; i++) await page.keyboard.press("Backspace");

@@ -13,7 +13,7 @@ const TROUBLED = plant(
   worker("press-09", {}, { ageMs: 20_000 }),
 );
 
-/** A master with a recorder of its own, and press-17 as seen through it. */
+/** Stubs a master that runs its own recorder, and the API of press-17 behind the master. */
 async function master(page: Page, workers = TROUBLED) {
   const queued = (device: string, count: number) => ({ device, state: "waiting", why: "", queued: count, limit: null, rate: 0, transfers: [] });
   const answers: Record<string, unknown> = {
@@ -29,7 +29,7 @@ async function master(page: Page, workers = TROUBLED) {
   return answers;
 }
 
-test("shows the worst of sixty workers first, each with the age of its news", async ({ page }) => {
+test("shows the unhealthiest of sixty workers first, each with the age of its status", async ({ page }) => {
   await master(page);
   await page.goto("./");
   await answer(page).getByRole("link", { name: "press-17 fails to handle kanban, gate-04 accepts no kanban." }).click();
@@ -44,7 +44,7 @@ test("shows the worst of sixty workers first, each with the age of its news", as
   await expect(page.locator(".cells small:not(:empty)")).toHaveText(["20 s", "4 min", "12 h"]);
 });
 
-test("moves no number when trouble ends, and says when it has no news", async ({ page }) => {
+test("keeps each worker in place when alerts end, and says when updates stop", async ({ page }) => {
   const answers = await master(page);
   await page.goto("./#fleet");
   const place = async () => (await page.getByRole("link", { name: /^press-22, / }).boundingBox())?.x;
@@ -70,7 +70,7 @@ test("leads to a worker's pipeline and back, without a mouse", async ({ page }) 
   await expect(boxes(page)).toHaveCount(4);
 });
 
-test("says why a worker that is away shows nothing", async ({ page }) => {
+test("explains why an unreachable worker shows nothing", async ({ page }) => {
   await master(page);
   await page.route("**/api/workers/shop-03/**", (route) => route.fulfill({ status: 503, json: { detail: "shop-03 is not connected" } }));
   await page.goto("./?worker=shop-03");
@@ -86,7 +86,7 @@ test("opens with the workers on a master that runs nothing itself", async ({ pag
   await expect(answer(page)).toContainText("Everything is healthy.");
 });
 
-test("has all sixty on a wall screen, and returns to them by itself", async ({ browser }) => {
+test("shows all sixty workers on a wall screen, and returns to them automatically", async ({ browser }) => {
   const size = { width: 1920, height: 1080 };
   const page = await browser.newPage({ viewport: size, screen: size });
   await page.clock.install();

@@ -1,8 +1,11 @@
 /**
- * node e2e/frames.mjs [SECONDS]: how long the page works on one frame of a pipeline with 200 services and 400 edges, of which every
- * value changes twice a second. It prints processor time of the page's main thread, so that other programs change little, and the heap. It
- * fails if a frame takes more than 100 ms, or if the heap grows by a quarter.
- * It needs `npm run build` and Chromium, but no AION.
+ * Usage: node e2e/frames.mjs [SECONDS]
+ *
+ * Measures the page's work per frame for a pipeline of 200 services and 400 edges, whose values all change twice a second. Prints the heap
+ * size and the main thread's processor time, which other programs barely affect. Fails if a frame takes more than 100 ms, or if the heap
+ * grows by a quarter.
+ *
+ * Needs `npm run build` and Chromium, but no AION.
  */
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -15,7 +18,7 @@ const seconds = Number(process.argv[2] ?? 20);
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
 
 const name = (index) => `service-${index}`;
-/** Ten columns. Each service hands on to two or three of the next one. */
+/** Returns a service's receivers. There are ten columns, and each service sends to two or three in the next column. */
 const next = (index) => {
   const column = Math.floor(index / ROWS) + 1;
   const steps = index % 5 === 0 || index % 9 === 1 ? [0, 1, 3] : [0, 1];
@@ -64,10 +67,10 @@ const heap = async () => {
 
 const VALUES = "ResponseBodyLoader::OnStateChange";
 const DRAWING = "ProxyMain::BeginMainFrame";
-const LONGEST = 100;
-const GROWTH = 1.25;
+const MAX_FRAME_MS = 100;
+const MAX_HEAP_GROWTH = 1.25;
 
-/** Chromium's trace has each task of the main thread, with its processor time. */
+/** Measures a view from Chromium's trace, which has the processor time of each task of the main thread. */
 async function measure(view) {
   const before = await heap();
   await browser.startTracing(page, { categories: ["toplevel", "devtools.timeline", "blink", "cc"] });
@@ -86,13 +89,13 @@ async function measure(view) {
     if (frame > 5) times.frame.push(frame);
     frame = 0;
   }
-  const say = (list) => {
+  const summarize = (list) => {
     list.sort((one, other) => other - one);
     return `${(list[0] ?? 0).toFixed(0)} ms at most, ${(list[Math.floor(list.length / 2)] ?? 0).toFixed(0)} ms in the middle`;
   };
   const after = await heap();
-  console.log(`${view}: a frame ${say(times.frame)}; of that values ${say(times[VALUES])}, layout and painting ${say(times[DRAWING])}; heap ${before} to ${after} MB`);
-  if (!(times.frame[0] <= LONGEST) || after > GROWTH * before) process.exitCode = 1;
+  console.log(`${view}: a frame ${summarize(times.frame)}; of that values ${summarize(times[VALUES])}, layout and painting ${summarize(times[DRAWING])}; heap ${before} to ${after} MB`);
+  if (!(times.frame[0] <= MAX_FRAME_MS) || after > MAX_HEAP_GROWTH * before) process.exitCode = 1;
 }
 
 await measure("at first");

@@ -2,13 +2,13 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "@playwright/test";
 import { box, send, signIn, token } from "./aion";
 
-test("the rules editor takes a click on its text", async ({ page }) => {
+test("a click on the text of the rules editor places the cursor", async ({ page }) => {
   await signIn(page);
   await page.goto("./#logs/rules");
   const field = page.getByRole("textbox", { name: "Rules" });
   await field.fill("rules:\n  - name: one");
   await field.blur();
-  // As a person does: on whatever lies at that place.
+  // Clicks by position, as a user does, so that the click hits the topmost element.
   const line = await page.locator(".sheet li").nth(1).boundingBox();
   await page.mouse.click((line?.x ?? 0) + 400, (line?.y ?? 0) + 12);
   await page.keyboard.type(" more");
@@ -38,7 +38,7 @@ test("a pick opens by a click anywhere on its row", async ({ page }) => {
   }
 });
 
-test("a tab from Ctrl+click may change things too", async ({ page, context }) => {
+test("a tab opened with Ctrl+click is also signed in", async ({ page, context }) => {
   await signIn(page);
   await page.goto("./");
   const opened = context.waitForEvent("page");
@@ -48,7 +48,7 @@ test("a tab from Ctrl+click may change things too", async ({ page, context }) =>
   expect(await tab.evaluate(() => sessionStorage.getItem("aion.token"))).toBe(token());
 });
 
-test("text of a kanban can't be turned around", async ({ page }) => {
+test("a right-to-left override in a kanban is shown as a code", async ({ page }) => {
   const flow = await send("recorder", 1, { "na\u202eme": "invoice\u202efdp.exe" });
   for (const address of [`#flow/${flow}`, "#kanban?text=fdp.exe"]) {
     await page.goto(`./${address}`);

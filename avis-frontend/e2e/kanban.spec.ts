@@ -2,7 +2,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { accessible, inEveryLook, picture, send, signIn, token } from "./aion";
 
 /** Sends a kanban to the camera and waits for its flow to end. */
-async function shoot(metadata: Record<string, unknown>): Promise<string> {
+async function takePicture(metadata: Record<string, unknown>): Promise<string> {
   const flow = await send("camera", 1, metadata);
   await expect
     .poll(async () => (await (await fetch(`${process.env.AION_URL}/api/trace/${flow}`)).json()).hops?.length, { timeout: 40_000 })
@@ -15,7 +15,7 @@ const answer = (page: Page) => page.getByRole("status").first();
 
 test("finds the picture of a bottle, by mouse", async ({ page }) => {
   const bottle = `Nr. ${Date.now()}`;
-  await shoot({ bottle });
+  await takePicture({ bottle });
   await page.goto("./");
   await page.getByRole("link", { name: "Kanban", exact: true }).click();
   await expect(answer(page)).toContainText(/The newest kanban left .+ at \d\d:\d\d:\d\d/);
@@ -24,7 +24,7 @@ test("finds the picture of a bottle, by mouse", async ({ page }) => {
   await page.getByLabel("Service").selectOption("camera");
   await expect(rows(page)).toHaveCount(1);
   await expect(answer(page)).toContainText("1 kanban found");
-  // The address of the search opens the same elsewhere.
+  // The URL contains the search, so that it can be shared.
   expect(page.url()).toMatch(/#kanban\?text=nr\.\+\d+&service=camera$/);
   await page.reload();
   await expect(rows(page)).toHaveCount(1);
@@ -41,9 +41,9 @@ test("finds the picture of a bottle, by mouse", async ({ page }) => {
   expect(download.suggestedFilename()).toBe("boxes.svg");
 });
 
-test("needs no mouse", async ({ page }) => {
+test("works with only the keyboard", async ({ page }) => {
   const bottle = `keyboard ${Date.now()}`;
-  await shoot({ bottle });
+  await takePicture({ bottle });
   await page.goto("./#kanban");
   await expect(rows(page).first()).toBeVisible();
   await page.keyboard.press("/");
@@ -79,7 +79,7 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await expect(page.getByText("Invalid JSON")).toBeVisible();
   await expect(page.getByRole("button", { name: "Send" })).toBeDisabled();
   await metadata.fill('{"bottle": 12345678901234567890, "note": "<b>text</b>"}');
-  // A look at another page loses nothing.
+  // The draft survives a visit to another page.
   await page.getByRole("link", { name: "Pipeline", exact: true }).click();
   await page.goBack();
   await expect(page.getByRole("combobox", { name: "To" })).toHaveValue("camera");
@@ -88,7 +88,7 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await metadata.press("Control+Enter");
   await expect(answer(page)).toContainText("The flow finished in", { timeout: 40_000 });
   await expect(page.getByRole("region", { name: "Kanban of camera" })).toContainText("<b>text</b>");
-  // An id is enough to come back.
+  // Searching for the id opens the flow again.
   const id = /flow\/([\w-]+)/.exec(page.url())?.[1] ?? "";
   await page.goto("./#kanban");
   await page.getByLabel("Text or id").fill(id);
@@ -102,8 +102,8 @@ test("leads from the pipeline to the flow", async ({ page }) => {
   await expect(answer(page)).toContainText(/The flow finished|on its way/);
 });
 
-test("shows the newest picture of a microservice, and of what it hands on", async ({ page }) => {
-  const flow = await shoot({ bottle: 7 });
+test("shows the newest picture of a microservice and of its outgoing edge", async ({ page }) => {
+  const flow = await takePicture({ bottle: 7 });
   for (const [address, panel] of [["#edge/camera/recorder", "camera → recorder"], ["#service/camera", "camera"]] as const) {
     await page.goto(`./${address}`);
     const shot = page.getByRole("region", { name: panel, exact: true }).getByRole("img", { name: "frame.png" });
@@ -113,7 +113,7 @@ test("shows the newest picture of a microservice, and of what it hands on", asyn
   expect(page.url()).toContain(flow);
 });
 
-test("tells of the newest kanban while others read the list", async ({ page }) => {
+test("updates the status line but keeps the list still until the user refreshes it", async ({ page }) => {
   await page.goto("./#kanban");
   await expect(page.getByText(/^as of \d\d:\d\d:\d\d$/)).toBeVisible();
   const [said, listed] = [await answer(page).textContent(), await rows(page).first().textContent()];
@@ -124,7 +124,7 @@ test("tells of the newest kanban while others read the list", async ({ page }) =
   await expect(rows(page).first()).not.toHaveText(listed ?? "");
 });
 
-test("says what is empty, unknown or away", async ({ page }) => {
+test("explains an empty result, an unknown flow, an invalid time and an unreachable log", async ({ page }) => {
   await page.goto("./#kanban?service=nobody");
   await expect(answer(page)).toContainText("No such kanban found.");
   await page.goto("./#flow/unknown");
@@ -142,7 +142,7 @@ test("says what is empty, unknown or away", async ({ page }) => {
 let shown = "";
 inEveryLook("is accessible", async (page, pictured) => {
   await signIn(page);
-  shown ||= await shoot({ bottle: 88213, line: "press-line-2" });
+  shown ||= await takePicture({ bottle: 88213, line: "press-line-2" });
   await page.goto("./#kanban");
   await expect(page.locator(".found li").first()).toBeVisible();
   await accessible(page);

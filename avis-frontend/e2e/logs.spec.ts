@@ -5,10 +5,10 @@ const log = (page: Page) => page.getByRole("region", { name: "Logs" });
 const lines = (page: Page) => log(page).getByRole("listitem");
 const answer = (page: Page) => page.getByRole("status").first();
 
-/** The camera writes of which bottle it takes a picture. */
+/** Makes the camera log a line that names the bottle. */
 const write = (bottle: string) => send("camera", 1, { bottle });
 
-test("leads from a microservice to its log, finds a line and what stands around it", async ({ page }) => {
+test("links from a microservice to its log, finds a line and shows its context", async ({ page }) => {
   await page.goto("./");
   await box(page, "label-reader").click();
   await page.getByRole("region", { name: "label-reader" }).getByRole("link", { name: "Search", exact: true }).click();
@@ -18,7 +18,7 @@ test("leads from a microservice to its log, finds a line and what stands around 
   await expect(answer(page)).toContainText(/\d+ lines? found/);
   await expect(lines(page).filter({ hasText: "loading" })).toHaveCount(0);
   await expect(lines(page).last().locator("mark")).toHaveText("no such");
-  // The address of the search opens the same elsewhere.
+  // The URL contains the search, so that it can be shared.
   expect(page.url()).toMatch(/#logs\?text=NO\+SUCH&service=label-reader$/);
   await page.reload();
   await lines(page).last().getByRole("link").click();
@@ -29,7 +29,7 @@ test("leads from a microservice to its log, finds a line and what stands around 
   await expect(answer(page)).toContainText("found");
 });
 
-test("needs no mouse", async ({ page }) => {
+test("works with only the keyboard", async ({ page }) => {
   await page.goto("./#logs/all");
   await expect(lines(page).first()).toBeVisible();
   await page.keyboard.press("/");
@@ -46,7 +46,7 @@ test("needs no mouse", async ({ page }) => {
   await expect(answer(page)).toContainText("found");
 });
 
-test("shows new lines at once, as text, and lets nobody who reads lose their place", async ({ page }) => {
+test("shows new lines immediately as plain text, and keeps the scroll position", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto("./#logs?service=camera");
   const first = `${Date.now()}`;
@@ -70,7 +70,7 @@ test("shows new lines at once, as text, and lets nobody who reads lose their pla
   await expect(button).toHaveCount(0);
 });
 
-test("says what is empty, wrong or away", async ({ page }) => {
+test("explains an empty result, an invalid time, an expired line and unreachable logs", async ({ page }) => {
   await page.goto("./#logs?text=nobody%20writes%20this");
   await expect(answer(page)).toContainText("No such line found.");
   await page.goto("./#logs?from=yesterday");
@@ -89,7 +89,7 @@ inEveryLook("is accessible", async (page, pictured) => {
   await expect(page.locator(".line").first()).toBeVisible();
   await accessible(page);
   if (pictured) {
-    // A search, because other lines name the network interfaces of the machine.
+    // Uses a search, because other lines would reveal the machine's network interfaces.
     for (const bottle of [88213, 88217, 88220]) await write(`bottle ${bottle}, no label`);
     await page.goto("./#logs?text=label");
     await expect(lines(page).last()).toContainText("88220");

@@ -1,11 +1,13 @@
 /**
- * node e2e/opens.mjs TIMES COMMAND...: starts AION with a command such as scripts/run, and opens its web page as soon as it says the
- * address. Then it opens the page TIMES times with an empty cache. It prints, a line each:
+ * Usage: node e2e/opens.mjs TIMES COMMAND...
  *
- *   graph SECONDS    from the first line of the terminal view until the pipeline is drawn; below 0: before it
- *   flow SECONDS     until a line of it shows a rate
- *   cold SECONDS     from the address until the pipeline is drawn, with an empty cache, 20 s later
- *   script BYTES     JavaScript that came over the network for that
+ * Starts AION with a command such as scripts/run, and opens the web page as soon as AION prints its address. Then opens the page TIMES
+ * times with an empty cache. Prints one line for each measurement:
+ *
+ * - graph SECONDS: from the terminal view's first line until the pipeline is drawn (negative if the page was first)
+ * - flow SECONDS: from the same line until an edge shows a rate
+ * - cold SECONDS: from opening the address until the pipeline is drawn, with an empty cache, 20 s later
+ * - script BYTES: the JavaScript that this load transferred
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,8 +21,8 @@ const run = spawn(command, options, { stdio: ["ignore", "pipe", "pipe"] });
 const ended = once(run, "exit");
 process.once("SIGTERM", () => run.kill("SIGTERM"));
 
-/** Resolves with the first line that matches, and the time when it came. */
-function said(stream, pattern) {
+/** Resolves with the first matching line and its arrival time. */
+function waitForLine(stream, pattern) {
   return new Promise((resolve, reject) => {
     createInterface(stream).on("line", (line) => {
       const [, found] = pattern.exec(line) ?? [];
@@ -40,14 +42,14 @@ async function open(address) {
 }
 
 try {
-  const terminal = said(run.stderr, /^([0-9:]{8}) +kanban /);
-  const { found: address } = await said(run.stderr, /Web page: (http\S+)/);
+  const terminal = waitForLine(run.stderr, /^([0-9:]{8}) +kanban /);
+  const { found: address } = await waitForLine(run.stderr, /Web page: (http\S+)/);
   const { page, drawn, close } = await open(address);
   await page.locator(".rate").first().waitFor();
   const flows = performance.now();
   const { at } = await terminal;
   console.log(`graph ${((drawn - at) / 1_000).toFixed(2)}\nflow ${((flows - at) / 1_000).toFixed(2)}`);
-  // By then AION has started, and so has this browser.
+  // After this pause, AION and the browser have finished starting.
   await page.waitForTimeout(REST_MILLIS);
   await close();
   for (let time = 0; time < Number(times); time++) {

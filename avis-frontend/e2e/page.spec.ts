@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { expect, test } from "@playwright/test";
 import { accessible, box, picture, send, signIn } from "./aion";
 
-test("answers whether all is well, and shows the pipeline live", async ({ page }) => {
+test("shows the overall health and the live pipeline", async ({ page }) => {
   await page.goto("./");
   await expect(page.getByRole("status").first()).toContainText("label-reader is down");
   const pipeline = page.getByRole("list", { name: "The pipeline of press-line-2" });
@@ -29,7 +29,7 @@ test("shows the latest kanban of an edge", async ({ page }) => {
   await expect(panel.locator(".content")).toContainText(/rates.*\d/);
 });
 
-test("needs no mouse", async ({ page }) => {
+test("works with only the keyboard", async ({ page }) => {
   await page.goto("./");
   const first = box(page, "host-sensor");
   await first.focus();
@@ -47,7 +47,7 @@ test("needs no mouse", async ({ page }) => {
   await expect(page.getByRole("region", { name: "label-reader" })).toBeVisible();
 });
 
-test("takes the code of a sign-in out of the address", async ({ page }) => {
+test("removes the sign-in code from the URL", async ({ page }) => {
   const asked = page.waitForRequest("**/api/page/sign-in");
   await page.goto("./#code=not-a-code");
   expect((await asked).postDataJSON()).toEqual({ code: "not-a-code" });
@@ -55,7 +55,7 @@ test("takes the code of a sign-in out of the address", async ({ page }) => {
   await expect(page.getByText("no longer allows changes")).toBeVisible();
 });
 
-test("works below a path of a reverse proxy, live", async ({ page }) => {
+test("works and stays live below a path prefix of a reverse proxy", async ({ page }) => {
   const proxy = createServer((request, response) => {
     const address = new URL((request.url ?? "").replace(/^\/device/, ""), process.env.AION_URL);
     const { method, headers } = request;
@@ -63,7 +63,7 @@ test("works below a path of a reverse proxy, live", async ({ page }) => {
       response.writeHead(answer.statusCode ?? 502, answer.headers);
       answer.pipe(response);
     });
-    // The page has gone.
+    // The browser has disconnected.
     asked.on("error", () => response.destroy());
     response.on("close", () => asked.destroy());
     request.pipe(asked);
@@ -82,7 +82,7 @@ test("works below a path of a reverse proxy, live", async ({ page }) => {
   }
 });
 
-test("says since when there is no news", async ({ page }) => {
+test("says since when there have been no updates", async ({ page }) => {
   await page.goto("./");
   await expect(box(page, "recorder")).toBeVisible();
   await page.route("**/api/**", (route) => route.abort());
@@ -94,7 +94,7 @@ test("says since when there is no news", async ({ page }) => {
   await expect(box(page, "recorder")).toContainText("running");
 });
 
-test("stays with the output that somebody reads", async ({ page }) => {
+test("keeps the output still while the user has scrolled up", async ({ page }) => {
   let printed = 0;
   let reads = false;
   await page.route("**/log?lines=100", (route) => {
@@ -113,14 +113,14 @@ test("stays with the output that somebody reads", async ({ page }) => {
   );
   reads = true;
   const read = await output.textContent();
-  // By the third answer, the second one has been drawn.
+  // By the third response, the second has been rendered.
   for (let i = 0; i < 3; i++) await page.waitForResponse(/log\?lines=100/);
   expect([await output.textContent(), await output.evaluate((text) => text.scrollTop)]).toEqual([read, 100]);
   await page.getByRole("button", { name: "Newest lines of recorder" }).click();
   await expect(output).toContainText(`line ${printed + 99}.`);
 });
 
-test("finds the latest kanban of an edge also far back in the log", async ({ page }) => {
+test("finds the latest kanban of an edge even far back in the log", async ({ page }) => {
   const kanban = { id: "rare", flow: "rare", service: "load-watch", number: 1, key: "alert", at: "2026-01-02T03:04:05Z", toDevice: "", fileList: [], metadata: { load: "high" }, size: 1, bad: "" };
   await page.route("**/api/kanban?**", (route) => {
     const asked = new URL(route.request().url()).searchParams;
@@ -130,7 +130,7 @@ test("finds the latest kanban of an edge also far back in the log", async ({ pag
   await expect(page.getByRole("region", { name: "load-watch → alert-report" }).locator(".content")).toContainText("high");
 });
 
-test("stays with the pipeline that somebody reads, where there are many", async ({ page }) => {
+test("stays on the selected pipeline when there are several", async ({ page }) => {
   const at = new Date().toISOString();
   const service = (name: string, next: string[]) => ({
     name,
@@ -171,7 +171,7 @@ for (const colorScheme of ["light", "dark"] as const) {
         await accessible(page);
       });
 
-      test("is a list on a phone", async ({ page }) => {
+      test("shows the pipeline as a list on a phone", async ({ page }) => {
         await page.setViewportSize({ width: 390, height: 844 });
         await page.goto("./");
         await expect(page.locator(".list li")).toHaveCount(8);
@@ -184,7 +184,7 @@ for (const colorScheme of ["light", "dark"] as const) {
   }
 }
 
-test("keeps dead kanban with their reason, and sends them again or drops them", async ({ page, browser }) => {
+test("lists dead letters with their reason, and resends or drops them", async ({ page, browser }) => {
   for (const bottle of [1, 2]) await send("label-check", bottle, { bottle, "<b>text</b>": "<img src=x onerror=alert(1)>" });
   await page.goto("./#parked");
   const dead = page.getByRole("region", { name: "Dead" });
@@ -192,7 +192,7 @@ test("keeps dead kanban with their reason, and sends them again or drops them", 
   await expect(dead).toContainText("label-check");
   await dead.getByText("Content").first().click();
   await expect(dead.getByText("<img src=x onerror=alert(1)>").first()).toBeVisible();
-  // Who only looks has no buttons, and reads how to get them.
+  // A viewer has no buttons, and sees how to sign in.
   await expect(dead.getByRole("button")).toHaveCount(0);
   await expect(page.getByText("aionctl web")).toBeVisible();
 

@@ -4,14 +4,14 @@ import { accessible, inEveryLook, picture, send, signIn, token } from "./aion";
 const answer = (page: Page) => page.getByRole("status").first();
 const pick = (page: Page, text: string) => page.locator("li.pick").filter({ hasText: text });
 const failing = (page: Page) => pick(page, "no such file: /models/labels.onnx");
-test("opens with the lines that matter, each with its reason, and leads to what stands around them", async ({ page }) => {
+test("opens with the important lines and their reasons, and links to their context", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Logs" }).click();
   await expect(failing(page)).toContainText("The last line before the service exited");
   await expect(answer(page)).toContainText(/\d+ things? to read out of [\d,]+ lines? since/);
   const left = (one: Locator) => one.evaluate((element) => Math.round(element.getBoundingClientRect().left));
   expect(await left(page.getByText("Message", { exact: true }))).toBe(await left(failing(page).getByRole("heading")));
-  // Who only looks can open it, but change nothing.
+  // A viewer can open a pick, but cannot change anything.
   await failing(page).getByRole("link", { name: "label-reader" }).click();
   await expect(failing(page)).toContainText("Exit code");
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
@@ -26,7 +26,7 @@ test("opens with the lines that matter, each with its reason, and leads to what 
   await expect(page.getByRole("search", { name: "Logs" })).toBeVisible();
 });
 
-test("needs no mouse", async ({ page }) => {
+test("works with only the keyboard", async ({ page }) => {
   await page.goto("./#logs");
   await failing(page).getByRole("link").focus();
   await page.keyboard.press("Enter");
@@ -43,7 +43,7 @@ test("needs no mouse", async ({ page }) => {
   await expect(page.getByLabel("Text")).toBeFocused();
 });
 
-test("mutes, shows what is muted, and takes that back", async ({ page }) => {
+test("mutes a pick, lists it as muted, and unmutes it", async ({ page }) => {
   await signIn(page);
   await page.goto("./#logs");
   const mute = async () => {
@@ -68,12 +68,12 @@ test("mutes, shows what is muted, and takes that back", async ({ page }) => {
   await expect(failing(page)).toContainText("Exit code");
 });
 
-test("checks a rule, tries it and saves it; what it picks appears at once, and goes when it was read", async ({ page }) => {
+test("validates, tries and saves a rule, whose picks appear immediately and can be marked as read", async ({ page }) => {
   test.slow();
   const lens = "a dirty lens";
   await send("camera", 1, { bottle: lens });
   await signIn(page);
-  // The camera starts for its first kanban.
+  // The camera starts only when its first kanban arrives.
   await page.goto(`./#logs?text=${lens}`);
   await expect(answer(page)).toContainText(/\d+ lines? found/, { timeout: 90_000 });
   await page.goto("./#logs/rules");
@@ -105,7 +105,7 @@ test("checks a rule, tries it and saves it; what it picks appears at once, and g
   await expect(dirty).toBeVisible();
 });
 
-test("merges and splits, says so, and takes it back", async ({ page }) => {
+test("merges and splits groups, labels them, and undoes both", async ({ page }) => {
   await signIn(page);
   const answer = await page.request.put("./api/picks/rules", {
     headers: { Authorization: `Bearer ${token()}`, "Content-Type": "application/yaml" },
@@ -125,13 +125,13 @@ test("merges and splits, says so, and takes it back", async ({ page }) => {
   };
   await regroup("This is the same as", /crack/, "Merge");
   await expect(picks).toHaveCount(1);
-  const takeBack = async (said: string, button: string) => {
+  const undoRegroup = async (expectedText: string, button: string) => {
     await picks.first().getByRole("link").first().click();
-    await expect(picks.first()).toContainText(said);
+    await expect(picks.first()).toContainText(expectedText);
     await accessible(page);
     await page.getByRole("button", { name: button }).click();
   };
-  await takeBack("Merged by hand from", "Undo merge");
+  await undoRegroup("Merged by hand from", "Undo merge");
   await expect(picks).toHaveCount(2);
   await page.goto("./#logs");
   await expect(page.locator("li.pick.open")).toHaveCount(0);
@@ -143,15 +143,15 @@ test("merges and splits, says so, and takes it back", async ({ page }) => {
   };
   await scratch();
   await expect(picks.locator(".times")).toContainText(["2"]);
-  // Its last word: lines of other tests may have made AION take "scratch" for one that varies, too.
+  // Splits by the last word, because lines of other tests may have made AION treat "scratch" as variable too.
   await regroup("Split by", /\[<\*>]$/, "Split");
   await scratch();
   await expect(picks).toHaveCount(3);
-  await takeBack("Split by hand", "Undo split");
+  await undoRegroup("Split by hand", "Undo split");
   await expect(picks.locator(".times")).toContainText(["4"]);
 });
 
-test("says what can't be read, and since when there is no news", async ({ page }) => {
+test("says when the logs can't be read, and since when there have been no updates", async ({ page }) => {
   await page.route("**/api/picks**", (route) => route.abort());
   await page.goto("./#logs");
   await expect(answer(page)).toContainText("The logs can't be read.");

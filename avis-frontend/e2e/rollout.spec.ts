@@ -4,13 +4,13 @@ import { accessible, answerWith, inEveryLook, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();
 
-const ALIKE = [evidence("rate", 10, 10, 9.9), evidence("time", 61, 83, 84), evidence("restarts", 0, 0, 0.02), evidence("errors", 0, 0, null)];
-const RUNNING = rollout("running", ["passed", "running"], { secondsLeft: 360, evidence: [evidence("givenUp", 0, 0, 0), ...ALIKE], away: ["shop-03"] });
+const UNCHANGED_METRICS = [evidence("rate", 10, 10, 9.9), evidence("time", 61, 83, 84), evidence("restarts", 0, 0, 0.02), evidence("errors", 0, 0, null)];
+const RUNNING = rollout("running", ["passed", "running"], { secondsLeft: 360, evidence: [evidence("givenUp", 0, 0, 0), ...UNCHANGED_METRICS], away: ["shop-03"] });
 const STOPPED = rollout("stopped", ["stopped"], {
   endedAt: "2026-01-31T13:43:25Z",
   evidence: [
     evidence("givenUp", 0.1, 0, 0.0001, { worse: true, text: "surface-inspection failed on 41 of 410 kanban on press-01; before, 0 of 3000", reason: "got 640 x 640, want 320" }),
-    ...ALIKE,
+    ...UNCHANGED_METRICS,
   ],
   givenUp: { "press-01": 41 },
 });
@@ -30,7 +30,7 @@ async function master(page: Page, state = RUNNING) {
   return answers;
 }
 
-test("shows how far a change has come and how it compares, without buttons for who only looks", async ({ page }) => {
+test("shows the progress and metrics of a roll-out, without buttons for a viewer", async ({ page }) => {
   await master(page);
   await page.goto("./#fleet");
   await page.locator("main").getByRole("link", { name: "The change has reached 7 of 60 devices." }).click();
@@ -44,7 +44,7 @@ test("shows how far a change has come and how it compares, without buttons for w
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
 
-test("pauses, goes on, and takes back after a question", async ({ page }) => {
+test("pauses, resumes, and rolls back after confirmation", async ({ page }) => {
   await signIn(page);
   const answers = await master(page);
   const after: Record<string, string> = { pause: "paused", resume: "running", undo: "undone" };
@@ -63,7 +63,7 @@ test("pauses, goes on, and takes back after a question", async ({ page }) => {
   await expect(answer(page)).toContainText("An operator rolled the change back. 53 devices never received the change.");
 });
 
-test("promotes a change that waits for kanban, after a question", async ({ page }) => {
+test("promotes an untested change after confirmation", async ({ page }) => {
   await signIn(page);
   const answers = await master(page, rollout("running", ["running"], { untried: true, held: ["press-04"] }));
   await page.route("**/api/rollout/promote", (route) => {
@@ -79,7 +79,7 @@ test("promotes a change that waits for kanban, after a question", async ({ page 
   await expect(page.locator(".steps > li")).toHaveText([/not evaluated/, /not evaluated/, /not evaluated/]);
 });
 
-test("says why it stopped, marks only that figure, and leads to the kanban that were given up", async ({ page }) => {
+test("says why a roll-out stopped, marks only the worse metric, and links to the dead letters", async ({ page }) => {
   await master(page, STOPPED);
   await page.goto("./#rollout");
   await expect(answer(page)).toContainText("The change made kanban fail, and was rolled back. 59 devices never received the change.");

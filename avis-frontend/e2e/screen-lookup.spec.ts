@@ -35,7 +35,7 @@ const scan = (page: Page, serial: string) => page.getByLabel("Serial number").pr
 test.use({ timezoneId: "Asia/Tokyo" });
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(300_000); // the first ready-made installs its packages
+  test.setTimeout(300_000); // the first built-in connector installs its packages
   original = await (await api("GET", "file")).text();
   const applied = await api("PUT", "file", original + LINE);
   expect(applied.status, await applied.text()).toBe(200);
@@ -54,7 +54,7 @@ test.beforeAll(async ({ browser }) => {
 
 test.afterAll(() => api("PUT", "file", original));
 
-test("an answer belongs to its question, and to the browser that asked", async ({ page, context }) => {
+test("a lookup's result appears only for its query, and only in the browser that asked", async ({ page, context }) => {
   const other = await context.newPage();
   await Promise.all([page.goto(screen), other.goto(screen)]);
   await Promise.all([scan(page, "001002"), scan(other, "1002")]);
@@ -75,7 +75,7 @@ test("the table has the first rows, and the download all 100,000", async ({ page
   expect([download.suggestedFilename(), lines.length, lines.at(-1)]).toEqual(["count.csv", 100_001, "100000"]);
 });
 
-test("the button of a picture means the one that was shown, though a newer one has come", async ({ page }) => {
+test("a picture's button sends the displayed picture, even if a newer one has arrived", async ({ page }) => {
   await page.goto(screen);
   await send("camera", 1, { bottle: 1001 });
   await expect(page.locator(".picture dd")).toHaveText(["1001", "0.97313"]);
@@ -91,7 +91,7 @@ test("the button of a picture means the one that was shown, though a newer one h
   await expect(page.getByText("Written at")).toBeVisible();
 });
 
-test("a picture whose button was refused stays with the reason, though a newer one has come", async ({ page }) => {
+test("a picture whose button was refused stays with the reason, even if a newer one has arrived", async ({ page }) => {
   await page.goto(screen);
   await send("camera", 1, { bottle: 2001 });
   await expect(page.locator(".picture")).toContainText("2001");
@@ -107,7 +107,7 @@ test("a picture whose button was refused stays with the reason, though a newer o
   for (const { id } of dead.filter(({ service }) => service === "teach")) await api("DELETE", `dead/${id}`);
 });
 
-test("an input with `text` keeps its zeros", async ({ page }) => {
+test("an input with `text` keeps leading zeros", async ({ page }) => {
   await page.goto(screen);
   await page.getByRole("textbox", { name: "Order" }).pressSequentially("004711\n");
   await expect(page.locator(".values")).toContainText("004711");

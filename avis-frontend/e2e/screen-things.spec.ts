@@ -1,14 +1,14 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, send, signIn, token } from "./aion";
 
-// The Actuator listens right behind these three.
+// The screens use three ports. The Actuator listens on the next one.
 const port = Number(process.env.PAGE_PORT) + 2;
 const [tiles, rows, many] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 1}/`, `http://127.0.0.1:${port + 2}/`];
 const PASSWORD = "a long enough password";
 const api = (method: string, path: string, body: string | null = null, type = "text/plain") =>
   fetch(`${process.env.AION_URL}/api/${path}`, { method, body, headers: { Authorization: `Bearer ${token()}`, "Content-Type": type } });
 
-/** Tanks are named by a nested field, and some by a number. */
+/** A pipeline whose tanks are identified by a nested field. Some ids are numbers. */
 const YARD = `
   tanks:
     readyMade: {compute: {where: $exists(level)}}
@@ -60,7 +60,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => Promise.all([api("PUT", "file", original), api("DELETE", "users/yard-operator")]));
 
-test("a tile opens with its own curve, and its control sends its value along", async ({ page }) => {
+test("a tile opens with its own curve, and its control sends the tile's id", async ({ page }) => {
   await page.goto(tiles);
   await expect(page.getByRole("heading", { level: 2 })).toHaveText([ODD, "2", "10"]);
   await thing(page, ODD).click();
@@ -79,7 +79,7 @@ test("a tile opens with its own curve, and its control sends its value along", a
   for (const call of ["forget/0", "shelve"]) expect((await page.request.post(`${tiles}aion/${call}`, { data })).status()).toBe(403);
 });
 
-test("each alarm has its own Seen, and one that clears unseen stays", async ({ page }) => {
+test("each alarm has its own Seen button, and an alarm that clears unseen stays listed", async ({ page }) => {
   await page.goto(tiles);
   await Promise.all([measure(2, 5), measure(10, 6)]);
   await expect(headline(page)).toContainText("and 1 more alarm.");
@@ -92,7 +92,7 @@ test("each alarm has its own Seen, and one that clears unseen stays", async ({ p
   await expect(headline(page)).toContainText("No alarm.");
 });
 
-test("one button marks all alarms of a screen as seen, also one that has cleared", async ({ page }) => {
+test("one button marks all alarms of a screen as seen, including a cleared one", async ({ page }) => {
   await page.goto(tiles);
   await Promise.all([measure(2, 5), measure(10, 6)]);
   await expect(thing(page, "10")).toHaveClass("thing raised");
@@ -137,7 +137,7 @@ test("an operator shelves an alarm and forgets a thing, on a screen and on AION'
   await expect(thing(page, "sold")).toBeHidden();
 });
 
-test("the role screen shelves an alarm, but can't forget a thing", async ({ page }) => {
+test("a user with the role screen can shelve an alarm, but can't forget a thing", async ({ page }) => {
   await api("PUT", "users/yard-shift", JSON.stringify({ role: "screen", password: PASSWORD }), "application/json");
   await measure(10, 1);
   await enterOffice(page, "yard-shift");
@@ -154,7 +154,7 @@ test("the role screen shelves an alarm, but can't forget a thing", async ({ page
   await api("DELETE", "users/yard-shift");
 });
 
-test("does not say 'No alarm' while the rule gives up all that it gets", async ({ page }) => {
+test("does not say 'No alarm' while the rule fails on all its input", async ({ page }) => {
   await page.goto(tiles);
   await expect(async () => {
     await measure(2, "broken");
@@ -178,7 +178,7 @@ inEveryLook("tiles and rows look right", async (page) => {
   await accessible(page);
 });
 
-test("keeps up with 200 rows that change each second, and says where its limits are", async ({ page }) => {
+test("keeps up with 200 rows that change each second, and reports its limits", async ({ page }) => {
   const seconds = Number(process.env.AION_BENCH_SECONDS ?? 5);
   test.setTimeout(90_000 + 3_000 * seconds);
   const report = (length: number, round: number) => send("meters", 1, { all: Array.from({ length }, (_, meter) => ({ meter, watts: meter + round })) });

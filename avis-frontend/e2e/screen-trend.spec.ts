@@ -51,7 +51,7 @@ test.beforeAll(async () => {
 
 test.afterAll(() => api("PUT", "file", original));
 
-test("a screen without `tags` gives no further field away", async ({ page }) => {
+test("a screen without `tags` reveals no other fields", async ({ page }) => {
   await page.goto(plain);
   await expect(page.locator(".raised")).toContainText("current17 is above 75");
   await expect(page.getByRole("link", { name: "current17" })).toHaveCount(0);
@@ -64,7 +64,7 @@ test("a screen without `tags` gives no further field away", async ({ page }) => 
   for (const call of ["trend", "tags"]) expect((await fetch(`${plain}aion/${call}/plcs?field=current1&thing=plc-01`)).status).toBe(403);
 });
 
-test("one tap leads from an alarm to its trend, which a person can extend, download and share", async ({ page }) => {
+test("one tap leads from an alarm to its trend, which a user can extend, download and share", async ({ page }) => {
   await page.goto(plant);
   await expect(page.locator(".in-alarm")).toHaveText(/^90.5 A/);
   await expect(page.locator(".raised")).toContainText("Measured 90.5.");
@@ -163,7 +163,7 @@ test("the legend has the current value of a bit and of a list's element", async 
   await expect(page.locator(".trend td:first-of-type")).toHaveText([/^on/, /^off/, /^5/, /^–/]);
 });
 
-test("quick clicks leave one part under way, and only the last range is read", async ({ page }) => {
+test("quick clicks keep one request in flight, and only the last range is loaded", async ({ page }) => {
   const held: (() => Promise<void>)[] = [];
   await page.route("**/aion/trend/**", (route) => (held.push(() => route.continue()) > 1 ? route.continue() : undefined));
   await page.goto(`${plant}#trend?service=plcs&thing=plc-07&field=current17`);
@@ -224,7 +224,7 @@ test("on a tablet, the whole chart is in view, with its raised alarm beside it",
 });
 
 for (const locale of ["en", "ja"]) {
-  test(`the plot has half the height, and a phone's buttons at most a quarter (${locale})`, async ({ browser }) => {
+  test(`the plot takes at least half the height, and a phone's buttons at most a quarter (${locale})`, async ({ browser }) => {
     const page = await browser.newPage({ locale, viewport: { width: 1366, height: 768 } });
     const box = async (selector: string) => (await page.locator(selector).boundingBox()) ?? { y: NaN, width: NaN, height: NaN };
     await page.goto(`${plant}#trend?service=plcs&by=machine.name&thing=plc-03&field=current1&second=current2&third=faults.3&fourth=faults.2`);
@@ -239,7 +239,7 @@ for (const locale of ["en", "ja"]) {
   });
 }
 
-test("the history has a row for each machine's alarm, also if it began before the range", async ({ page }) => {
+test("the history has a row for each machine's alarm, even if it began before the range", async ({ page }) => {
   const row = (name: string) => page.getByRole("row", { name });
   await Promise.all(["oven-1", "oven-2", "oven-3"].map((name) => send("ovens", 1, { heat: 95, machine: { name } })));
   await page.goto("./#alarm-history/");
@@ -276,7 +276,7 @@ test("a screen sounds an unseen alarm, and says so while the browser blocks soun
   await expect(page.getByRole("button", { name: "Sound is on" })).toBeVisible();
 });
 
-test("500 alarms leave 8 PLCs in view, and are all seen although the tab closes", async ({ page }) => {
+test("500 alarms leave 8 PLCs in view, and are all marked as seen even if the tab closes", async ({ page }) => {
   test.slow();
   for (let plc = 1; plc <= 25; plc++) await read(`plc-${String(plc).padStart(2, "0")}`, 99);
   await page.goto(plant);

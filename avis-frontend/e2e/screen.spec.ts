@@ -10,7 +10,7 @@ const ask = async <T>(path: string) => (await (await fetch(`${url}/api/${path}`,
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const MINUTE = 60_000;
 
-/** Rules stand in for the machine, so that the test says what it measures. `replay` reports the past, as an OPC UA server does. */
+/** Rules stand in for the machine, so that the test controls the readings. `replay` reports history, as an OPC UA server does. */
 const PRESS = `
   replay:
     readyMade: {compute: {split: past, set: {bar: past.bar, oil: past.oil, machine: past.machine}}}
@@ -42,7 +42,7 @@ pages:
 let original = "";
 const measure = (bar: number, order = "4711-020") => send("press", 1, { bar, oil: 60.3, order, password: "not shown" });
 
-/** Values from `first` to `last` minutes ago. */
+/** Sends historical values from `first` to `last` minutes ago. */
 async function replay(first: number, last: number, every: number) {
   const past = Array.from({ length: (first - last) / every }, (_, step) => ({
     bar: 150 + 8 * Math.sin(step / 40) + 4 * (step % 2),
@@ -52,7 +52,10 @@ async function replay(first: number, last: number, every: number) {
   await send("replay", 1, { past });
 }
 
-/** Returns the milliseconds until both curves are drawn. The page clicks and measures, because Playwright pauses between its looks. */
+/**
+ * Returns the milliseconds until both curves are drawn. It clicks and measures inside the page, because Playwright's polling would add
+ * delays.
+ */
 async function openWeek(page: Page) {
   await page.goto(screen, { waitUntil: "commit" });
   return page.evaluate(async () => {
@@ -119,7 +122,7 @@ test("a control says whether its write arrived, without a mouse", async ({ page 
   await fetch(`${url}/api/dead/${refused?.id}`, { method: "DELETE", headers: authorized() });
 });
 
-test("without a connection no value is current, and no control is on", async ({ page }) => {
+test("without a connection, values are marked as stale and controls are disabled", async ({ page }) => {
   let [connected, cut] = [true, () => Promise.resolve()];
   await page.routeWebSocket("**/aion/socket", (route) => {
     cut = () => route.close();
@@ -136,7 +139,7 @@ test("without a connection no value is current, and no control is on", async ({ 
   await expect(page.locator(".value.stale")).toHaveText([/\d s old$/, /\d s old$/]);
 });
 
-test("an alarm takes the headline of the screen and of AION's page, and all screens learn that it was seen", async ({ page, context }) => {
+test("an alarm becomes the headline of the screen and of AION's page, and all screens learn that it was seen", async ({ page, context }) => {
   await page.goto("./");
   const [one, other] = [await context.newPage(), await context.newPage()];
   await Promise.all([one.goto(screen), other.goto(screen)]);
@@ -166,13 +169,13 @@ test("a click on a number in AION's page draws its curve", async ({ page }) => {
   await page.getByRole("button", { name: "7 days" }).click();
   await expect(page.getByRole("img", { name: /^bar: between 142(\.\d+)? and 190.2/ })).toBeVisible();
   await accessible(page);
-  // No screen has this one, so it comes from the log.
+  // No screen shows this field, so its curve comes from the log.
   await page.goto("./#service/drive");
   await page.getByTitle("Curve of turns").press("Enter");
   await expect(page.getByRole("img", { name: "turns: between 1,800 and 1,800" })).toBeVisible();
 });
 
-test("a control is off while its microservice is down, and a page that can't be served is in the headline", async ({ page, context }) => {
+test("a control is disabled while its microservice is down, and the headline reports a page that can't be served", async ({ page, context }) => {
   await page.goto(screen);
   await expect(page).toHaveTitle("Press 9");
   const more = `      - {button: Read label, send: {broken: {now: true}}}\n  wall: {folder: missing, port: ${port + 1}}\n`;

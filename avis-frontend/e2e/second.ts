@@ -5,14 +5,14 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 
-/** The ports of the first AION begin here, those of the second one a hundred further. */
+/** The base port of the first AION. The second AION's ports are 100 higher. */
 const first = Number(process.env.PAGE_PORT ?? "12485") - 85;
 export const base = first + 100;
 
-/** Where the second device reaches the first one. */
+/** The address at which the second device reaches the first. */
 export const address = `127.0.0.1:${first + 12}`;
 
-/** Another device on this machine, with an AION of its own. */
+/** A second device on this machine, with its own AION. */
 export class SecondDevice {
   private constructor(
     private readonly run: ChildProcess,
@@ -27,8 +27,8 @@ export class SecondDevice {
       `deviceName: ${name}\ndevices:\n  press-line-2: {addr: 127.0.0.1, aionPort: ${first + 12}}\nmicroservices:\n  label-printer: {command: ["true"]}\n`,
     );
     const options = ["--ports", `${base}`, "--state", state, "--services", services];
-    // Ends by itself should nobody end it.
-    // Those variables are about the first AION.
+    // The command exits after 15 minutes, in case the test does not stop it.
+    // The AION_ variables are removed, because they refer to the first AION.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AION_")));
     const run = spawn(resolve("../scripts/run"), [...options, "--", "sh", "-c", "echo ready; exec sleep 900"], {
       env,

@@ -34,18 +34,18 @@ microservices:
     directoryPath: host-watch
     command: [java, -Xmx24m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, "*", io.aion.examples.hostwatch.AlertReport]
 
-  label-reader:             # ends again and again
+  label-reader:             # exits repeatedly
     always: yes
     withoutKanban: yes
     env:
       MODEL: /models/labels.onnx
     command: [sh, -c, 'echo "loading $MODEL"; echo "ERROR no such file: $MODEL" >&2; exit 1']
 
-  label-check:              # fails with each kanban, so that they end in `dead`
+  label-check:              # fails on each kanban, so that all move to the dead-letter queue
     scale: 2
     command: [sh, -c, 'echo "this kanban has no label" >&2; exit 1']
 
-  camera:                   # takes a picture for each kanban that somebody sends
+  camera:                   # takes a picture for each kanban that it receives
     nextService:
       default:
         - name: recorder

@@ -4,7 +4,7 @@ import { accessible, token } from "./aion";
 const url = process.env.AION_URL ?? "http://127.0.0.1:11080";
 const PASSWORD = "correct horse";
 
-// As a reverse proxy on this machine hands on what comes from others.
+// A local reverse proxy adds these headers to requests from other machines.
 test.use({ extraHTTPHeaders: { "X-Forwarded-For": "198.51.100.1", "X-Forwarded-Proto": "https" } });
 
 const user = (name: string, method: "PUT" | "DELETE", role?: string) =>
@@ -28,7 +28,7 @@ async function signIn(page: Page, name: string, password = PASSWORD) {
   await page.keyboard.press("Enter");
 }
 
-test("leads back to where one was, and out again, without a mouse", async ({ page }) => {
+test("returns to the requested page after sign-in, and signs out, using only the keyboard", async ({ page }) => {
   await page.goto("./#kanban");
   await expect(page.getByRole("heading", { name: "Sign in" })).toBeVisible();
   await signIn(page, "anna");
@@ -49,7 +49,7 @@ test("says when a password is wrong", async ({ page }) => {
   await expect(page.getByLabel("Password")).toBeFocused();
 });
 
-test("lets an operator send a kanban, also after a sign-in in another tab", async ({ page, context }) => {
+test("lets an operator send a kanban, even after a sign-in in another tab", async ({ page, context }) => {
   await page.goto("./#send/host-sensor");
   await signIn(page, "otto");
   await expect(page.getByText("Signed in as otto.")).toBeVisible();
@@ -63,7 +63,7 @@ test("lets an operator send a kanban, also after a sign-in in another tab", asyn
   await expect(page).toHaveURL(/#flow\//);
 });
 
-test("ends with the user", async ({ page }) => {
+test("ends the session when the user is removed", async ({ page }) => {
   expect((await user("emil", "PUT", "viewer")).status).toBe(200);
   await page.goto("./");
   await signIn(page, "emil");
@@ -73,7 +73,7 @@ test("ends with the user", async ({ page }) => {
 });
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test(`keeps nobody out, on a phone and in ${colorScheme}`, async ({ page }) => {
+  test(`is accessible on a phone in ${colorScheme} mode`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width: 390, height: 780 });
     await page.goto("./");

@@ -3,7 +3,7 @@ import { accessible, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();
 
-/** All pages that have something to say of their own, with what they say while there is nothing. */
+/** Each page that has its own status text, with the text that it shows when it is empty. */
 const PAGES = {
   "#": "No services are running yet.",
   "#kanban": "No kanban has been sent yet.",
@@ -24,8 +24,8 @@ const PAGES = {
   "#file": "There is no services.yml yet.",
 };
 
-/** Answers as an AION does on which nothing has run. */
-async function beEmpty(page: Page) {
+/** Stubs the API of an AION on which nothing has run. */
+async function stubEmptyAion(page: Page) {
   const now = new Date().toISOString();
   const answers: Record<string, unknown> = {
     services: [],
@@ -57,10 +57,10 @@ async function beEmpty(page: Page) {
   });
 }
 
-test("each page says what is empty", async ({ page }) => {
+test("each page shows its empty state", async ({ page }) => {
   test.slow();
   await signIn(page);
-  await beEmpty(page);
+  await stubEmptyAion(page);
   for (const [address, says] of Object.entries(PAGES)) {
     await page.goto(`./${address}`);
     await expect(page.locator("#page")).toContainText(says);
@@ -68,7 +68,7 @@ test("each page says what is empty", async ({ page }) => {
   }
 });
 
-test("each page says that it asks, and then that nobody answers", async ({ page }) => {
+test("each page shows that it is loading, and reports when AION does not respond", async ({ page }) => {
   test.setTimeout(300_000);
   for (const address of Object.keys(PAGES)) {
     await page.route("**/api/**", () => {});
@@ -84,9 +84,9 @@ test("each page says that it asks, and then that nobody answers", async ({ page 
   }
 });
 
-test("each page says since when there is no news", async ({ browser }) => {
+test("each page says since when there have been no updates", async ({ browser }) => {
   test.setTimeout(300_000);
-  // Four together, because each takes a while to be sure.
+  // Tests four pages at a time, because each takes a while to detect the outage.
   const addresses = Object.keys(PAGES);
   for (let first = 0; first < addresses.length; first += 4) {
     await Promise.all(
@@ -104,22 +104,22 @@ test("each page says since when there is no news", async ({ browser }) => {
   }
 });
 
-test("text of others is text on each page", async ({ page }) => {
+test("each page shows HTML in untrusted text as plain text", async ({ page }) => {
   test.slow();
   const bad = `<img src="x" onerror="document.title='hurt'"><b>bold</b>`;
-  /** The same answer, with HTML in each text that people or programs choose. */
-  const spoil = (value: unknown, key = ""): unknown => {
-    if (Array.isArray(value)) return value.map((one) => spoil(one, key));
-    if (typeof value === "object" && value !== null) return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, spoil(one, name)]));
-    return typeof value === "string" && CHOSEN.has(key) ? `${value}${bad}` : value;
+  /** Returns the response with HTML appended to each text that users or programs control. */
+  const injectHtml = (value: unknown, key = ""): unknown => {
+    if (Array.isArray(value)) return value.map((one) => injectHtml(one, key));
+    if (typeof value === "object" && value !== null) return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, injectHtml(one, name)]));
+    return typeof value === "string" && UNTRUSTED_KEYS.has(key) ? `${value}${bad}` : value;
   };
-  const CHOSEN = new Set(["name", "service", "reason", "text", "pattern", "key", "default", "alert", "bottle", "fileList", "what", "todo", "why", "detail", "example", "rule"]);
+  const UNTRUSTED_KEYS = new Set(["name", "service", "reason", "text", "pattern", "key", "default", "alert", "bottle", "fileList", "what", "todo", "why", "detail", "example", "rule"]);
   await page.route("**/api/**", async (route) => {
     const path = new URL(route.request().url()).pathname;
     if (path.endsWith("/events")) return route.fulfill({ status: 503 });
     const answered = await route.fetch();
     const json = (answered.headers()["content-type"] ?? "").includes("json");
-    await route.fulfill(json ? { response: answered, json: spoil(await answered.json()) } : { response: answered });
+    await route.fulfill(json ? { response: answered, json: injectHtml(await answered.json()) } : { response: answered });
   });
   for (const address of Object.keys(PAGES)) {
     await page.goto("about:blank");

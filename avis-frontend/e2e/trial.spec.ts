@@ -35,30 +35,30 @@ async function tryFile(page: Page, file: string) {
   await button(page, "Try").click();
 }
 
-/** The processes of trials that this AION has started. */
+/** Lists the dry-run processes that this AION has started. */
 function trials(): string[] {
   const processes = execFileSync("ps", ["-ewwo", "args", "e"], { encoding: "utf8", maxBuffer: 1 << 26 }).split("\n");
   return processes.filter((line) => line.includes("try --file=-") && line.includes(`AION_HOME=${process.env.AION_HOME}`));
 }
 
 test.describe.configure({ timeout: 180_000 });
-const PATIENT = { timeout: 120_000 };
+const LONG_TIMEOUT = { timeout: 120_000 };
 
 test.beforeAll(async ({ request }) => {
   await put(request, FILE);
   const json = async (path: string) => (await (await request.get(path)).json()) as Record<string, unknown>;
-  await expect.poll(async () => (await json("./api/topology")).inPlace, PATIENT).toBe(true);
+  await expect.poll(async () => (await json("./api/topology")).inPlace, LONG_TIMEOUT).toBe(true);
   for (const raw of READINGS) await send("to-bar", 1, { raw, note: "<b>=1+1</b>" });
-  await expect.poll(async () => (await json("./api/kanban?service=too-high&key=cleared")).kanban, PATIENT).toHaveLength(1);
-  // A trial does not compare the last two seconds of its span.
+  await expect.poll(async () => (await json("./api/kanban?service=too-high&key=cleared")).kanban, LONG_TIMEOUT).toHaveLength(1);
+  // A dry run does not compare the last two seconds of its time range.
   const sent = Date.now();
-  await expect.poll(async () => Date.parse(String((await json("./api/kanban/lag")).storedUntil)), PATIENT).toBeGreaterThan(sent + 3_000);
+  await expect.poll(async () => Date.parse(String((await json("./api/kanban/lag")).storedUntil)), LONG_TIMEOUT).toBeGreaterThan(sent + 3_000);
 });
 test.afterAll(async ({ request }) => put(request, readFileSync("e2e/services.yml", "utf8")));
 
-test("puts kanban that would be given up first, and goes back to the text", async ({ page }) => {
+test("reports kanban that would fail first, and returns to the editor", async ({ page }) => {
   await tryFile(page, FILE.replace("where: raw != null, ", "").replace("180", "170"));
-  await expect(answer(page)).toContainText("With this change, to-bar would have failed on 1 kanban. Nothing is applied.", PATIENT);
+  await expect(answer(page)).toContainText("With this change, to-bar would have failed on 1 kanban. Nothing is applied.", LONG_TIMEOUT);
   await expect(row(page, "too-high")).toContainText("2 more raised");
   await expect(row(page, "foreman")).toContainText("6 kanban instead of 2");
   await expect(button(page, "Apply anyway")).toBeVisible();
@@ -76,29 +76,29 @@ test("puts kanban that would be given up first, and goes back to the text", asyn
   await expect(button(page, "Try")).toBeFocused();
 });
 
-test("ends the trial's process when it is cancelled", async ({ page }) => {
-  // The log is read up to now, and the trial never ends: its program reads nothing.
+test("stops the dry run's process when the user cancels", async ({ page }) => {
+  // This dry run never finishes, because its program reads no kanban.
   await tryFile(page, FILE.replace('"600"', '"601"'));
-  await expect(page.getByText("These programs have changed, and did not run: foreman.")).toBeVisible(PATIENT);
+  await expect(page.getByText("These programs have changed, and did not run: foreman.")).toBeVisible(LONG_TIMEOUT);
   await button(page, "Try with these programs").click();
   await expect(page.getByRole("progressbar")).toBeVisible();
-  await expect.poll(() => trials().filter((line) => line.includes("--run=foreman")), PATIENT).not.toEqual([]);
+  await expect.poll(() => trials().filter((line) => line.includes("--run=foreman")), LONG_TIMEOUT).not.toEqual([]);
 
   await button(page, "Cancel").click();
   await expect(field(page)).toBeVisible();
   await expect.poll(trials, { timeout: 20_000 }).toEqual([]);
 });
 
-test("is not there for somebody who only looks", async ({ page, request }) => {
+test("offers no dry run to a viewer", async ({ page, request }) => {
   await page.goto("./#file");
   await expect(field(page)).toBeVisible();
   await expect(button(page, "Try")).toHaveCount(0);
   expect((await request.post("./api/file/trial", { data: FILE })).status()).toBe(401);
 });
 
-test("applies a change after its trial", async ({ page, request }) => {
+test("applies a change after its dry run", async ({ page, request }) => {
   await tryFile(page, FILE.replace("180", "173"));
-  await expect(answer(page)).toContainText("too-high would have finished 4 kanban instead of 2.", PATIENT);
+  await expect(answer(page)).toContainText("too-high would have finished 4 kanban instead of 2.", LONG_TIMEOUT);
   expect(await (await request.get("./api/file")).text()).toContain("bar > 180");
 
   await button(page, "Apply").click();

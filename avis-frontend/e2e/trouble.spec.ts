@@ -4,18 +4,18 @@ import { accessible, box, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();
 
-/** What the page is told instead of what AION says. Tests change it meanwhile. */
-interface Told {
+/** The state that the stubbed API reports. Tests modify it while the page is open. */
+interface StubState {
   state: string;
-  /** Of `label-reader`. */
+  /** The queue length of `label-reader`. */
   waiting: number;
   totals: { lost: number; dead: number | null; unrouted: number | null };
-  /** Whether `label-reader` runs and handles nothing. */
+  /** Whether `label-reader` runs but handles no kanban. */
   stuck: boolean;
 }
 
-async function tell(page: Page, of: Partial<Told> = {}): Promise<Told> {
-  const told: Told = { state: "running", waiting: 0, totals: { lost: 0, dead: 0, unrouted: 0 }, stuck: false, ...of };
+async function stubPipeline(page: Page, of: Partial<StubState> = {}): Promise<StubState> {
+  const stub: StubState = { state: "running", waiting: 0, totals: { lost: 0, dead: 0, unrouted: 0 }, stuck: false, ...of };
   const began = Date.now();
   let now = began;
   const names = ["camera", "detector", "label-reader", "recorder"];
@@ -24,16 +24,16 @@ async function tell(page: Page, of: Partial<Told> = {}): Promise<Told> {
   await page.route("**/api/services", (route) =>
     route.fulfill({
       json: names.map((name, index) => {
-        const fails = name === "label-reader" && told.state !== "running";
+        const fails = name === "label-reader" && stub.state !== "running";
         const nextTry = fails ? new Date(now + 60_000).toISOString() : null;
-        const stuck = name === "label-reader" && told.stuck ? { since, flow: "k" } : null;
-        const instance = { number: 1, copy: 1, mode: "always", state: fails ? told.state : "running", reason: "", since, restarts: 0, failures: 0, stuck, lastExit: fails ? ended : null, nextTry, waiting: 0 };
+        const stuck = name === "label-reader" && stub.stuck ? { since, flow: "k" } : null;
+        const instance = { number: 1, copy: 1, mode: "always", state: fails ? stub.state : "running", reason: "", since, restarts: 0, failures: 0, stuck, lastExit: fails ? ended : null, nextTry, waiting: 0 };
         return { name, instances: [instance], nextService: names[index + 1] ? { default: [names[index + 1]] } : {} };
       }),
     }),
   );
   await page.route("**/api/health", (route) => {
-    const holds = { lost: told.totals.lost > 0, down: told.state !== "running", stuck: told.stuck, unknown: told.totals.dead === null };
+    const holds = { lost: stub.totals.lost > 0, down: stub.state !== "running", stuck: stub.stuck, unknown: stub.totals.dead === null };
     const troubles = Object.entries(holds).flatMap(([code, is]) => (is ? [trouble(code, code === "unknown" ? "RabbitMQ" : "label-reader")] : []));
     return route.fulfill({ json: { troubles } });
   });
@@ -41,24 +41,24 @@ async function tell(page: Page, of: Partial<Told> = {}): Promise<Told> {
   await page.route("**/api/board", (route) => {
     now += 1_000;
     const last = { id: "k", flow: "k", key: "", toDevice: "", at: since };
-    const line = (service: string) => ({ service, number: 1, in: 90, out: 90, inRate: 0, outRate: 0, lastIn: last, lastOut: last, hopP50Ms: 1, waiting: service === "label-reader" ? told.waiting : 0, growth: 0, growingSince: null, progress: null });
-    return route.fulfill({ json: { at: new Date(now).toISOString(), services: names.map(line), totals: { kanban: 9, waiting: 0, uncountedSince: since, ...told.totals } } });
+    const line = (service: string) => ({ service, number: 1, in: 90, out: 90, inRate: 0, outRate: 0, lastIn: last, lastOut: last, hopP50Ms: 1, waiting: service === "label-reader" ? stub.waiting : 0, growth: 0, growingSince: null, progress: null });
+    return route.fulfill({ json: { at: new Date(now).toISOString(), services: names.map(line), totals: { kanban: 9, waiting: 0, uncountedSince: since, ...stub.totals } } });
   });
-  return told;
+  return stub;
 }
 
-test("the answer stays large, and the graph where it is, when trouble starts", async ({ page }) => {
+test("the headline keeps its size and the graph its position when an alert starts", async ({ page }) => {
   test.slow();
-  const told = await tell(page);
+  const stub = await stubPipeline(page);
   const places = () => box(page, "camera").evaluate((element) => element.getBoundingClientRect().top);
   for (const width of [1280, 1440, 1600, 1920]) {
-    Object.assign(told, { state: "running", waiting: 0 });
+    Object.assign(stub, { state: "running", waiting: 0 });
     await page.setViewportSize({ width, height: 800 });
     await page.goto("about:blank");
     await page.goto("./");
     await expect(answer(page)).toContainText("Everything is healthy.");
     const before = await places();
-    Object.assign(told, { state: "backing-off", waiting: 1_920 });
+    Object.assign(stub, { state: "backing-off", waiting: 1_920 });
     await expect(answer(page)).toHaveText("label-reader is down, 1,920 kanban waiting. Everything else is healthy.", { timeout: 40_000 });
     expect(await places()).toBe(before);
     await expect(page.getByRole("heading", { level: 1 })).toHaveCSS("font-size", "28px");
@@ -67,7 +67,7 @@ test("the answer stays large, and the graph where it is, when trouble starts", a
 });
 
 test("says that kanban are lost, and what to do", async ({ page }) => {
-  await tell(page, { totals: { lost: 3, dead: 0, unrouted: 0 } });
+  await stubPipeline(page, { totals: { lost: 3, dead: 0, unrouted: 0 } });
   await page.goto("./");
   await expect(answer(page)).toHaveText("3 kanban are lost. See what to do.");
   await page.getByRole("link", { name: "See what to do." }).click();
@@ -75,15 +75,15 @@ test("says that kanban are lost, and what to do", async ({ page }) => {
   await accessible(page);
 });
 
-test("does not call well what it does not know", async ({ page }) => {
-  await tell(page, { totals: { lost: 0, dead: null, unrouted: null } });
+test("does not report a healthy state while the queue lengths are unknown", async ({ page }) => {
+  await stubPipeline(page, { totals: { lost: 0, dead: null, unrouted: null } });
   await page.goto("./#service/label-reader");
   await expect(answer(page)).toHaveText("RabbitMQ is not responding. The queue lengths are unknown.");
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("Waitingnot known");
 });
 
 test("names a microservice that runs and handles nothing", async ({ page }) => {
-  await tell(page, { waiting: 4, stuck: true });
+  await stubPipeline(page, { waiting: 4, stuck: true });
   await page.goto("./");
   await expect(answer(page)).toHaveText("label-reader is stuck, 4 kanban waiting. Everything else is healthy.");
   await expect(page.getByText("4 waiting", { exact: true })).toBeVisible();
@@ -93,8 +93,8 @@ test("names a microservice that runs and handles nothing", async ({ page }) => {
   await accessible(page);
 });
 
-test("tries now only the instance that pauses, for who may change things", async ({ page }) => {
-  await tell(page, { state: "backing-off" });
+test("offers Try now only to an operator, and restarts only the instance that is backing off", async ({ page }) => {
+  await stubPipeline(page, { state: "backing-off" });
   const causes = [{ code: "crash-loop", what: "exited 1", todo: "Correct it." }];
   const instances = [{ number: 1, copy: 1, state: "running", causes: [] }, { number: 2, copy: 1, state: "backing-off", causes }];
   await page.route("**/api/services/label-reader/explain", (route) => route.fulfill({ json: { name: "label-reader", instances } }));
@@ -122,7 +122,7 @@ const dead = (service: string, count: number) =>
     return { id, queue: "dead", reason: "it was full", from: "", service, number: 1, at: null, bytes: 9, trail: { id, flow: id }, kanban: null, text: "" };
   });
 
-test("sends all dead kanban of a microservice again, after a question", async ({ page }) => {
+test("resends all dead letters of a microservice after confirmation", async ({ page }) => {
   test.slow();
   let parked = [...dead("uploader", 300), ...dead("recorder", 2)];
   await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
@@ -135,7 +135,7 @@ test("sends all dead kanban of a microservice again, after a question", async ({
   await page.goto("./#parked");
   const list = page.getByRole("region", { name: "Dead" });
   await expect(list.getByText("And 202 more.")).toBeVisible();
-  // Who only looks has no button for it.
+  // A viewer has no button to resend.
   await expect(list.getByRole("button")).toHaveCount(0);
 
   await page.goto("about:blank");
@@ -154,7 +154,7 @@ test("sends all dead kanban of a microservice again, after a question", async ({
   await expect(list.getByRole("listitem")).toHaveCount(3);
 });
 
-test("stops sending them again when somebody cancels it, and says why it ended", async ({ page }) => {
+test("stops resending when the user cancels, and shows the error that stopped it", async ({ page }) => {
   let parked = [...dead("uploader", 5), ...dead("recorder", 2)];
   let answered = Promise.resolve();
   let left = 4;

@@ -21,7 +21,7 @@ pages:
   floor: {port: ${base + 86}, access: open, show: [{alarms: [limit]}]}
 `;
 
-/** Code, subject, and the words of the headline. */
+/** The code, subject and expected headline of each health alert. */
 const KINDS = [
   ["down", "press", "press is down"],
   ["cant-judge", "limit", "limit can't evaluate its input"],
@@ -35,7 +35,7 @@ const KINDS = [
   ["other", "fan", "Fan needs attention"],
 ] as const;
 
-test("ten kinds of trouble read the same in every place", async ({ page, context, request }) => {
+test("ten kinds of health alert have the same text everywhere", async ({ page, context, request }) => {
   test.setTimeout(900_000);
   const url = `http://127.0.0.1:${base + 80}`;
   const actuator = `http://127.0.0.1:${base + 90}/actuator/health`;
@@ -73,7 +73,7 @@ test("ten kinds of trouble read the same in every place", async ({ page, context
       await expect.poll(() => text(`${actuator}/pipeline`)).toContain(trouble.text);
       await expect.poll(() => text("./api/workers"), "what roll-outs judge by").toContain(trouble.text);
       await expect(screen.locator(".troubles")).toContainText(trouble.text);
-      // The headline names only the worst, so it gets them one by one.
+      // The headline names only the worst alert, so the page gets the alerts one at a time.
       await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble] } }));
       await page.goto(url);
       await expect(page.getByRole("status").first()).toContainText(headline);

@@ -6,7 +6,7 @@ const answer = (page: Page) => page.getByRole("status").first();
 const authorized = () => ({ Authorization: `Bearer ${token()}` });
 const apply = (body: string, headers = {}) => fetch(`${url}/api/file`, { method: "PUT", body, headers: { ...authorized(), ...headers } });
 
-/** A microservice that takes 5 s for a kanban, and gets two each second. */
+/** A microservice that takes 5 s per kanban, and receives two per second. */
 const SLOW = `
   conveyor:
     startup: yes
@@ -24,7 +24,7 @@ const SLOW = `
 
 let original = "";
 
-// One queue for all tests, which fills in the first and is emptied in the last.
+// All tests share one queue. It fills during the first test, and the last test empties it.
 test.describe.configure({ mode: "serial" });
 
 test.beforeAll(async () => {
@@ -44,7 +44,7 @@ test("says who changed services.yml, and what", async ({ page }) => {
   await expect(newest).toContainText("+ inspector new");
 });
 
-test("explains a slow microservice, and shows what waits for it, without a mouse", async ({ page }) => {
+test("explains a slow microservice and lists its queued kanban, using only the keyboard", async ({ page }) => {
   test.slow();
   await page.goto("./#service/inspector");
   const panel = page.getByRole("region", { name: "inspector" });
@@ -56,7 +56,7 @@ test("explains a slow microservice, and shows what waits for it, without a mouse
   const rows = page.getByRole("region", { name: "Waiting" }).getByRole("listitem");
   await expect(rows.first()).toContainText(/bottle \d+.*being handled/);
   await expect(rows.filter({ hasText: "sent by hand" })).toHaveCount(1);
-  // Who only looks can't empty it.
+  // A viewer cannot empty the queue.
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
   await rows.nth(8).locator("summary").press("Enter");
   await page.getByRole("link", { name: "Show its flow" }).press("Enter");
@@ -74,7 +74,7 @@ inEveryLook("the queue and the last day keep nobody out", async (page) => {
   await accessible(page);
 });
 
-test("shows a moment of the last day, without a mouse", async ({ page }) => {
+test("shows a chosen period of the last day, using only the keyboard", async ({ page }) => {
   const day = (value: (period: number) => number) => Array.from({ length: 288 }, (_, period) => value(period));
   const shift = (period: number) => (period > 96 && period < 190 ? 3.4 : 6) + Math.sin(period * 7) / 6;
   const down = (period: number) => period > 155 && period < 161;
@@ -102,20 +102,20 @@ test("shows a moment of the last day, without a mouse", async ({ page }) => {
   await expect(page).toHaveURL(new RegExp(`#logs.*to=${encodeURIComponent(new Date(2026, 2, 2, 3, 20).toISOString())}`));
 });
 
-test("sets aside what waits, drops it by its reason, and drops what waits", async ({ page }) => {
+test("sets queued kanban aside, drops them by reason, and drops the queue's kanban directly", async ({ page }) => {
   test.slow();
   await signIn(page);
   await page.goto("./");
   await box(page, "inspector").locator("..").getByRole("link", { name: /\d waiting$/ }).click();
   const panel = page.getByRole("region", { name: "inspector" });
-  const twice = async (scope: typeof panel, name: string, question: RegExp) => {
+  const clickAndConfirm = async (scope: typeof panel, name: string, question: RegExp) => {
     await scope.getByRole("button", { name, exact: true }).first().click();
     await expect(scope.getByText(question)).toBeVisible();
     await scope.locator(".sure").getByRole("button", { name }).click();
   };
   await expect(panel).toContainText("arrive each minute");
   await picture(page, "queue");
-  await twice(panel, "Set aside", /^Set \d+ kanban aside\?$/);
+  await clickAndConfirm(panel, "Set aside", /^Set \d+ kanban aside\?$/);
   await expect(panel.getByRole("status")).toContainText(/\d\d kanban set aside\./, { timeout: 60_000 });
   const count = parseInt(await panel.getByRole("status").innerText());
 
@@ -123,14 +123,14 @@ test("sets aside what waits, drops it by its reason, and drops what waits", asyn
   const dead = page.getByRole("region", { name: "Dead" });
   await dead.getByRole("radio", { name: `${count} set aside by an operator inspector` }).check();
   await accessible(page);
-  await twice(dead, "Drop all", new RegExp(`Drop ${count} kanban permanently`));
+  await clickAndConfirm(dead, "Drop all", new RegExp(`Drop ${count} kanban permanently`));
   await expect(dead.getByRole("status")).toHaveText(`${count} of ${count} dropped.`, { timeout: 60_000 });
   await expect(dead).not.toContainText("set aside");
 
   await page.goto("./#queue/inspector");
   await expect(page.locator(".in-queue summary").nth(5)).toBeAttached();
   const flow = (await (await fetch(`${url}/api/kanban?service=conveyor&limit=1`)).json()) as { kanban: { flow: string }[] };
-  await twice(panel, "Drop", /^Drop \d+ kanban permanently\?$/);
+  await clickAndConfirm(panel, "Drop", /^Drop \d+ kanban permanently\?$/);
   await expect(panel.getByRole("status")).toContainText(/[1-9]\d* kanban dropped\./, { timeout: 60_000 });
   await expect.poll(async () => (await fetch(`${url}/api/trace/${flow.kanban[0]?.flow}`)).text()).toContain('"dropped"');
 });

@@ -7,7 +7,7 @@ import { address, SecondDevice } from "./second";
 const answer = (page: Page) => page.getByRole("status").first();
 
 const original = readFileSync("e2e/services.yml", "utf8");
-/** The camera also hands its pictures to a microservice on the worker, which fails with each. */
+/** The camera also sends its pictures to a microservice on the worker, which fails on each. */
 const withWorker = `${original.replace(/(camera:.*\n.*nextService:\n.*default:\n)/, "$1        - name: stamp\n")}
   stamp:
     targetNode: packing-line
@@ -21,7 +21,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
   test.setTimeout(400_000);
   const headers = { Authorization: `Bearer ${token()}` };
   const put = (data: string) => request.put("./api/file", { headers: { ...headers, "Content-Type": "application/yaml" }, data });
-  // The camera lists this file without writing it, and a kanban that lacks a file does not leave its device.
+  // The camera lists this file without writing it, and a kanban with a missing file does not leave its device.
   const raw = join(process.env.AION_HOME ?? "", "Data/camera_1/raw.bin");
   mkdirSync(dirname(raw), { recursive: true });
   writeFileSync(raw, "raw");
@@ -40,7 +40,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await expect(page.locator(".device-plan").filter({ hasText: /^On packing-line/ })).toContainText("stamp");
     await page.getByRole("button", { name: "Apply", exact: true }).click();
     await expect(page.getByText("In effect since")).toBeVisible();
-    // AION binds a new queue after a pause. Until then the camera's kanban take the old way, which does not lead to the worker.
+    // AION binds a new queue after a delay. Until then, the camera's kanban take the old route, which bypasses the worker.
     await expect.poll(async () => (await request.get("./api/topology")).json()).toMatchObject({ inPlace: true });
 
     await page.goto(`./#flow/${await send("camera", 1, { bottle: 1 })}`);
@@ -56,7 +56,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await page.getByRole("link", { name: "Workers" }).click();
     await expect(page.locator(".worst")).toContainText("stamp failed to handle some kanban.");
 
-    // A worker's first part needs no roll-out, but a change of it does.
+    // A worker's first configuration needs no roll-out, but a change to it does.
     await put(withWorker.replace("out of ink", "out of paper"));
     await page.getByRole("link", { name: "Roll-out", exact: true }).click();
     await expect(page.locator(".steps")).toContainText("packing-line");

@@ -5,13 +5,13 @@ import { expect, it } from "vitest";
 
 const SOURCES = dirname(fileURLToPath(import.meta.url));
 
-/** The page's own modules that a module imports: values, types, and those that it loads later. */
+/** Returns the page's own modules that a module imports, including type imports and dynamic imports. */
 const importsOf = (file: string) =>
   [...readFileSync(file, "utf8").matchAll(/(?:from |import\()"(\.[^"]*)"/g)].flatMap(([, path = ""]) =>
     [".ts", ".tsx", "/index.ts"].map((ending) => join(dirname(file), path) + ending).filter(existsSync),
   );
 
-it("has no modules that import each other in a circle", () => {
+it("has no import cycles", () => {
   const checked = new Set<string>();
   const circles: string[] = [];
   const visit = (file: string, way: readonly string[]) => {

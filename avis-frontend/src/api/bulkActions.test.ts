@@ -4,36 +4,36 @@ import { applyToEach } from "./bulkActions";
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** AION with these answers: a status for each id. */
-function answers(of: Record<string, number>) {
-  const asked: string[] = [];
+/** Stubs the API with a status for each id, and returns the list that records the requested ids. */
+function stubStatuses(of: Record<string, number>) {
+  const requested: string[] = [];
   vi.stubGlobal("sessionStorage", { getItem: () => null });
   vi.stubGlobal("location", { search: "" });
   vi.stubGlobal("fetch", (path: string) => {
     const id = path.split("/")[2] ?? "";
-    asked.push(id);
+    requested.push(id);
     const status = of[id] ?? 200;
     return Promise.resolve(Response.json(status === 200 ? {} : { detail: `${id} is full` }, { status }));
   });
-  return asked;
+  return requested;
 }
 
-it("sends the others again where one is refused or gone", async () => {
-  const asked = answers({ full: 409, taken: 404 });
+it("resends the other kanban if one is refused or gone", async () => {
+  const requested = stubStatuses({ full: 409, taken: 404 });
   const gone: string[] = [];
   expect(await applyToEach(resendParked, ["a", "full", "taken", "b"], (id) => gone.push(id), new AbortController().signal)).toEqual({ removedCount: 2, lastError: "full is full" });
-  expect([asked, gone]).toEqual([["a", "full", "taken", "b"], ["a", "taken", "b"]]);
+  expect([requested, gone]).toEqual([["a", "full", "taken", "b"], ["a", "taken", "b"]]);
 });
 
-it("ends where AION no longer answers, and says why", async () => {
-  const asked = answers({ b: 503 });
+it("stops when AION is unavailable, and returns the error", async () => {
+  const requested = stubStatuses({ b: 503 });
   expect(await applyToEach(resendParked, ["a", "b", "c"], () => {}, new AbortController().signal)).toEqual({ removedCount: 1, lastError: "b is full" });
-  expect(asked).toEqual(["a", "b"]);
+  expect(requested).toEqual(["a", "b"]);
 });
 
-it("ends where a person stops it", async () => {
-  const asked = answers({});
+it("stops when the user cancels", async () => {
+  const requested = stubStatuses({});
   const run = new AbortController();
   expect(await applyToEach(resendParked, ["a", "b", "c"], (id) => id === "b" && run.abort(), run.signal)).toEqual({ removedCount: 2, lastError: "" });
-  expect(asked).toEqual(["a", "b"]);
+  expect(requested).toEqual(["a", "b"]);
 });

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from "vitest";
 
-/** As much of a tab as signing in needs. Its storage outlives a new load of the page. */
+/** The parts of a browser tab that sign-in needs. Its storage survives a page reload. */
 const tab = { stored: new Map<string, string>(), asked: [] as string[], page: new EventTarget(), location: { hash: "", pathname: "/", search: "", assign: () => {} } };
 
 beforeEach(() => {
@@ -10,7 +10,7 @@ beforeEach(() => {
     setItem: (key: string, value: string) => tab.stored.set(key, value),
     removeItem: (key: string) => tab.stored.delete(key),
   });
-  // Node's own would keep the test running.
+  // Node's own BroadcastChannel would keep the test running.
   vi.stubGlobal("BroadcastChannel", class { postMessage() {} });
   vi.stubGlobal("location", tab.location);
   vi.stubGlobal("window", tab.page);
@@ -26,7 +26,7 @@ const load = async () => {
   return { drafts: await import("./drafts"), session: await import("./session") };
 };
 
-it("signs in when a code comes into the address of a page that is open", async () => {
+it("signs in when a code is added to the URL of an open page", async () => {
   const { session } = await load();
   session.watchSignInCodes();
   tab.location.hash = "#code=a-code";
@@ -36,7 +36,7 @@ it("signs in when a code comes into the address of a page that is open", async (
   expect(tab.asked).toContain('api/page/sign-in {"code":"a-code"}');
 });
 
-it("keeps what was typed on the way to a provider, and stores it no longer than that", async () => {
+it("keeps drafts during the redirect to a provider, and stores them only for that time", async () => {
   const before = await load();
   before.drafts.storeDraft("rules", { text: "mine", known: "" });
   expect(tab.stored.size).toBe(0);
@@ -46,7 +46,7 @@ it("keeps what was typed on the way to a provider, and stores it no longer than 
   expect([...tab.stored.keys()]).toEqual(["aion.back"]);
 });
 
-it("forgets what was typed when somebody else signs in, and not before", async () => {
+it("discards drafts only when a different user signs in", async () => {
   const { drafts, session } = await load();
   const signIn = (name: string, role: string) => {
     const who = { here: false, name, role, csrf: "", obstacle: "", providers: [] };

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 
-/** An AION whose parts answer or keep silent, and a page that is seen or not. */
+/** The state of a fake AION. Requests to the paths in `silent` hang, and all requests fail while `gone` is set. */
 const aion = { silent: new Set<string>(), gone: false, workers: [] as unknown[], asked: [] as string[] };
 const boardNow = () => ({ at: new Date(), services: [], totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 } });
-/** A stream of boards, twice a second. */
-class Boards extends EventTarget {
+/** A fake EventSource that sends the live status twice a second. */
+class FakeEventSource extends EventTarget {
   onerror?: () => void;
   private readonly timer = setInterval(() => {
     if (aion.gone) this.onerror?.();
@@ -21,7 +21,7 @@ beforeEach(() => {
   aion.gone = false;
   aion.workers = [];
   aion.asked = [];
-  vi.stubGlobal("EventSource", Boards);
+  vi.stubGlobal("EventSource", FakeEventSource);
   vi.useFakeTimers({ now: Date.parse("2026-01-02T03:04:05Z") });
   vi.stubGlobal("window", Object.assign(new EventTarget(), { setTimeout, clearTimeout }));
   vi.stubGlobal("document", page);
@@ -40,7 +40,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-async function watched(streams = false) {
+async function startWatching(streams = false) {
   vi.resetModules();
   const pulse = await import("./snapshot");
   const phases: string[] = [];
@@ -51,8 +51,8 @@ async function watched(streams = false) {
   return { pulse, phases, end };
 }
 
-it("shows no old board as live when only the services answer", async () => {
-  const { pulse, phases, end } = await watched();
+it("does not show an old status as live when only the service list responds", async () => {
+  const { pulse, phases, end } = await startWatching();
   aion.silent.add("api/board");
   await vi.advanceTimersByTimeAsync(9_000);
   const { phase, updatedAt } = pulse.currentSnapshot();
@@ -64,9 +64,9 @@ it("shows no old board as live when only the services answer", async () => {
   end();
 });
 
-it("knows the workers of a master with its first news, and does not show them as live when they no longer come", async () => {
+it("loads a master's workers with the first update, and is no longer live when they stop arriving", async () => {
   aion.workers = [{ name: "press-1" }];
-  const { pulse, end } = await watched();
+  const { pulse, end } = await startWatching();
   expect(pulse.currentSnapshot().workers).toEqual(aion.workers);
   aion.silent.add("api/workers");
   await vi.advanceTimersByTimeAsync(12_000);
@@ -74,35 +74,35 @@ it("knows the workers of a master with its first news, and does not show them as
   end();
 });
 
-it("asks the master for all about a worker, without streams", async () => {
+it("sends all requests about a worker through the master, without streams", async () => {
   vi.stubGlobal("location", { host: "master", search: "?worker=press%2F1" });
   vi.stubGlobal("EventSource", undefined);
-  const { end } = await watched(true);
+  const { end } = await startWatching(true);
   expect(aion.asked).toContain("api/workers/press%2F1/api/board");
   expect(aion.asked.filter((path) => !path.startsWith("api/workers/press%2F1/api/"))).toEqual([]);
   end();
 });
 
-it("says soon that its news are old when somebody comes back to it", async () => {
-  const { pulse, end } = await watched();
-  const turn = (state: string) => {
+it("quickly reports stale data when a hidden page becomes visible", async () => {
+  const { pulse, end } = await startWatching();
+  const setVisibility = (state: string) => {
     page.visibilityState = state;
     page.dispatchEvent(new Event("visibilitychange"));
   };
-  turn("hidden");
+  setVisibility("hidden");
   await vi.advanceTimersByTimeAsync(3_600_000);
   expect(pulse.currentSnapshot().phase).toBe("live");
   aion.silent.add("api/board").add("api/services");
-  turn("visible");
+  setVisibility("visible");
   await vi.advanceTimersByTimeAsync(2_500);
   expect(pulse.currentSnapshot().phase).toBe("lost");
   end();
 });
 
 it("is live again as soon as AION answers after a long outage", async () => {
-  const { pulse, phases, end } = await watched(true);
+  const { pulse, phases, end } = await startWatching(true);
   aion.gone = true;
-  // Then the stream has just begun its longest pause.
+  // After 34 s, the stream has just started its longest retry delay.
   await vi.advanceTimersByTimeAsync(34_000);
   expect(pulse.currentSnapshot().phase).toBe("lost");
   aion.gone = false;

@@ -6,7 +6,7 @@ const schema = JSON.parse(
   readFileSync(new URL("../../../common-pipeline/src/main/resources/io/aion/services/services.schema.json", import.meta.url), "utf8"),
 ) as Schema;
 
-/** What is offered at the bar `|`. */
+/** Returns the completions at the cursor, which `|` marks. */
 function offered(text: string) {
   const before = text.slice(0, text.indexOf("|")).split("\n");
   const found = optionsAt(text.replace("|", "").split("\n"), before.length - 1, before.at(-1)?.length ?? 0, schema);
@@ -28,7 +28,7 @@ microservices:
 const at = (place: string) => FILE.replace("    |\n", place);
 
 describe("completion", () => {
-  it("offers the keys that fit and are not there yet", () => {
+  it("offers the valid keys that are not yet present", () => {
     expect(offered(FILE)).toEqual(expect.arrayContaining(["always", "command", "scale", "env"]));
     expect(offered(FILE)).not.toEqual(expect.arrayContaining(["startup"]));
     expect(offered(FILE)).not.toEqual(expect.arrayContaining(["nextService"]));
@@ -36,13 +36,13 @@ describe("completion", () => {
     expect(offered(at("    resources:\n      |\n"))).toEqual(expect.arrayContaining(["limits", "requests"]));
     expect(offered(at("").replace("- name: counter", "- name: counter\n          |"))).toEqual(expect.arrayContaining(["device", "pattern"]));
     expect(offered(at("").replace("- name: counter", "- |"))).toEqual(expect.arrayContaining(["name", "device"]));
-    // A list may stand as far left as its key.
+    // A list may have the same indentation as its key.
     expect(offered(at("    readyMade:\n      |\n"))).toEqual(expect.arrayContaining(["mqtt", "sql"]));
     expect(offered(at("    readyMade:\n      mqtt:\n        |\n"))).toEqual(expect.arrayContaining(["url", "subscribe"]));
     expect(offered(at("    ports:\n    - |\n"))).toEqual(expect.arrayContaining(["port", "protocol"]));
   });
 
-  it("says what a key means, and begins what stands below it", () => {
+  it("describes a key, and inserts the start of its value", () => {
     const found = optionsAt(["microservices:", "  a:", "    sc"], 2, 6, schema);
     expect(found?.from).toBe(4);
     expect(found?.options.find(({ label }) => label === "scale")).toMatchObject({ insert: "scale: ", info: expect.stringContaining("instances") as string });
@@ -50,19 +50,19 @@ describe("completion", () => {
     expect(found?.options.find(({ label }) => label === "command")?.insert).toBe("command:\n      - ");
   });
 
-  it("offers values as a person writes them", () => {
+  it("offers values in the form that users write", () => {
     expect(offered(at("    always: |\n"))).toEqual(["yes", "no"]);
     expect(offered(at("    position: Ru|\n"))).toEqual(["Runtime", "BackendService", "UI"]);
     expect(offered(at("    scale: |\n"))).toEqual(["1"]);
   });
 
-  it("offers the names that the file has", () => {
+  it("offers the names defined in the file", () => {
     expect(offered(at("").replace("name: counter", "name: |"))).toEqual(["camera", "counter"]);
     expect(offered(at("").replace("name: counter", "name: counter\n          device: |"))).toEqual(["far"]);
     expect(offered(at("    nextService: {default: [{name: c|}]}\n"))).toEqual(["camera", "counter"]);
   });
 
-  it("is silent in a comment and in a name that is free", () => {
+  it("offers nothing in a comment or for a user-defined name", () => {
     expect(offered("microservices: # al|")).toEqual([]);
     expect(offered("microservices:\n  |")).toEqual([]);
     expect(offered("microservices:\n  a:\n    env:\n      |")).toEqual([]);

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import { delayDiagram, complementOf } from "./cycle";
 
 describe("a cycle", () => {
-  it("has a share of late ones without stray digits", () => {
+  it("has a late percentage without floating-point noise", () => {
     expect([complementOf(99.9), complementOf(99.1)]).toEqual([0.1, 0.9]);
   });
 
-  it("is drawn as a gap, with the kanban that follow at once", () => {
+  it("is drawn with a gap for the delay, followed by the late kanban", () => {
     const { ticks, markers } = delayDiagram(1, 7.4, [-2, -1, 7.4, 7.5, 7.6, 9, 9.1]);
     expect(markers.map(({ isLate }) => isLate)).toEqual([false, false, true, true, true, false, false]);
     expect(ticks.map(({ ms }) => ms + 0)).toEqual([0, 5, 10]);

@@ -6,7 +6,7 @@ const camera = { name: "camera", handled: [0, 0, 0], finished: [2, 0, 2], waitin
 const reader = { name: "reader", handled: [1, 0, 3], finished: [4, 0, 9], waiting: [1, 0, 240] };
 const day: LastDay = { from: "2026-03-01T03:00:00Z", periodSeconds: 300, watched: [true, false, true], services: [camera, reader] };
 
-it("finds when the most kanban waited, and for whom", () => {
+it("finds the longest queue, with its time and microservice", () => {
   expect(longestQueue(day)).toEqual({ service: "reader", period: 2, waiting: 240 });
   expect(new Date(periodStart(day, 2)).toISOString()).toBe("2026-03-01T03:10:00.000Z");
   expect(longestQueue({ ...day, services: [{ ...reader, waiting: [1, 0, 1] }] })).toBeNull();
@@ -17,7 +17,7 @@ it("has a curve for the pipeline, and for a microservice that only sends", () =>
   expect([throughputOf(camera), throughputOf(reader)]).toEqual([camera.finished, reader.handled]);
 });
 
-it("draws no bar for nothing, and a visible one for little", () => {
+it("draws no bar for zero, and a visible bar for a small value", () => {
   expect(barsPath([0, 1, 1_000], 1_000, -50)).toBe("M1 0v-2.0h.8V0zM2 0v-50.0h.8V0z");
 });
 

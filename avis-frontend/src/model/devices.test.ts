@@ -3,7 +3,7 @@ import type { Traffic, Transfer, TrustedDevice } from "../api/devices";
 import { en } from "../words/en";
 import { applyToggles, devicesHeadline, progressOf, peersOf, stateOfPeer, withToggles, type Toggles } from "./devices";
 
-const traffic = (device: string, its: Partial<Traffic> = {}): Traffic => ({
+const traffic = (device: string, overrides: Partial<Traffic> = {}): Traffic => ({
   device,
   state: "idle",
   why: "",
@@ -11,10 +11,10 @@ const traffic = (device: string, its: Partial<Traffic> = {}): Traffic => ({
   limit: null,
   rate: 0,
   transfers: [],
-  ...its,
+  ...overrides,
 });
 const trusted = (name: string, connected = true): TrustedDevice => ({ name, allowed: [], connected, seen: null });
-const transfer = (its: Partial<Transfer> = {}): Transfer => ({
+const transfer = (overrides: Partial<Transfer> = {}): Transfer => ({
   kanban: "k",
   flow: "f",
   service: "recorder",
@@ -27,15 +27,15 @@ const transfer = (its: Partial<Transfer> = {}): Transfer => ({
   left: 75,
   since: "",
   why: "",
-  ...its,
+  ...overrides,
 });
-const said = (...peers: Parameters<typeof peersOf>) => {
+const headlineText = (...peers: Parameters<typeof peersOf>) => {
   const { tone, title, detail } = devicesHeadline(peersOf(...peers), en);
   return `${tone}: ${title} ${detail}`.trim();
 };
 
 describe("other devices", () => {
-  it("are those of the file, those that have joined, and those that send", () => {
+  it("include the configured devices, the paired devices, and those with traffic", () => {
     const peers = peersOf([traffic("c"), traffic("a")], [trusted("b"), trusted("a", false)], [{ name: "d", addr: "x" }]);
     expect(peers.map((peer) => [peer.name, stateOfPeer(peer)])).toEqual([
       ["a", "away"],
@@ -45,31 +45,31 @@ describe("other devices", () => {
     ]);
   });
 
-  it("are summed up by the worst that there is", () => {
-    expect(said([], [], [])).toBe("rest: No other device has joined.");
-    expect(said([traffic("a")], [trusted("a"), trusted("b", false)], [])).toBe("ok: No kanban is waiting for another device. 1 of 2 are connected.");
+  it("are summarized by the worst state", () => {
+    expect(headlineText([], [], [])).toBe("rest: No other device has joined.");
+    expect(headlineText([traffic("a")], [trusted("a"), trusted("b", false)], [])).toBe("ok: No kanban is waiting for another device. 1 of 2 are connected.");
     const away = traffic("a", { state: "waiting", queued: 1204, why: "a is away" });
-    expect(said([away], [], [])).toBe("note: 1,204 kanban wait for a.");
-    expect(said([away, traffic("b")], [], [])).toBe("note: 1,204 kanban wait for a. The other devices are healthy.");
-    expect(said([{ ...away, queued: null }], [], [])).toBe("note: Kanban wait for a.");
-    expect(said([traffic("a", { state: "paused", queued: 1 })], [], [])).toBe("rest: a is paused. 1 kanban waits for a.");
+    expect(headlineText([away], [], [])).toBe("note: 1,204 kanban wait for a.");
+    expect(headlineText([away, traffic("b")], [], [])).toBe("note: 1,204 kanban wait for a. The other devices are healthy.");
+    expect(headlineText([{ ...away, queued: null }], [], [])).toBe("note: Kanban wait for a.");
+    expect(headlineText([traffic("a", { state: "paused", queued: 1 })], [], [])).toBe("rest: a is paused. 1 kanban waits for a.");
   });
 
-  it("say when the last transfer is done, if all of them know", () => {
-    const crossing = (...transfers: Transfer[]) => said([traffic("a", { state: "crossing", transfers })], [], []);
+  it("show when the last transfer ends, if every transfer has an estimate", () => {
+    const crossing = (...transfers: Transfer[]) => headlineText([traffic("a", { state: "crossing", transfers })], [], []);
     expect(crossing(transfer(), transfer({ left: 600 }))).toBe("ok: 2 transfers are under way. Done in 10 min.");
     expect(crossing(transfer({ left: null }))).toBe("ok: 1 transfer is under way.");
     expect([progressOf(transfer()), progressOf(transfer({ bytes: 0 })), progressOf(transfer({ done: 200 }))]).toEqual([0.25, 0, 1]);
   });
 });
 
-it("changes only what was ticked in what a device may send to", () => {
+it("applies only the toggled checkboxes to a device's permissions", () => {
   const before = ["camera", "recorder"];
   const none: Toggles = new Map();
   const off = withToggles(none, before, ["recorder"]);
   const both = withToggles(off, ["recorder"], ["recorder", "printer"]);
   expect(applyToggles(before, none)).toEqual(before);
-  // Somebody else has meanwhile taken the recorder away and added the scale.
+  // Another user has meanwhile removed the recorder and added the scale.
   expect(applyToggles(["camera", "scale"], both)).toEqual(["scale", "printer"]);
   expect(applyToggles(["scale"], withToggles(both, ["scale", "printer"], ["scale"]))).toEqual(["scale"]);
 });

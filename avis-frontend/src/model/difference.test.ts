@@ -22,7 +22,7 @@ describe("the difference of a file with workers", () => {
   ];
   const parts = workers.map(({ name }) => change("ADDED", "device", name, "part", "", "1 change"));
 
-  it("says what changes on each device, and names those together that change alike", () => {
+  it("lists the changes on each device, and groups devices with the same changes", () => {
     const own = change("ADDED", "microservice", "recorder");
     expect(plansOf({ changes: [own, ...parts], workers })).toEqual([
       { workers: [], changes: [own] },
@@ -52,7 +52,7 @@ describe("the difference as a graph", () => {
     pipelineAfter: [service("lens", "check"), service("check", "report"), service("report"), service("x", "y"), service("y"), service("alone"), service("rest")],
   };
 
-  it("has what is gone, and leaves out what no change touches", () => {
+  it("includes removed microservices, and omits pipelines without changes", () => {
     const graph = changedGraph(difference);
     expect(graph.nodes.map(({ id }) => [id, graph.marks.get(id)])).toEqual([
       ["lens", "changed"],
@@ -68,7 +68,7 @@ describe("the difference as a graph", () => {
     ]);
   });
 
-  it("marks an edge with other keys as changed", () => {
+  it("marks an edge whose keys differ as changed", () => {
     const other = { name: "x", nextService: { alert: ["y"] } };
     const graph = changedGraph({ ...difference, changes: [], pipelineBefore: [service("x", "y"), service("y")], pipelineAfter: [other, service("y")] });
     expect(graph.marks.get("x y")).toBe("changed");
@@ -76,7 +76,7 @@ describe("the difference as a graph", () => {
 });
 
 describe("the difference in words", () => {
-  it("puts together what is about one microservice, with what it does to what runs", () => {
+  it("groups changes by microservice, with their effects on running instances", () => {
     const parts = groupBySubject([
       change("CHANGED", "microservice", "a", "command", "[x]", "[y]"),
       change("CHANGED", "microservice", "a", "tag", "1", "2"),
@@ -98,14 +98,14 @@ describe("the difference in words", () => {
   });
 });
 
-describe("the form of a file", () => {
-  it.each(["a\nb\n", "a\r\nb\r\n", "\uFEFFa\r\nb", "", "a"])("stays: %j", (stored) => {
+describe("the line endings and byte order mark of a file", () => {
+  it.each(["a\nb\n", "a\r\nb\r\n", "\uFEFFa\r\nb", "", "a"])("survive a round trip: %j", (stored) => {
     const { text, format } = toEditorText(stored);
     expect(text).not.toMatch(/[\r\uFEFF]/);
     expect(toFileText(text, format)).toBe(stored);
   });
 
-  it("is the more frequent one", () => {
+  it("follow the more frequent line ending if the file mixes both", () => {
     expect(toEditorText("a\r\nb\nc\n")).toEqual({ text: "a\nb\nc\n", format: { hasBom: false, usesCrlf: false } });
   });
 });

@@ -18,24 +18,24 @@ const disks = (...some: Partial<DiskState>[]) => ({
     ...one,
   })),
 });
-const said = (...some: Partial<DiskState>[]) => {
+const headlineText = (...some: Partial<DiskState>[]) => {
   const { tone, title, detail } = diskHeadline(disks(...some), en);
   return `${tone}: ${title} ${detail}`.trim();
 };
 
-describe("the sentence about the disk", () => {
-  it("says how full it is, and how long it lasts", () => {
-    expect(said({})).toBe("ok: The disk is 40 % full. At 80 % disk usage, AION starts deleting the files that its rules allow it to delete.");
-    expect(said({ hoursUntilFull: 300 })).toBe("ok: The disk is 40 % full. At the current rate, it will be full in 12 d.");
-    expect(said({ inodes: 1_000, freeInodes: 100 })).toContain("90 % full");
-    expect(said({ freeBytes: 72.8 * GB })).toContain("28 % full");
-    expect(said()).toBe("rest: AION has no data yet.");
+describe("the disk headline", () => {
+  it("says how full the disk is, and when it will be full", () => {
+    expect(headlineText({})).toBe("ok: The disk is 40 % full. At 80 % disk usage, AION starts deleting the files that its rules allow it to delete.");
+    expect(headlineText({ hoursUntilFull: 300 })).toBe("ok: The disk is 40 % full. At the current rate, it will be full in 12 d.");
+    expect(headlineText({ inodes: 1_000, freeInodes: 100 })).toContain("90 % full");
+    expect(headlineText({ freeBytes: 72.8 * GB })).toContain("28 % full");
+    expect(headlineText()).toBe("rest: AION has no data yet.");
   });
 
-  it("warns within a day, and when too few files may go", () => {
-    expect(said({ hoursUntilFull: 25 })).toMatch(/^ok: /);
-    expect(said({}, { hoursUntilFull: 5.2 })).toBe("note: The disk will be full in 5 h. The disk is 40 % full.");
-    expect(said({ hoursUntilFull: 2, freeBytes: 9 * GB, staysFull: true })).toBe(
+  it("warns if the disk fills within a day, or if the rules allow too few deletions", () => {
+    expect(headlineText({ hoursUntilFull: 25 })).toMatch(/^ok: /);
+    expect(headlineText({}, { hoursUntilFull: 5.2 })).toBe("note: The disk will be full in 5 h. The disk is 40 % full.");
+    expect(headlineText({ hoursUntilFull: 2, freeBytes: 9 * GB, staysFull: true })).toBe(
       "note: The disk stays 91 % full. The rules allow too few deletions to keep disk usage below 80 %.",
     );
   });

@@ -26,7 +26,7 @@ describe("services.yml", () => {
     expect(definitionOf(FILE, "alert")).toEqual({ line: 16, text: "alert: {}" });
   });
 
-  it("has no part for others", () => {
+  it("has no definition for an unknown service or one in flow style", () => {
     expect(definitionOf(FILE, "startup")).toBeNull();
     expect(definitionOf("microservices: {camera: {}}", "camera")).toBeNull();
     expect(definitionOf("", "camera")).toBeNull();

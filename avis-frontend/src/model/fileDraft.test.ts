@@ -5,26 +5,26 @@ import { fileHeadline, draftOf, rebase } from "./fileDraft";
 const file = (text: string, version = text) => ({ text, version });
 const same = (text: string) => text;
 
-describe("a draft, when the file on the device is another one", () => {
+describe("a draft, when the file on the device changes", () => {
   const typed = { ...draftOf(file("a"), "a"), text: "a mine" };
 
-  it("follows it where nothing was typed", () => {
+  it("follows the file if the user has typed nothing", () => {
     const before = draftOf(file("a"), "a");
     expect(rebase(before, file("b"), same)).toEqual({ base: file("b"), text: "b", edition: before.edition + 1 });
   });
 
-  it("stays where it was applied, or where only the version differs", () => {
+  it("is kept if it was applied, or if only the version differs", () => {
     expect(rebase(typed, file("a mine"), same)).toEqual({ ...typed, base: file("a mine") });
     expect(rebase(typed, file("a", "2"), same)).toEqual({ ...typed, base: file("a", "2") });
     expect(rebase(typed, typed.base, same)).toBe(typed);
   });
 
-  it("is in conflict where both have changed", () => {
+  it("is in conflict if both have changed", () => {
     expect(rebase(typed, file("a theirs"), same)).toBe("conflict");
   });
 });
 
-describe("the sentence about the file", () => {
+describe("the file headline", () => {
   const known = { stored: file("a"), isUnchanged: true, validation: { faults: [], changeCount: 0 }, failure: "" };
   const wrong = { faults: [{ severity: "ERROR" as const, line: 1, message: "", hint: "" }], changeCount: 0 };
   it.each([
@@ -36,8 +36,8 @@ describe("the sentence about the file", () => {
     [{ ...known, isUnchanged: false }, "Only the text differs. Not applied yet."],
     [{ ...known, stored: file("\n") }, "There is no services.yml yet. Write one, or begin with the example."],
     [{ ...known, failure: "timeout" }, "AION is not responding. The page keeps trying."],
-  ])("%#", (facts, said) => {
+  ])("%#", (facts, expected) => {
     const { title, detail } = fileHeadline(facts, en);
-    expect(`${title} ${detail}`).toBe(said);
+    expect(`${title} ${detail}`).toBe(expected);
   });
 });

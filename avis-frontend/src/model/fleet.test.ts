@@ -9,26 +9,26 @@ import { timelineOf } from "./timeline";
 
 const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });
 const givesUp = (name: string, of = "inspect") => worker(name, { trouble: "gives-up", service: of });
-const WELL: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waiting.", link: null };
+const HEALTHY: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waiting.", link: null };
 const DOWN: Headline = { tone: "bad", title: "recorder is down.", detail: en.restHealthy, link: { service: "recorder" } };
-const said = (own: Headline, workers: WorkerStatus[], words = en) => {
+const headlineText = (own: Headline, workers: WorkerStatus[], words = en) => {
   const { tone, title, detail } = masterHeadline(own, workers, words);
   return `${tone}: ${title} ${detail}`;
 };
 
 describe("a worker", () => {
-  it("is well only by a recent report", () => {
+  it("is healthy only with a recent report", () => {
     expect(troubleOf(worker("a"))).toBeNull();
     expect(troubleOf(worker("a", {}, { ageMs: 61_000 }))).toBe("unknown");
     expect(troubleOf(worker("a", {}, { ageMs: null, health: null }))).toBe("unknown");
     expect(troubleOf(worker("a", { trouble: "of-a-newer-aion" }))).toBe("unknown");
   });
 
-  it("is away, not failed, whatever it said last", () => {
+  it("counts as unreachable, not failed, regardless of its last report", () => {
     expect(troubleOf({ ...givesUp("a"), state: "away" })).toBe("away");
   });
 
-  it("is in trouble while it can't get its part, but not while it waits for its turn", () => {
+  it("is unhealthy while it can't get its configuration, but not while it waits for its turn", () => {
     expect(["refused", "held", "removed", "pending", "waiting", "unused"].map((state) => troubleOf(worker("a", {}, { state })))).toEqual([
       ...["refused", "held", "removed"],
       ...[null, null, null],
@@ -36,22 +36,22 @@ describe("a worker", () => {
   });
 });
 
-describe("the workers in trouble", () => {
+describe("unhealthy workers", () => {
   const boxes = (workers: WorkerStatus[]) => groupByTrouble(workers).map((shared) => shared.workers.map(({ name }) => name).join(" "));
 
-  it("stand worst first, and share a box where the reason is the same", () => {
+  it("are listed worst first, and share a box if they have the same reason", () => {
     const workers = plant(away("gate-01"), worker("gate-04", { trouble: "blocked" }), givesUp("press-17"), givesUp("press-03"), givesUp("shop-02", "till"));
     expect(boxes(workers)).toEqual(["press-03 press-17", "shop-02", "gate-04", "gate-01"]);
   });
 
-  it("share one box once many are away", () => {
+  it("share one box once many are unreachable", () => {
     expect(boxes([away("a"), { ...away("b"), ageMs: 3_600_000 }, away("c")])).toEqual(["b", "a", "c"]);
     expect(boxes(["a", "b", "c", "d"].map(away))).toEqual(["a b c d"]);
   });
 });
 
-describe("the groups", () => {
-  it("have workers whose names differ in their last number, in the order of the numbers", () => {
+describe("worker groups", () => {
+  it("contain workers whose names differ only in their last number, in numeric order", () => {
     const groups = workerGroupsOf(["press-10", "office", "press-9", "line2-cam1", "line2-cam2", "gate-1", "7"].map((name) => worker(name)));
     expect(groups.map(({ name, members }) => [name, ...members.map(({ label }) => label)])).toEqual([
       ["line2-cam", "1", "2"],
@@ -61,34 +61,34 @@ describe("the groups", () => {
   });
 });
 
-describe("the sentence of a master", () => {
-  it("is the device's own without workers", () => {
-    expect(masterHeadline(WELL, [], en)).toBe(WELL);
+describe("the headline of a master", () => {
+  it("is the device's own headline if there are no workers", () => {
+    expect(masterHeadline(HEALTHY, [], en)).toBe(HEALTHY);
   });
 
-  it("says that all is well only if the master and each worker are", () => {
-    expect(said(WELL, plant())).toBe("ok: Everything is healthy. All 60 workers are connected.");
-    expect(said(WELL, plant(away("shop-03")))).toBe("stale: shop-03 is unreachable. 59 are healthy.");
+  it("reports a healthy state only if the master and all workers are healthy", () => {
+    expect(headlineText(HEALTHY, plant())).toBe("ok: Everything is healthy. All 60 workers are connected.");
+    expect(headlineText(HEALTHY, plant(away("shop-03")))).toBe("stale: shop-03 is unreachable. 59 are healthy.");
     expect(masterHeadline(DOWN, plant(), en)).toBe(DOWN);
   });
 
-  it("names the two worst troubles, and counts the rest", () => {
+  it("names the two worst problems, and counts the rest", () => {
     const workers = plant(givesUp("press-17"), worker("gate-04", { trouble: "disk" }), away("shop-03"), away("press-22"));
-    expect(said(WELL, workers)).toBe("bad: press-17 fails to handle kanban, gate-04 has a full disk. 2 are unreachable, 56 are healthy.");
-    expect(said(WELL, workers, ja)).toBe("bad: press-17 は処理に失敗、gate-04 はディスク満杯 未接続 2 台、正常 56 台");
-    expect(said(WELL, [givesUp("a"), givesUp("b"), worker("c", { trouble: "down" }), worker("d", { trouble: "behind" })])).toBe(
+    expect(headlineText(HEALTHY, workers)).toBe("bad: press-17 fails to handle kanban, gate-04 has a full disk. 2 are unreachable, 56 are healthy.");
+    expect(headlineText(HEALTHY, workers, ja)).toBe("bad: press-17 は処理に失敗、gate-04 はディスク満杯 未接続 2 台、正常 56 台");
+    expect(headlineText(HEALTHY, [givesUp("a"), givesUp("b"), worker("c", { trouble: "down" }), worker("d", { trouble: "behind" })])).toBe(
       "bad: a and 1 more fail to handle kanban, c has a service down. 1 is also unhealthy.",
     );
   });
 
   it("begins with the worse of master and workers, and names the other", () => {
-    expect(said(DOWN, plant(away("shop-03")))).toBe("bad: recorder is down. shop-03 is unreachable.");
-    expect(said({ ...DOWN, tone: "warn" }, plant(givesUp("press-17")))).toBe("bad: press-17 fails to handle kanban. recorder is down.");
+    expect(headlineText(DOWN, plant(away("shop-03")))).toBe("bad: recorder is down. shop-03 is unreachable.");
+    expect(headlineText({ ...DOWN, tone: "warn" }, plant(givesUp("press-17")))).toBe("bad: press-17 fails to handle kanban. recorder is down.");
   });
 });
 
 describe("a flow across devices", () => {
-  it("is under way until it has reached the next of these devices, but does not wait for any other device", () => {
+  it("is in progress until it reaches the next known device, and does not wait for unknown devices", () => {
     const services = mergeFleetServices([
       { device: "office", status: 200, body: [service("recorder")] },
       { device: "press-1", status: 200, body: [service("press", "recorder@office archive@elsewhere")] },

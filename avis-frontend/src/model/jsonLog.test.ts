@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { reformatJsonLines } from "./jsonLog";
 
-it("shows lines of JSON as time, level and message, and all others as they are", () => {
+it("shows JSON lines as time, level and message, and other lines unchanged", () => {
   const lines = [
     '{"time": "1970-01-01T00:00:05.000Z", "level": "WARNING", "message": "the PLC is away\\nagain", "service": "press", "number": 1, "flow": "f-1"}',
     '{"ts": 5, "msg": "ready", "service": "db", "port": {"tcp": 80}}',

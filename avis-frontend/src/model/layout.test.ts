@@ -16,25 +16,25 @@ it("draws an edge for a queue that two microservices name", () => {
   expect(graph.edges).toEqual([{ id: "a b", from: "a", to: "b", keys: ["orders"] }]);
 });
 
-/** A graph that is the same with each run. */
+/** Generates a random graph, which is the same for the same seed. */
 function random(seed: number, services: number, edges: number): Graph {
   let state = seed;
   const next = (below: number) => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
     return Math.floor((state / 2_147_483_648) * below);
   };
-  const hands = Array.from({ length: services }, () => new Set<string>());
+  const receivers = Array.from({ length: services }, () => new Set<string>());
   for (let made = 0; made < edges; ) {
-    const before = hands[next(services)] as Set<string>;
+    const before = receivers[next(services)] as Set<string>;
     const size = before.size;
     before.add(`s${next(services)}`);
     made += before.size - size;
   }
-  return graphOf(hands.map((to, index) => service(`s${index}`, [...to].join(" "))));
+  return graphOf(receivers.map((to, index) => service(`s${index}`, [...to].join(" "))));
 }
 
 describe("the layout", () => {
-  it("draws the first way through a pipeline as a straight line", () => {
+  it("draws the first path through a pipeline as a straight line", () => {
     const { at } = laidOut(graphOf(pressLine));
     expect(["camera", "detector", "counter", "uploader"].map((id) => at(id).column)).toEqual([0, 1, 2, 3]);
     expect(new Set(["camera", "detector", "counter", "uploader"].map((id) => at(id).y)).size).toBe(1);
@@ -42,26 +42,26 @@ describe("the layout", () => {
     expect(new Set(["vibration", "smoother", "wear-watch"].map((id) => at(id).y)).size).toBe(1);
   });
 
-  it("puts services that stand alone below the pipelines", () => {
+  it("puts unconnected services below the pipelines", () => {
     const { at } = laidOut(graphOf([service("clean-up"), service("a", "b"), service("b")]));
     expect(at("clean-up").y).toBeGreaterThan(at("a").y);
   });
 
-  it("leads a long line past the boxes in between", () => {
+  it("routes a long edge around the boxes in between", () => {
     const { layout, at } = laidOut(graphOf([service("a", "b c"), service("b", "c"), service("c")]));
     const passing = layout.routes.get("a c")?.points[1];
     expect(passing?.column).toBe(1);
     expect(Math.abs((passing?.y ?? 0) - (at("b").y + BOX_HEIGHT_PX / 2))).toBeGreaterThan(BOX_HEIGHT_PX / 2);
   });
 
-  it("takes pipelines that go round in circles", () => {
+  it("handles pipelines with cycles", () => {
     const { layout, at } = laidOut(graphOf([service("a", "b"), service("b", "c"), service("c", "a c")]));
     expect(["a", "b", "c"].map((id) => at(id).column)).toEqual([0, 1, 2]);
     expect(layout.routes.get("c a")?.isBackward).toBe(true);
     expect(layout.routes.get("c c")?.points).toHaveLength(2);
   });
 
-  it.each([1, 2, 3, 4, 5])("lets no boxes touch, whatever the graph (seed %i)", (seed) => {
+  it.each([1, 2, 3, 4, 5])("never overlaps boxes in a random graph (seed %i)", (seed) => {
     const graph = random(seed, 40, 70);
     const { layout } = laidOut(graph);
     expect(layout.boxes.size).toBe(40);
@@ -73,9 +73,9 @@ describe("the layout", () => {
     }
   });
 
-  it("takes 200 services with 400 edges in a moment", () => {
+  it("lays out 200 services with 400 edges in under 2 s", () => {
     const graph = random(7, 200, 400);
-    // Processor time, which a busy machine does not stretch.
+    // Measures processor time, which does not grow on a busy machine.
     const began = process.cpuUsage();
     layOut(graph);
     const { user, system } = process.cpuUsage(began);
@@ -84,7 +84,7 @@ describe("the layout", () => {
 });
 
 describe("the list", () => {
-  it("has the first way as its line, and the others as branches", () => {
+  it("shows the first path as its main line, and the others as branches", () => {
     const rows = listOf(graphOf(pressLine));
     expect(rows.filter(({ isBranch }) => !isBranch).map(({ node }) => node.id)).toEqual([
       "camera",

@@ -35,7 +35,7 @@ describe("the state of an instance", () => {
     expect(`${state.kind} ${state.trouble ?? ""}`.trim()).toBe(shown);
   });
 
-  it("has a trouble only if the device names it, and the service has the worst state", () => {
+  it("has an alert only if the device reports one, and the service takes the worst state", () => {
     const three = service("a", "", {}, { number: 2 }, { number: 3 });
     const down = (affected: number) => [trouble("down", "a", { figures: { number: 2, affected, instances: 3 } })];
     expect(three.instances.map((one) => stateOfInstance(three, one, down(1)).kind)).toEqual(["running", "failed", "running"]);
@@ -48,24 +48,24 @@ describe("the rate of an edge", () => {
   const rates = (services: Parameters<typeof graphOf>[0], lines: Parameters<typeof board>[0], grows: Record<string, number> = {}) =>
     Object.fromEntries(edgeRates(graphOf(services), countsOf(board(lines)), (name) => grows[name] ?? 0));
 
-  it("is what its sender finishes where there is one key", () => {
+  it("is the sender's output rate if there is one key", () => {
     const services = [service("a", "b c"), service("b"), service("c")];
     expect(rates(services, [line("a", { outRate: 10, out: 99 })])).toEqual({ "a b": 10, "a c": 10 });
   });
 
-  it("follows from what arrives where there are several keys", () => {
+  it("is the receiver's input rate if there are several keys", () => {
     const services = [service("a", { default: ["b"], alert: ["c"] }), service("b"), service("c")];
     const lines = [line("a", { outRate: 20, out: 99 }), line("b", { inRate: 18, in: 90 }), line("c", { inRate: 2, in: 9 })];
     expect(rates(services, lines)).toEqual({ "a b": 18, "a c": 2 });
   });
 
-  it("counts what piles up before a service that does not run", () => {
+  it("includes the queue growth of a service that does not run", () => {
     const services = [service("a", { default: ["b"], alert: ["c"] }), service("b"), service("c")];
     const lines = [line("a", { outRate: 20, out: 99 }), line("b", { inRate: 15, in: 90 }), line("c", { in: 3, waiting: 50 })];
     expect(rates(services, lines, { c: 5 })).toEqual({ "a b": 15, "a c": 5 });
   });
 
-  it("is 0 without flow, and takes the difference of two clocks for none", () => {
+  it("is 0 without traffic, and ignores a small difference between two measurements", () => {
     const services = [service("a", { default: ["b"], other: ["far@office"] }), service("b")];
     expect(rates(services, [line("a"), line("b")])).toEqual({ "a b": 0, "a far@office": 0 });
     const lines = [line("a", { outRate: 20.2, out: 99 }), line("b", { inRate: 20, in: 90 })];
@@ -73,14 +73,14 @@ describe("the rate of an edge", () => {
   });
 });
 
-describe("the cards on a line", () => {
-  it("are closer with a higher rate", () => {
+describe("the cards on an edge", () => {
+  it("are closer together at a higher rate", () => {
     const gaps = [0.2, 1, 2, 5, 10, 30, 500].map((rate) => cardGapOf(rate));
     expect(gaps).toEqual([...gaps].sort((one, other) => other - one));
     expect(cardGapOf(0)).toBe(0);
   });
 
-  it("do not jump while a rate wavers", () => {
+  it("keep their spacing while the rate fluctuates", () => {
     const before = cardGapOf(6.5);
     expect(cardGapOf(7.4, before)).toBe(before);
     expect(cardGapOf(12, before)).not.toBe(before);
@@ -88,14 +88,14 @@ describe("the cards on a line", () => {
 });
 
 describe("a queue", () => {
-  it("is none while a service works off what it has in its hands", () => {
+  it("is not shown for a small backlog of a running service", () => {
     expect(queueLevel(15, 10, true, false)).toBe("none");
     expect(queueLevel(1, 0, false, false)).toBe("blocked");
     expect(queueLevel(200, 10, true, true)).toBe("growing");
   });
 });
 
-describe("the sentence at the top", () => {
+describe("the pipeline headline", () => {
   const left = { state: "draining", since: null, waiting: 245 } as const;
   const services = [service("a"), service("b"), { ...service("gone", "", left), removed: true }];
   const live = (troubles: DeviceFacts["troubles"], totals = {}, before: LiveState | null = null) => {
@@ -103,7 +103,7 @@ describe("the sentence at the top", () => {
     Object.assign(now.totals, totals);
     return liveOf(graphOf(services), services, now, before, troubles);
   };
-  const said = (...of: Parameters<typeof live>) => {
+  const headlineText = (...of: Parameters<typeof live>) => {
     const { title, detail } = headlineOf(live(...of).facts, en);
     return `${title} ${detail}`.trim();
   };
@@ -132,22 +132,22 @@ describe("the sentence at the top", () => {
     ["a is down. The queue lengths are unknown.", [down], uncounted(15)],
     ["The queue lengths are unknown. RabbitMQ's management API is not responding.", [], uncounted(15)],
     ["Its fan stands. All services are healthy.", [trouble("of-a-newer-worker", "", { text: "its fan stands" })], {}],
-  ])("%s", (sentence, troubles, totals) => expect(said(troubles, totals)).toBe(sentence));
+  ])("%s", (sentence, troubles, totals) => expect(headlineText(troubles, totals)).toBe(sentence));
 
   it("puts a raised alarm first", () => {
     const raisedAlarms = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
     expect(headlineOf({ ...live([down]).facts, raisedAlarms }, en)).toEqual({ tone: "bad", title: "Too hot (5), and 1 more alarm.", detail: "a is down.", link: "alarms" });
   });
-  it("says nothing of a single answer that RabbitMQ leaves out", () => {
-    expect(said([], uncounted(5), live([], { dead: 3 }))).toBe("All services are healthy. 3 kanban have failed.");
+  it("ignores a single missing response from RabbitMQ", () => {
+    expect(headlineText([], uncounted(5), live([], { dead: 3 }))).toBe("All services are healthy. 3 kanban have failed.");
   });
-  it("is said aloud again only where more than its numbers has changed", () => {
+  it("is announced again to screen readers only if more than its numbers has changed", () => {
     const gist = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
     expect(gist("b-2 is down, 1,920 kanban waiting.")).toBe(gist("b-2 is down, 7 kanban waiting."));
     expect(gist("b-2 is down, 7 kanban waiting.")).not.toBe(gist("b-3 is down, 7 kanban waiting."));
     expect(gist("The newest kanban left a at 12:00:01.", true)).toBe(gist("The newest kanban left b at 12:00:06.", true));
   });
-  it("knows an AION without services", () => {
+  it("reports an AION without services", () => {
     expect(headlineOf({ ...live([]).facts, services: [] }, en).title).toBe("No services are running yet.");
   });
 });

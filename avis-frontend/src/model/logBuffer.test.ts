@@ -9,38 +9,38 @@ const lines = (from: number, to: number, text = "x"): LogLine[] =>
 const ids = ({ chunks }: LogBuffer) => chunks.flatMap((chunk) => chunk.lines.map(({ id }) => Number(id)));
 const isSorted = (numbers: number[]) => numbers.every((one, index) => index === 0 || one === (numbers[index - 1] ?? 0) + 1);
 
-describe("the lines that the page keeps", () => {
-  it("stay in order, each once", () => {
-    let written = withNewer(EMPTY_BUFFER, lines(500, 620), 0, true);
-    written = withOlder(written, lines(300, 501));
-    written = withNewer(written, lines(610, 900), 0, true);
-    expect([ids(written).length, ids(written)[0], isSorted(ids(written))]).toEqual([600, 300, true]);
-    expect(written.chunks.every((chunk) => chunk.lines.length <= 100)).toBe(true);
+describe("the lines in the log buffer", () => {
+  it("stay in order without duplicates", () => {
+    let buffer = withNewer(EMPTY_BUFFER, lines(500, 620), 0, true);
+    buffer = withOlder(buffer, lines(300, 501));
+    buffer = withNewer(buffer, lines(610, 900), 0, true);
+    expect([ids(buffer).length, ids(buffer)[0], isSorted(ids(buffer))]).toEqual([600, 300, true]);
+    expect(buffer.chunks.every((chunk) => chunk.lines.length <= 100)).toBe(true);
   });
 
-  it("come once, also where live lines overlap a whole page", () => {
-    const written = withNewer(withNewer(EMPTY_BUFFER, lines(100, 300), 0, true), lines(0, 310), 0, true);
-    expect([ids(written).length, ids(written)[0], isSorted(ids(written))]).toEqual([210, 100, true]);
+  it("are not duplicated even if live lines overlap a whole page", () => {
+    const buffer = withNewer(withNewer(EMPTY_BUFFER, lines(100, 300), 0, true), lines(0, 310), 0, true);
+    expect([ids(buffer).length, ids(buffer)[0], isSorted(ids(buffer))]).toEqual([210, 100, true]);
   });
 
-  it("are bounded, and never change where somebody reads", () => {
-    let written = EMPTY_BUFFER;
-    for (let at = 0; at < 30_000; at += 100) written = withNewer(written, lines(at, at + 100), 0, true);
-    expect([lineCountOf(written), ids(written).at(-1), written.unreadCount]).toEqual([10_000, 29_999, 0]);
-    const [first] = written.chunks;
-    written = withNewer(written, lines(30_000, 30_100), 0, false);
-    expect([written.chunks[0], written.hasDiscardedNew, written.unreadCount]).toEqual([first, true, 100]);
-    // Once some are missing, later ones are only counted.
-    expect(withNewer(written, lines(30_100, 30_101), 4, false)).toMatchObject({ hasDiscardedNew: true, unreadCount: 105 });
+  it("are limited in number, and do not shift while the user has scrolled up", () => {
+    let buffer = EMPTY_BUFFER;
+    for (let at = 0; at < 30_000; at += 100) buffer = withNewer(buffer, lines(at, at + 100), 0, true);
+    expect([lineCountOf(buffer), ids(buffer).at(-1), buffer.unreadCount]).toEqual([10_000, 29_999, 0]);
+    const [first] = buffer.chunks;
+    buffer = withNewer(buffer, lines(30_000, 30_100), 0, false);
+    expect([buffer.chunks[0], buffer.hasDiscardedNew, buffer.unreadCount]).toEqual([first, true, 100]);
+    // Once lines have been discarded, later lines are only counted.
+    expect(withNewer(buffer, lines(30_100, 30_101), 4, false)).toMatchObject({ hasDiscardedNew: true, unreadCount: 105 });
     expect(isFull(withNewer(EMPTY_BUFFER, lines(0, 20, "x".repeat(600_000)), 0, true))).toBe(true);
   });
 
-  it("say what was left out", () => {
-    const written = withNewer(withNewer(EMPTY_BUFFER, lines(0, 10), 0, true), lines(50, 60), 40, true);
-    expect(written.chunks.map(({ skippedCount }) => skippedCount)).toEqual([0, 40]);
+  it("record how many lines were skipped", () => {
+    const buffer = withNewer(withNewer(EMPTY_BUFFER, lines(0, 10), 0, true), lines(50, 60), 40, true);
+    expect(buffer.chunks.map(({ skippedCount }) => skippedCount)).toEqual([0, 40]);
   });
 
-  it("go on after a lost connection", () => {
+  it("resume after a lost connection", () => {
     const before = withNewer(EMPTY_BUFFER, lines(0, 50), 0, true);
     expect(ids(catchUp(before, lines(40, 60), true) ?? EMPTY_BUFFER)).toHaveLength(60);
     expect(catchUp(before, lines(70, 90), true)).toBeNull();
@@ -49,13 +49,13 @@ describe("the lines that the page keeps", () => {
 });
 
 describe("a line", () => {
-  it("is text that shows all it has, without the colours of a terminal", () => {
+  it("loses its terminal escapes, and shows other control characters as codes", () => {
     expect(toPlainText("\u001b[1;31mred\u001b[0m \u001b]8;;http://x\u0007link\u001b]8;;\u0007\r\n\u001b(Bnext")).toBe("red link\nnext");
     expect(toPlainText("a\u0000b\tc\rd\u202ee")).toBe("a<U+0000>b\tc<U+000D>d<U+202E>e");
     expect(toPlainText("日本語 😀 <b>")).toBe("日本語 😀 <b>");
   });
 
-  it("has what was searched for set apart", () => {
+  it("is split at the matches of a search", () => {
     expect(splitAtMatches("No (file) and no (FILE)", "(file)", true).segments).toEqual([
       { text: "No ", isMatch: false },
       { text: "(file)", isMatch: true },
@@ -65,7 +65,7 @@ describe("a line", () => {
     expect(splitAtMatches("", "", true).segments).toEqual([{ text: "", isMatch: false }]);
   });
 
-  it("is cut around the hit where it is long", () => {
+  it("is truncated around the match if it is long", () => {
     const long = `${"x".repeat(50_000)}needle${"y".repeat(50_000)}`;
     const { segments, isTruncated } = splitAtMatches(long, "NEEDLE", false);
     expect([isTruncated, segments[1]]).toEqual([true, { text: "needle", isMatch: true }]);
@@ -73,7 +73,7 @@ describe("a line", () => {
     expect(splitAtMatches(long, "", true)).toEqual({ segments: [{ text: long, isMatch: false }], isTruncated: false });
   });
 
-  it("is found by a search that has an address", () => {
+  it("is found by a search that is stored in the URL", () => {
     const search = parseLineSearch("level=warning&service=a&number=2&key=x");
     expect(search).toEqual({ text: "", service: "a", number: "2", level: "warning", from: "", to: "" });
     expect(toSearchQuery(search)).toBe("service=a&number=2&level=warning");

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { wrapName } from "./names";
 
-it("breaks a long name so that its end is always there", () => {
+it("wraps a long name so that its end stays visible", () => {
   expect(wrapName("quality-inspection", 15)).toEqual(["quality-", "inspection"]);
   expect(wrapName("camera-for-the-bottling-line-in-hall-5", 15)).toEqual(["camera-for-the-bottling-", "line-in-hall-5"]);
   expect(wrapName("camerasofthebottlinglineinhall5", 15)).toEqual(["camerasofthebott", "linglineinhall5"]);

@@ -34,7 +34,7 @@ const found = (picks: LogPick[], lines = 48_210): Picks => ({
   picks,
 });
 
-describe("the answer", () => {
+describe("the headline of the important lines", () => {
   it("says whether there is something to read", () => {
     const all = picksHeadline(found([pick("a"), pick("b", { severity: "notice" })]), false, en);
     expect(all).toMatchObject({ tone: "bad", title: "2 things to read" });
@@ -45,34 +45,34 @@ describe("the answer", () => {
     expect(picksHeadline(found([]), true, en).title).toBe("Nothing is muted.");
   });
 
-  it("names the day where a time alone would be unclear", () => {
+  it("includes the day if a time alone would be ambiguous", () => {
     const day = { ...found([]), since: "2026-12-19T14:07:00Z" };
     expect(picksHeadline(day, false, en).detail).toMatch(/since Dec \d+ \d\d:\d\d\.$/);
   });
 });
 
 describe("a reason", () => {
-  const says = (reason: PickReason, count = 6, isError = false) =>
+  const reasonTexts = (reason: PickReason, count = 6, isError = false) =>
     [en, ja].map(({ picks }) => picks.reason(reason, { count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
 
   it("is one sentence in both languages", () => {
-    expect(says({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before the service exited, each time.");
-    expect(says({ code: "before-end", values: { times: 2 } })[0]).toBe("The last line before the service exited, twice.");
-    expect(says({ code: "often", values: { factor: 5.2 } })[0]).toBe("Five times as often as the previous peak.");
-    expect(says({ code: "often", values: { factor: 40 } }, 6, true)[0]).toBe("An error, 40 times as often as the previous peak.");
-    expect(says({ code: "silent", values: { since: "2026-12-20T06:00:00Z" } })[1]).toContain("06:00");
-    expect(says({ code: "rule", values: { rule: "bearing", text: "Too hot" } })).toEqual(["Too hot. Rule “bearing”.", "Too hot ルール「bearing」"]);
-    expect(says({ code: "rule", values: { rule: "bearing", text: "bearing" } })[0]).toBe("Rule “bearing”.");
-    for (const code of ["before-end", "error", "new", "often", "silent", "loud"]) expect(says({ code, values: {} })).not.toContain("");
+    expect(reasonTexts({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before the service exited, each time.");
+    expect(reasonTexts({ code: "before-end", values: { times: 2 } })[0]).toBe("The last line before the service exited, twice.");
+    expect(reasonTexts({ code: "often", values: { factor: 5.2 } })[0]).toBe("Five times as often as the previous peak.");
+    expect(reasonTexts({ code: "often", values: { factor: 40 } }, 6, true)[0]).toBe("An error, 40 times as often as the previous peak.");
+    expect(reasonTexts({ code: "silent", values: { since: "2026-12-20T06:00:00Z" } })[1]).toContain("06:00");
+    expect(reasonTexts({ code: "rule", values: { rule: "bearing", text: "Too hot" } })).toEqual(["Too hot. Rule “bearing”.", "Too hot ルール「bearing」"]);
+    expect(reasonTexts({ code: "rule", values: { rule: "bearing", text: "bearing" } })[0]).toBe("Rule “bearing”.");
+    for (const code of ["before-end", "error", "new", "often", "silent", "loud"]) expect(reasonTexts({ code, values: {} })).not.toContain("");
   });
 
-  it("may be one that this page does not know yet", () => {
-    expect(says({ code: "of tomorrow", values: {} })).toEqual(["", ""]);
+  it("is empty for a code that the page does not know", () => {
+    expect(reasonTexts({ code: "of tomorrow", values: {} })).toEqual(["", ""]);
   });
 });
 
 describe("the axis", () => {
-  it("has bars only where something was said", () => {
+  it("has bars only where lines were logged", () => {
     expect(barsOf([0, 2, 0, 4])).toEqual([
       { slot: 1, heightFraction: 0.5 },
       { slot: 3, heightFraction: 1 },
@@ -88,11 +88,11 @@ describe("the axis", () => {
   });
 });
 
-describe("at a glance", () => {
+describe("the preview", () => {
   const line = (id: string, second: number, marked = false) => ({ id, time: `2026-12-20T14:06:${second}Z`, text: id, marked });
   const ids = (lines: LogPick["context"]) => previewLines(lines).map(({ id }) => id);
 
-  it("shows the line with those beside it, but none of an earlier time", () => {
+  it("shows the line with its neighbours, but omits much older lines", () => {
     expect(ids([line("a", 10), line("b", 50), line("c", 51, true)])).toEqual(["b", "c"]);
     expect(ids([line("a", 50), line("b", 50), line("c", 51, true), line("d", 51), line("e", 52)])).toEqual(["b", "c", "d"]);
     expect(ids([line("a", 50), line("b", 50), line("c", 50), line("d", 51, true)])).toEqual(["b", "c", "d"]);
@@ -109,17 +109,17 @@ describe("a pattern", () => {
   });
 });
 
-describe("what was put away", () => {
+describe("a dismissed pick", () => {
   const away = { pick: pick("b"), index: 1, notice: "", undo: async () => {} };
   const ids = (picks: LogPick[]) => pickRowsOf(picks, [away]).map(({ pick, dismissal: put }) => (put ? `(${pick.id})` : pick.id));
 
-  it("keeps its place, whether the list has it still or not", () => {
+  it("keeps its position, whether or not the list still contains it", () => {
     expect(ids([pick("a"), pick("b"), pick("c")])).toEqual(["a", "(b)", "c"]);
     expect(ids([pick("a"), pick("c")])).toEqual(["a", "(b)", "c"]);
     expect(ids([])).toEqual(["(b)"]);
   });
 
-  it("counts again when it has happened again", () => {
+  it("is active again when it recurs", () => {
     expect(ids([pick("b", { last: "2026-12-20T14:09:00Z" })])).toEqual(["b"]);
   });
 });

@@ -5,18 +5,18 @@ const checked = "one\ntwo\nthree\nfour";
 const faults = [1, 2, 4].map((line) => ({ line, message: `fault ${line}` }));
 const linesIn = (now: string) => relocateFaults(faults, checked, now).map(({ line, message }) => `${line} ${message}`);
 
-it("keeps faults at their lines while others are typed", () => {
+it("moves errors with their lines when other lines are edited", () => {
   expect(linesIn(checked)).toEqual(["1 fault 1", "2 fault 2", "4 fault 4"]);
   expect(linesIn("one\ntwo\nnew\nthree\nfour")).toEqual(["1 fault 1", "2 fault 2", "5 fault 4"]);
   expect(linesIn("one\nfour")).toEqual(["1 fault 1", "2 fault 4"]);
 });
 
-it("drops those in lines that were changed", () => {
+it("drops the errors of edited lines", () => {
   expect(linesIn("one\ntwo!\nthree\nfour")).toEqual(["1 fault 1", "4 fault 4"]);
   expect(linesIn("")).toEqual([]);
 });
 
-it("remembers what a draft was made of, so that the rules of others are not overwritten unseen", () => {
+it("remembers a draft's base text, so that another user's rules are not overwritten silently", () => {
   expect(ensureDraft({ text: "mine", known: "old" }, "theirs")).toEqual({ text: "mine", known: "old" });
   expect(ensureDraft(null, "theirs")).toEqual({ text: "theirs", known: "theirs" });
 });

@@ -15,7 +15,7 @@ it("shows a cell exactly, a list without quotes, and a time in the browser's zon
   expect(cells.map((cell) => formatCell(cell, en))).toEqual(shown);
 });
 
-it("takes a typed number only if it has one meaning and is within the limits", () => {
+it("accepts a typed number only if it is unambiguous and within the limits", () => {
   const typed = ["900", " ９００ ", "1,5", "0,125", "1,500", "1501", "-1", "", "9e2", "1.2.3"].map((text) => normalizeNumberInput(text, "0", "1500"));
   expect(typed).toEqual(["900", "900", "1.5", "0.125", null, null, null, null, null, null]);
   expect(normalizeNumberInput("-340123450000000017", "", "")).toBe("-340123450000000017");

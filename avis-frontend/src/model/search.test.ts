@@ -3,7 +3,7 @@ import { payloadsOf, metadataRowsOf, summarizeMetadata } from "./metadata";
 import { isEmptySearch, fromDateTimeInput, isKanbanId, matchingNames, toSearchQuery, parseKanbanSearch, toDateTimeInput } from "./search";
 
 describe("a search", () => {
-  it("is the same in the address and in the call", () => {
+  it("has the same form in the URL and in the API call", () => {
     const search = parseKanbanSearch("service=a%26b&text=%20x%20&other=1");
     expect(search).toEqual({ text: "x", service: "a&b", key: "", from: "", to: "" });
     expect(toSearchQuery(search)).toBe("text=x&service=a%26b");
@@ -11,12 +11,12 @@ describe("a search", () => {
     expect(isEmptySearch(parseKanbanSearch(""))).toBe(true);
   });
 
-  it("has times that mean the same everywhere", () => {
+  it("converts times to and from the local input format", () => {
     expect(fromDateTimeInput(toDateTimeInput("2026-12-20T09:15:00.000Z"))).toBe("2026-12-20T09:15:00.000Z");
     expect([toDateTimeInput("x"), fromDateTimeInput("")]).toEqual(["", ""]);
   });
 
-  it("knows an id", () => {
+  it("recognizes a kanban id", () => {
     expect(isKanbanId(" 01a292c2-b954-7b45-abc5-ea0b9a21658d")).toBe(true);
     expect(isKanbanId("01a292c2")).toBe(false);
   });
@@ -25,7 +25,7 @@ describe("a search", () => {
 describe("metadata", () => {
   const metadata = { rates: { "cpu.busy": 0.9047619047619048, list: [1, 2] }, name: "a", "aion-payloads": { image: { bytes: 5, in: "cache" }, bad: 1 } };
 
-  it("stands in lines, with values of others below them", () => {
+  it("is shown in rows, with nested values indented", () => {
     expect(metadataRowsOf(metadata).rows.slice(0, 4).map(({ name, depth }) => [name, depth])).toEqual([
       ["rates", 0],
       ["cpu.busy", 1],
@@ -36,7 +36,7 @@ describe("metadata", () => {
     expect(metadataRowsOf(many)).toMatchObject({ hasMore: true, rows: { length: 100 } });
   });
 
-  it("is short in a list", () => {
+  it("is abbreviated in a list", () => {
     expect(summarizeMetadata(metadata)).toBe("cpu.busy 0.90476, list [1,2], name a");
     expect(summarizeMetadata({ text: "x".repeat(9_000) }).length).toBeLessThan(200);
   });

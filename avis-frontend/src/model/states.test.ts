@@ -23,9 +23,9 @@ it("stacks the states of one bar, and keeps the shortest visible", () => {
   expect(stripes.reduce((sum, { height }) => sum + height, 0)).toBeCloseTo(1);
 });
 
-it("gives states different colours, which stay when others appear", () => {
+it("gives states different colours, which do not change when other states appear", () => {
   const first = withColours([], ["m"]);
-  // "a" and "m" have the same colour by their names.
+  // The names "a" and "m" hash to the same colour.
   const all = withColours(first, ["a", "m", "停止"]);
   expect(all.indexOf(hashOf("m"))).toBe(first.indexOf(hashOf("m")));
   expect(all.filter((owner) => owner !== null)).toHaveLength(3);

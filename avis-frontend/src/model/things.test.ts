@@ -10,7 +10,7 @@ it("lists an unseen alarm before a seen one of any priority", () => {
   expect([...alarms].sort(byUrgency).map(({ by }) => by)).toEqual(["d", "b", "c", "a"]);
 });
 
-it("offers Seen for the unseen alarms that the screen shows, and for no other thing's while one is open", () => {
+it("offers Seen for all unseen alarms on the screen, but not for those of other things while one is open", () => {
   const [one, two] = ["x", "y"].map((name) => ({ name, states: [], alarms: [alarm(name, {})] }));
   const rows = { kind: "rows" as const, field: "", label: "", items: [], full: false, things: [one, two].flatMap((thing) => thing ?? []) };
   const shelved = alarm("s", { shelved: { to: 0, user: "", reason: "" } });
@@ -19,7 +19,7 @@ it("offers Seen for the unseen alarms that the screen shows, and for no other th
   expect(unacknowledgedIds(show, one)).toEqual(["d", "a", "x"]);
 });
 
-it("moves seen rows down only when the person has stopped tapping", () => {
+it("moves seen rows down only after the user has stopped tapping", () => {
   const things = [{ name: "0", states: [], alarms: [] }, ...alarms.map((one) => ({ name: one.by, states: [], alarms: [one] }))];
   const rows = (now: number) => sortThings({ kind: "rows", field: "", label: "", items: [], full: false, things }, now).map(({ name }) => name);
   expect(rows(14_000)).toEqual(["b", "c", "d", "a", "0"]);

@@ -35,7 +35,7 @@ describe("the timeline of a flow", () => {
     expect(parsePreciseTime("2026-12-20T09:00:00.008056Z") - Date.parse("2026-12-20T09:00:00Z")).toBeCloseTo(8.056, 3);
   });
 
-  it("parts waiting from work", () => {
+  it("separates waiting time from working time", () => {
     const line = timelineOf(trace(hop("a", "camera", [], 6, null), hop("b", "detector", ["a"], 170, [27, 169]), hop("c", "recorder", ["b"], 180, [172, 179], "")), SERVICES, [], NOW);
     expect(line.steps[1]).toMatchObject({ parent: 0 });
     expect(line.steps[1]?.wait?.to).toBeCloseTo(21, 2);
@@ -45,22 +45,22 @@ describe("the timeline of a flow", () => {
     expect(bottleneckOf(line)).toMatchObject({ service: "detector", isWait: false });
   });
 
-  it("says where it is now", () => {
+  it("names the microservice at which the flow is waiting", () => {
     const sent = trace(hop("a", "camera", [], 0, null, "alert"));
     expect(timelineOf(sent, SERVICES, [], NOW).unhandled).toEqual([{ parent: 0, service: "siren", parked: null, at: 4_000 }]);
     expect(timelineOf(trace(hop("a", "(by hand)", [], 0, null)), SERVICES, [], NOW).unhandled).toMatchObject([{ parent: 0, service: "" }]);
-    // An unknown key takes the way of `default`.
+    // An unknown key takes the route of `default`.
     expect(timelineOf(trace(hop("a", "camera", [], 0, null, "other")), SERVICES, [], NOW).unhandled).toMatchObject([{ service: "detector" }]);
   });
 
-  it("ends where a kanban has failed, also without the log", () => {
+  it("ends where a kanban has failed, even without the log", () => {
     const parked = { id: "a", queue: "dead", service: "detector", from: "", at: time(500), trail: { id: "a", flow: "a" } } as Parked;
     const line = timelineOf(trace(hop("a", "camera", [], 0, null)), SERVICES, [parked], NOW);
     expect(line).toMatchObject({ durationMs: 500, unhandled: [{ parent: 0, service: "detector", parked, at: 500 }] });
     expect(timelineOf(trace(), SERVICES, [parked], NOW)).toMatchObject({ steps: [], unhandled: [{ parent: null }] });
   });
 
-  it("does not run backwards where two clocks disagree", () => {
+  it("does not run backwards if two clocks disagree", () => {
     const line = timelineOf(trace(hop("a", "camera", [], 50, null), hop("b", "detector", ["a"], 40, [20, 30])), SERVICES, [], NOW);
     for (const { wait, work } of line.steps) {
       expect(work.from).toBeGreaterThanOrEqual(0);
@@ -69,7 +69,7 @@ describe("the timeline of a flow", () => {
     }
   });
 
-  it("has a few round times", () => {
+  it("has a few ticks at round times", () => {
     expect(ticksOf(206)).toEqual([0, 50, 100, 150, 200]);
     for (const length of [0.003, 0.9, 1, 7, 99, 1_000, 86_400_000]) {
       expect(ticksOf(length).length).toBeGreaterThan(2);
@@ -78,18 +78,18 @@ describe("the timeline of a flow", () => {
   });
 });
 
-describe("a kanban that was given up", () => {
+describe("a dead letter", () => {
   const first = hop("a", "camera", [], 0, null);
   const byHand = (key: string) => ({ ...hop("n", "(by hand)", ["a"], 900, null, key), metadata: { givenUpBy: "detector" } });
   const lineOf = (...hops: Hop[]) => timelineOf(trace(first, ...hops), SERVICES, [], NOW);
 
-  it("waits from the moment when somebody sent it again", () => {
+  it("waits from the time when a user resent it", () => {
     expect(lineOf(byHand("sent-again")).unhandled).toMatchObject([{ parent: 1, service: "detector" }]);
     const { steps } = lineOf(byHand("sent-again"), { ...hop("b", "detector", ["a"], 905, [902, 905]), hopMs: 2 });
     expect(steps).toMatchObject([{}, { parent: null }, { parent: 1, wait: { from: 900, to: 902 } }]);
   });
 
-  it("is not on its way once somebody has dropped it", () => {
+  it("is no longer pending after a user has dropped it", () => {
     expect(lineOf(byHand("dropped")).unhandled).toEqual([]);
   });
 });

@@ -18,14 +18,14 @@ it("opens an alarm's tag 15 minutes before it, whatever the names contain", () =
   expect(parseTrendParams("#0=plc-07")).toBeNull();
 });
 
-it("zooms around a place, and follows the present when it reaches it", () => {
+it("zooms around a point, and follows the current time once the range reaches it", () => {
   const times = { from: 100_000, to: 200_000 };
   expect(toTimeParams(zoomAndPan(times, 0.5, 0.5), 900_000)).toEqual({ from: 125_000, to: 175_000, span: 0 });
   expect(timeRangeOf(toTimeParams(zoomAndPan(times, 0.5, 1), 200_000), 900_000)).toEqual({ from: 850_000, to: 900_000 });
   expect(toTimeParams(zoomAndPan(times, 1, 0.5, 0.5), 220_000)).toEqual({ from: 0, to: 0, span: 100_000 });
 });
 
-it("reads the rest of a range, then its newest minute, and later all of it again", () => {
+it("loads the rest of a range, then its newest minute, and later the whole range again", () => {
   const range = { from: 0, to: 1_000_000 };
   const newer = withPart(undefined, "a", { ...part, reached: 600_000, points: [point(700_000, 2), point(990_000, 3)] }, range);
   expect(nextPart(newer, range, 1_000_000)).toEqual({ from: 0, to: 600_000, step: 500 });
@@ -35,7 +35,7 @@ it("reads the rest of a range, then its newest minute, and later all of it again
   expect(nextPart(whole, range, 1_061_000)?.from).toBe(0);
 });
 
-it("asks for whole minutes above two hours", () => {
+it("requests steps of whole minutes for ranges above two hours", () => {
   expect([2, 8, 168].map((hours) => nextPart(undefined, { from: 0, to: hours * 3_600_000 }, 0)?.step)).toEqual([3_600, 60_000, 360_000]);
 });
 
@@ -47,7 +47,7 @@ it("weighs a mean by readings, or by time if values hold, and shows nothing in a
   expect([8_000, 30_000].map((at) => pointAt({ ...part, points, held: true }, at, 10)?.mean)).toEqual([10, undefined]);
 });
 
-it("counts a held value once when a newer part has its rest, and not in a gap or before the range", () => {
+it("counts a held value once across two parts, and not in a gap or before the range", () => {
   const range = { from: 10_000, to: 100_000 };
   const older = withPart(undefined, "kw", { ...part, held: true, to: 70_000, points: [point(0, 100, { duration: 20_000 }), point(40_000, 0, { gap: true, duration: 30_000 })] }, range);
   const line = withPart(older, "kw", { ...part, held: true, from: 60_000, reached: 60_000, to: 100_000, points: [point(60_000, 0, { count: 0, duration: 20_000 })] }, range);
@@ -84,7 +84,7 @@ it("joins the events of an alarm, and puts a late one at the time of its reading
 
 const alarmEvent = (by: string, state: "raised" | "cleared" | "seen", since: number, at: number, more = {}) => ({ id: "", service: "hot", by, machine: by, text: "Too hot", user: "", reason: "", state, since, at, trend: null, ...more });
 
-it("lists alarms that began before the range, and calls one raised only if AION confirms it", () => {
+it("lists alarms that began before the range, and shows one as raised only if AION confirms it", () => {
   const logged = [alarmEvent("lost", "raised", 900, 900), alarmEvent("over", "cleared", 300, 600)];
   const alarms = toPastAlarms(logged, [alarmEvent("old", "raised", 100, 100), alarmEvent("old", "seen", 100, 150)]);
   expect(alarms.filter((alarm) => isDuring(alarm, { from: 500, to: 1_000 })).map(({ by, status, seen }) => [by, status, seen?.at])).toEqual([["lost", "unknown", undefined], ["over", "cleared", undefined], ["old", "raised", 150]]);
@@ -119,7 +119,7 @@ it("names the machine of each form of source", () => {
   expect(machines.map((machine) => machineOf("plcs", { machine }).thing)).toEqual(["7", "plcs/left", "ovens/left", "plcs", "plcs"]);
 });
 
-it("writes names as text and numbers as numbers", () => {
+it("writes names to CSV as text and numbers as numbers", () => {
   setTimeZone("Asia/Tokyo");
   const points = [0, 1_000].map((at) => ({ at, min: -1.5, mean: -1.5, max: -1.5, gap: false }));
   const trend = { field: '=a,"b"', unit: "°C", points, from: 0, to: 2_000, reached: 500, step: 0, held: false, oldest: 0, now: 0, events: [], limits: [] };
@@ -127,7 +127,7 @@ it("writes names as text and numbers as numbers", () => {
   expect(() => csvPage("炉", [{ ...trend, reached: 2_000 }])).toThrow("too slowly");
 });
 
-it("translates the default text of an alarm, and leaves a user's own", () => {
+it("translates the default text of an alarm, but not a user's own text", () => {
   expect(alarmText({ text: "p1, heat is below -0.5", by: "p1, heat, trip" }, ja)).toBe("p1, heat が下限 -0.5 未満");
   expect(alarmText({ text: "No kanban for 30s", by: "f07" }, ja)).toBe("30s の間かんばんが届いていません (f07)");
   expect(alarmText({ text: "Pressure is above 180", by: "" }, ja)).toBe("Pressure is above 180");

@@ -9,28 +9,28 @@ const rule = (name: string, own: Partial<TriedService> = {}): TriedService => ({
   ...{ name, finished: 4, wouldFinish: 4, differences: [], givenUp: [], timeline: [] },
   ...{ gaveUpBefore: 0, notCompared: 0, tookMicros: 0, wouldTakeMicros: 0, ...own },
 });
-function said(own: Partial<TrialResult>) {
+function headlineText(own: Partial<TrialResult>) {
   const result = { ...SPAN, kanban: 9, leftOut: 0, tookMillis: 1, differs: false, ran: [], watched: [], untried: [], ...own };
   const { tone, title } = trialHeadline({ request: { text: "", since: "24h", device: "", run: [] }, event: { result } }, en);
   return `${tone}: ${title}`;
 }
 
-describe("the sentence of a trial", () => {
-  it("puts kanban that would be given up first, unless they are today as well", () => {
+describe("the headline of a dry run", () => {
+  it("reports failing kanban first, unless they also fail without the change", () => {
     const alarm = rule("too-high", { wouldFinish: 14, differences: three("NEW") });
-    expect(said({ ran: [alarm, rule("to-bar", { givenUp: three("GIVEN_UP") })] })).toBe("bad: With this change, to-bar would have failed on 3 kanban.");
-    expect(said({ ran: [rule("to-bar", { givenUp: three("GIVEN_UP"), gaveUpBefore: 3 }), alarm] })).toContain("too-high would have finished 14 kanban instead of 4");
+    expect(headlineText({ ran: [alarm, rule("to-bar", { givenUp: three("GIVEN_UP") })] })).toBe("bad: With this change, to-bar would have failed on 3 kanban.");
+    expect(headlineText({ ran: [rule("to-bar", { givenUp: three("GIVEN_UP"), gaveUpBefore: 3 }), alarm] })).toContain("too-high would have finished 14 kanban instead of 4");
   });
 
-  it("says that all is the same only of what ran", () => {
-    expect(said({ ran: [rule("to-bar")] })).toMatch(/^ok: /);
-    expect(said({ ran: [rule("to-bar")], untried: [{ name: "press", reason: "READY_MADE" }] })).toBe("note: The dry run could not test press.");
+  it("reports no difference only if everything was tested", () => {
+    expect(headlineText({ ran: [rule("to-bar")] })).toMatch(/^ok: /);
+    expect(headlineText({ ran: [rule("to-bar")], untried: [{ name: "press", reason: "READY_MADE" }] })).toBe("note: The dry run could not test press.");
     const history = { name: "history", got: 4, wouldGet: 4, changedProgram: false, givenUp: three("GIVEN_UP"), gaveUpBefore: 0 };
-    expect(said({ watched: [history] })).toBe("bad: With this change, history would have failed on 3 kanban.");
-    expect(said({ kanban: 0, ran: [rule("to-bar", { finished: 0 })] })).toMatch(/^note: /);
+    expect(headlineText({ watched: [history] })).toBe("bad: With this change, history would have failed on 3 kanban.");
+    expect(headlineText({ kanban: 0, ran: [rule("to-bar", { finished: 0 })] })).toMatch(/^note: /);
   });
 });
 
-it("keeps a window that began before the span on the line", () => {
+it("clips a window that began before the time range to the timeline", () => {
   expect(extentOf({ first: "2025-12-31T23:00:00Z", last: "2026-01-01T01:00:00Z", same: 1, gone: 0, added: 0 }, SPAN)).toEqual({ left: 0, width: 10 });
 });

@@ -9,7 +9,7 @@ it("splits a frame into id, boxes and picture", () => {
   expect(frame).toEqual({ id: "id-1", boxes: [{ text: "人 90%", left: 0.1, top: 0.2, right: 0.3, bottom: 0.4 }], picture: new Uint8Array(picture) });
 });
 
-it("leaves out what is no box", () => {
+it("omits invalid boxes", () => {
   expect(videoFrameOf(answer({ boxes: "none" })).boxes).toEqual([]);
   const boxes = [null, 7, { box: [0, 0, 1] }, { box: [0, 0, 1, "1"] }, { label: {}, box: [0, 0, 1, 1] }];
   expect(videoFrameOf(answer({ boxes })).boxes).toEqual([{ text: "", left: 0, top: 0, right: 1, bottom: 1 }]);

@@ -7,12 +7,12 @@ it("says how many copies a slow microservice needs", () => {
   expect(capacityOf(60_000, 6_000, 1, 38)).toMatchObject({ copiesNeeded: null });
 });
 
-it("says when one has caught up, and blames no quick one for its queue", () => {
+it("says when a microservice will catch up, and does not blame a fast one for its queue", () => {
   expect(capacityOf(5_000, 2, 1, 30)).toEqual({ kind: "catching up", handledPerMinute: 12, doneInMs: 180_000 });
   expect([capacityOf(2, 600, 1, 500), capacityOf(null, 36, 1, 38), capacityOf(5_000, 36, 0, 38)]).toEqual([null, null, null]);
 });
 
-it("asks for the kanban on the ways to a microservice, and for no others", () => {
+it("queries only the kanban on the routes to a microservice", () => {
   const services: Service[] = [
     { name: "camera", instances: [], nextService: { default: ["reader"], blurred: ["reader@office"] } },
     { name: "reader", instances: [], nextService: { default: ["recorder"] } },

@@ -4,11 +4,11 @@ import { wallZoom } from "./wall";
 const size = (width: number, height: number) => ({ width, height });
 const filling = (width: number, height: number) => wallZoom(size(width, height), size(width, height), false);
 
-it("fills a screen that the browser covers, also without its word for that", () => {
+it("zooms if the window covers the screen, even if the browser does not report full-screen mode", () => {
   expect([filling(1920, 1080), filling(3840, 2160), filling(3440, 1440)]).toEqual([1.5, 3, 2]);
   expect(wallZoom(size(1024, 768), size(1024, 768), true)).toBe(1);
 });
 
-it("leaves a window on a desk, and a phone, as they are", () => {
+it("does not zoom a desktop window or a phone", () => {
   expect([wallZoom(size(1920, 950), size(1920, 1080), false), filling(390, 844)]).toEqual([null, null]);
 });

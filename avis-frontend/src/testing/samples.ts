@@ -2,7 +2,7 @@ import type { Board, Cycle, DeviceTrouble, Instance, BoardLine, Service } from "
 import type { Evidence, Rollout } from "../api/rollout";
 import type { WorkerHealth, WorkerStatus } from "../api/workers";
 
-/** Answers of AION for tests: each function fills in what a test does not care about. */
+/** Sample API responses for tests. Each function supplies defaults for the fields that a test does not set. */
 
 export const instance = (of: Partial<Instance> = {}): Instance => ({
   number: 1,
@@ -20,7 +20,7 @@ export const instance = (of: Partial<Instance> = {}): Instance => ({
   ...of,
 });
 
-/** `service("a", "b c")` hands on to `b` and `c` under the key `default`. */
+/** Creates a service. `service("a", "b c")` sends to `b` and `c` with the key `default`. */
 export const service = (name: string, next: string | Record<string, string[]> = "", ...instances: Partial<Instance>[]): Service => ({
   name,
   instances: (instances.length === 0 ? [{}] : instances).map(instance),
@@ -82,7 +82,7 @@ export const worker = (name: string, health: Partial<WorkerHealth> = {}, of: Par
   ...of,
 });
 
-/** Sixty workers that are well, except for these. */
+/** Creates sixty workers, which are healthy except for the given ones. */
 export const plant = (...unwell: WorkerStatus[]): WorkerStatus[] =>
   Object.entries({ press: 30, gate: 20, shop: 10 })
     .flatMap(([group, size]) => Array.from({ length: size }, (_, index) => `${group}-${`${index + 1}`.padStart(2, "0")}`))
@@ -101,7 +101,7 @@ export const evidence = (figure: Evidence["figure"], now: number, before: number
   ...of,
 });
 
-/** A roll-out to sixty workers whose three steps are in these states. */
+/** Creates a roll-out to sixty workers, whose three steps have the given states. */
 export const rollout = (state: Rollout["state"], steps: Rollout["steps"][number]["state"][], of: Partial<Rollout> = {}): Rollout => ({
   state,
   summary: "",
@@ -123,7 +123,7 @@ export const rollout = (state: Rollout["state"], steps: Rollout["steps"][number]
   ...of,
 });
 
-/** The pipeline of the pictures. */
+/** The pipeline that the screenshots show. */
 export const pressLine: Service[] = [
   service("camera", "detector"),
   service("detector", "counter label-reader"),

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { findLatest, shouldKeepShowing } from "./EdgePanel";
 
-/** A log whose pages have one key each time: `pages` by where they begin. */
+/** A fake kanban log. `pages` maps each cursor to its page, and `asked` records the requested cursors. */
 const log = { pages: new Map<string, object>(), asked: [] as string[] };
 const kanban = { id: "rare", key: "alert", at: "2026-01-02T03:04:05Z" };
 
@@ -12,7 +12,7 @@ beforeEach(() => {
   vi.stubGlobal("location", { search: "" });
   vi.stubGlobal("fetch", (path: string) => {
     const query = new URLSearchParams(path.split("?")[1]);
-    // What the sender has finished last is something else.
+    // The sender's latest kanban has a different key.
     if (!query.has("key")) return Promise.resolve(Response.json({ kanban: [], next: null, reached: null }));
     const begin = query.get("next") ?? "";
     log.asked.push(begin);
@@ -26,7 +26,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it("goes on with the search for a rare key, and keeps what it has found", async () => {
+it("continues the search for a rare key, and keeps its result", async () => {
   log.pages.set("", { kanban: [], next: "older", reached: "2026-01-03T00:00:00Z" });
   log.pages.set("older", { kanban: [kanban], next: null, reached: null });
   let found = await findLatest("a", ["alert"]);
@@ -39,7 +39,7 @@ it("goes on with the search for a rare key, and keeps what it has found", async 
   expect(log.asked).toEqual(["", "older", "", ""]);
 });
 
-it("searches a log that is too slow once a minute", async () => {
+it("retries a failed search only once a minute", async () => {
   let found = await findLatest("a", ["alert"]);
   expect(found.failure).toContain("503");
   for (let second = 0; second < 58; second += 2) {
@@ -49,7 +49,7 @@ it("searches a log that is too slow once a minute", async () => {
   expect(log.asked).toHaveLength(1);
 });
 
-it("loads the next pictures after 10 s, and once the last ones are there", () => {
+it("switches to the next pictures after 10 s, once the current ones have loaded", () => {
   const shown = (seconds: number, ...pictures: boolean[]) =>
     shouldKeepShowing({ kanban: { fileList: ["a.jpg"] }, shownAt: performance.now() - seconds * 1_000 }, pictures.map((complete) => ({ complete })));
   expect([shown(2, true), shown(9, true), shown(10, true)]).toEqual([true, true, false]);

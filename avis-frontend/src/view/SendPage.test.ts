@@ -8,12 +8,12 @@ import { SendPage, editedMetadata } from "./SendPage";
 const service = (name: string) => ({ name, instances: [{ number: 1, mode: "always", state: "running" }], nextService: {} }) as unknown as Service;
 const shown = (requestedService: string) => renderToString(createElement(SendPage, { services: ["a", "b"].map(service), requestedService, canEdit: true }));
 
-it("shows what was typed for a service in the form of that one only", () => {
+it("shows a service's draft only in that service's form", () => {
   storeDraft("send a", "typed for a");
   expect(shown("a")).toContain("typed for a");
   expect(shown("b")).not.toContain("typed for a");
 });
 
-it("keeps no empty field", () => {
+it("does not keep a blank or untouched draft", () => {
   expect([" \n", "{\n  \n}", "{"].map(editedMetadata)).toEqual([null, null, "{"]);
 });

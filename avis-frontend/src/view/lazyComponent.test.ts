@@ -10,12 +10,12 @@ const draw = async (part: ComponentType) => {
 };
 const shown = (load: () => Promise<{ default: ComponentType }>) => draw(lazyComponent(load));
 
-it("says what to do where a part of the page is no longer there, and leaves the rest", async () => {
+it("asks the user to reload if a lazy component fails to load", async () => {
   expect(await shown(() => Promise.resolve({ default: () => "here" }))).toContain("here");
   expect(await shown(() => Promise.reject(new TypeError("Failed to fetch dynamically imported module")))).toContain("Load the page again");
 });
 
-it("tries again at once, and each time that the part is opened", async () => {
+it("retries immediately, and again each time the component is opened", async () => {
   let failures = 1;
   const load = () => (failures-- > 0 ? Promise.reject(new TypeError("Failed to fetch")) : Promise.resolve({ default: () => "here" }));
   expect(await shown(load)).toContain("here");

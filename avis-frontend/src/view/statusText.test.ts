@@ -8,7 +8,7 @@ import { nodeText } from "./statusText";
 it.each([
   ["still runs", "2026-01-31T11:00:00Z", "245 to go"],
   ["has ended", null, "removed"],
-])("the box of a removed microservice that %s shows the kanban that wait", (_, since, text) => {
+])("the box of a removed microservice that %s shows its queued kanban", (_, since, text) => {
   const services = [{ ...service("b", "", { state: "draining", since, waiting: 245 }), removed: true }];
   const live = liveOf(graphOf(services), services, board([line("b", { waiting: 245 })]), null);
   expect([...live.nodes.values()].map((node) => [nodeText(node, live.at, en), node.waiting])).toEqual([[text, 245]]);

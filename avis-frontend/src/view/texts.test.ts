@@ -27,13 +27,13 @@ import { pageHeadline } from "./FlowPage";
 import { validateMetadata, connectionKeysTo } from "./SendPage";
 import { diagnosesOf } from "./ServiceDiagnosis";
 
-describe("the address", () => {
-  it("carries the code of a sign-in, and nothing else does", () => {
+describe("the URL", () => {
+  it("yields a sign-in code only from `#code=`", () => {
     expect(parseSignInCode("#code=a-b_c")).toBe("a-b_c");
     expect(parseSignInCode("#service/code")).toBeNull();
   });
 
-  it("leads to services and edges", () => {
+  it("routes to services and edges", () => {
     expect(parseRoute(serviceUrl("a/b@office"))).toEqual({ page: "pipeline", service: "a/b@office", edge: null });
     expect(parseRoute(edgeUrl("a", "b@office"))).toEqual({ page: "pipeline", service: null, edge: { from: "a", to: "b@office" } });
     expect(parseRoute("#parked")).toEqual({ page: "parked" });
@@ -48,8 +48,8 @@ describe("the address", () => {
   });
 });
 
-describe("the address of the logs", () => {
-  it("opens with the picks, and still leads to each search", () => {
+describe("the URL of the logs", () => {
+  it("opens the important lines by default, and still routes to each search", () => {
     expect(parseRoute(PICKS_URL)).toEqual({ page: "picks", muted: false, pick: null });
     expect(parseRoute(logsUrl())).toMatchObject({ page: "logs", line: null });
     expect(parseRoute("#logs?service=a")).toMatchObject({ page: "logs", search: { service: "a" }, line: null });
@@ -57,7 +57,7 @@ describe("the address of the logs", () => {
     expect(parseRoute(RULES_URL)).toEqual({ page: "rules" });
   });
 
-  it("leads back from where something was opened", () => {
+  it("leads back to the page from which an item was opened", () => {
     const back = (address: string) => parentUrl(parseRoute(address), KANBAN_URL);
     expect(back(pickedLineUrl("1-2", "a/b"))).toBe(pickUrl("a/b"));
     expect(back(lineUrl("1-2", { text: "x" }))).toBe("#logs?text=x");
@@ -66,8 +66,8 @@ describe("the address of the logs", () => {
   });
 });
 
-describe("what is shown", () => {
-  it("has the language of the browser", () => {
+describe("the page", () => {
+  it("uses the language of the browser", () => {
     expect(preferredLanguage(null, ["ja-JP", "en"])).toBe("ja");
     expect(preferredLanguage(null, ["fr", "de"])).toBe("en");
     expect(preferredLanguage("en", ["ja"])).toBe("en");
@@ -84,12 +84,12 @@ describe("what is shown", () => {
     expect(diagnosesOf({ name: "reader", instances })).toEqual([{ code: cause.code, description: "Exited 1", remedy: cause.todo, instanceNumbers: [1, 2] }]);
   });
 
-  it("has no endless values", () => {
+  it("truncates long values", () => {
     expect(displayValue({ a: [1] })).toBe('{"a":[1]}');
     expect(displayValue("x".repeat(5_000)).length).toBeLessThan(500);
   });
 
-  it("has metadata checked before it is sent", () => {
+  it("validates metadata before sending it", () => {
     expect(validateMetadata('{"a": 12345678901234567890}')).toBeNull();
     expect(["[1]", "null", "1"].map(validateMetadata)).toEqual(["", "", ""]);
     expect(validateMetadata('{"a": }')).toContain("JSON");
@@ -97,11 +97,11 @@ describe("what is shown", () => {
     expect(connectionKeysTo("b", [{ name: "a", instances: [], nextService: next }])).toEqual(["alert", "default"]);
   });
 
-  it("has short times", () => {
+  it("formats durations briefly", () => {
     expect([0.056, 7.96, 142.4, 1_440, 61_000].map(en.format.shortDuration)).toEqual(["0.06 ms", "8 ms", "142 ms", "1.4 s", "61 s"]);
   });
 
-  it("counts the time of a flow by the clock that has stamped it", () => {
+  it("measures a flow's age with the clock that stamped it", () => {
     const times = { sent: "2001-01-01T00:00:00Z", entered: null, left: null, hopMs: null, workMs: null };
     const hop = { id: "a", flow: "a", parents: [], service: "camera", number: 1, key: "default", toDevice: "", metadata: {}, files: 0, ...times };
     const services = [{ name: "camera", instances: [], nextService: { default: ["counter"] } }];
@@ -109,11 +109,11 @@ describe("what is shown", () => {
     expect(pageHeadline(line, en).detail).toBe("Sent 5 s ago.");
   });
 
-  it("has rates that do not waver", () => {
+  it("rounds rates so that they do not flicker", () => {
     expect([0.2, 1.96, 19.8, 94.2, 1234.5].map(en.format.rate)).toEqual(["0.2/s", "2/s", "20/s", "94/s", "1,235/s"]);
   });
 
-  it("pauses longer after each failure, but not for ever", () => {
+  it("waits longer after each failure, up to a limit", () => {
     expect([1, 2, 3, 9].map(retryDelayMs)).toEqual([1_000, 2_000, 4_000, 15_000]);
   });
 });

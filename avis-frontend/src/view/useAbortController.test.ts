@@ -6,7 +6,7 @@ import { useAbortController } from "./useAbortController";
 
 afterEach(() => vi.unstubAllGlobals());
 
-it("ends what runs when its part of the page goes", async () => {
+it("aborts the running operation when its component unmounts", async () => {
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
   const root = createRoot(place());
   let start: (run: AbortController) => void = () => {};

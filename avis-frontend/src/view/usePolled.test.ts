@@ -15,7 +15,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const turn = (state: string) =>
+const setVisibility = (state: string) =>
   act(async () => {
     page.visibilityState = state;
     page.dispatchEvent(new Event("visibilitychange"));
@@ -23,8 +23,8 @@ const turn = (state: string) =>
   });
 const wait = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds));
 
-/** A part of the page that asks once. */
-async function asking(ask: () => Promise<string>) {
+/** Mounts a component that requests a value once. */
+async function mountPolled(ask: () => Promise<string>) {
   const shown: { value?: string | undefined } = {};
   const root = createRoot(place());
   function Part() {
@@ -39,13 +39,13 @@ async function asking(ask: () => Promise<string>) {
   return { shown, end: () => act(() => root.unmount()) };
 }
 
-it("asks once also where nobody sees the page, and again only where somebody does", async () => {
-  await turn("hidden");
+it("requests once even on a hidden page, but retries only while the page is visible", async () => {
+  await setVisibility("hidden");
   const ask = vi.fn(() => Promise.reject<string>(new RequestError("no", 503)));
-  const { shown, end } = await asking(ask);
+  const { shown, end } = await mountPolled(ask);
   await wait(60_000);
   expect(ask).toHaveBeenCalledTimes(1);
-  await turn("visible");
+  await setVisibility("visible");
   expect(ask).toHaveBeenCalledTimes(2);
   ask.mockImplementation(() => Promise.resolve("here"));
   await wait(5_000);
@@ -55,14 +55,14 @@ it("asks once also where nobody sees the page, and again only where somebody doe
   await end();
 });
 
-it("asks again after a lost connection, but not after a refusal", async () => {
-  await turn("visible");
+it("retries after a lost connection, but not after a refusal", async () => {
+  await setVisibility("visible");
   for (const [reason, calls] of [
     [new TypeError("Failed to fetch"), 2],
     [new RequestError("no", 404), 1],
   ] as const) {
     const ask = vi.fn(() => Promise.reject<string>(reason));
-    const { end } = await asking(ask);
+    const { end } = await mountPolled(ask);
     await wait(5_500);
     expect(ask).toHaveBeenCalledTimes(calls);
     await end();

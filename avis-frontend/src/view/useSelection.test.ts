@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { selectionOf, ifListed } from "./useSelection";
 
-it("leaves what is picked as it is, whatever comes and goes", () => {
+it("keeps the selection while values appear and disappear", () => {
   let picked = "";
   const shown = [[], ["b"], ["a", "b"], ["a"], [], ["a", "b"]].map((values) => {
     picked = selectionOf(picked, values);

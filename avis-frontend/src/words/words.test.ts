@@ -4,7 +4,7 @@ import { JAPANESE_CAUSES } from "./causes";
 import { createFormat } from "./format";
 
 describe("the causes in Japanese", () => {
-  it("are those of the manual", () => {
+  it("match the causes in the manual", () => {
     const manual = readFileSync(new URL("../../../docs/reference/explain.md", import.meta.url), "utf8");
     const codes = [...manual.matchAll(/^\| `([a-z-]+)` \| (?:process|pod|both) \|/gm)].map(([, code]) => code);
     expect(codes.length).toBeGreaterThan(50);
@@ -13,7 +13,7 @@ describe("the causes in Japanese", () => {
 });
 
 describe("times", () => {
-  it("are shown whatever a sender wrote", () => {
+  it("are formatted even if a sender supplied an invalid value", () => {
     const format = createFormat("en", { ms: "ms", s: "s", min: "min", h: "h", d: "d" });
     for (const at of [Number.NaN, 1.7e18, -1.7e18]) {
       expect([format.timeWithMillis(at), format.timeOfDay(at), format.timeOrDate(at, 0)]).toEqual(["?", "?", "?"]);
@@ -24,7 +24,7 @@ describe("times", () => {
   });
 });
 
-it("leaves no large rest out of a measured time", () => {
+it("adds a second unit to a duration if the remainder is large", () => {
   const { duration, shortDuration } = createFormat("en", { ms: "ms", s: "s", min: "min", h: "h", d: "d" });
   expect([shortDuration(150_000), ...[119, 180, 870, 9_000, 216_000].map((seconds) => duration(seconds * 1_000))]).toEqual(["2 min 30 s", "119 s", "3 min", "14 min", "2 h 30 min", "2 d 12 h"]);
 });

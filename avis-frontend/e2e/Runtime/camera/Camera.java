@@ -7,7 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes a picture when a kanban asks for one, as a camera would, and writes of what. The last of its files is already gone when somebody looks. */
+/**
+ * Simulates a camera: for each kanban, it logs the bottle and outputs a picture. The last file in its output does not
+ * exist, as if it had been deleted.
+ */
 final class Camera {
 
     public static void main(String[] args) throws Exception {

@@ -2,7 +2,7 @@ import io.aion.client.MicroserviceClient;
 import io.aion.kanban.Kanban;
 import java.util.Map;
 
-/** Takes 5 s for each kanban. With an argument it is the sender instead, and sends two each second. */
+/** Takes 5 s for each kanban. With an argument, it acts as the sender instead, and sends two kanban per second. */
 final class Slow {
 
     public static void main(String[] args) throws Exception {
