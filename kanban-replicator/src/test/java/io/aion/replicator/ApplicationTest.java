@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The whole service, asked over HTTP. */
+/** Tests the whole service through its HTTP API. */
 @OnRabbitMq
 @OnMongoDb
 class ApplicationTest {
@@ -117,7 +117,7 @@ class ApplicationTest {
     }
 
     @Test
-    void badInputIsAnsweredWithWhatIsWrong() throws Exception {
+    void invalidInputGetsAnErrorThatNamesTheProblem() throws Exception {
         Answer answer = get("/api/kanban?limit=5000");
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.body().path("detail").stringValue()).contains("1 to 1000");
@@ -128,7 +128,7 @@ class ApplicationTest {
     }
 
     @Test
-    void saysHowItIs() throws Exception {
+    void reportsHealthAndMetrics() throws Exception {
         Answer health = get("local.management.port", "/actuator/health/readiness");
         assertThat(health.status()).isEqualTo(200);
         assertThat(get("local.management.port", "/actuator/health/liveness").status())
@@ -140,7 +140,7 @@ class ApplicationTest {
         assertThat(get("local.management.port", "/actuator/health").status())
                 .as("with Boot's check of MongoDB")
                 .isEqualTo(200);
-        // Counted at the flush, which comes without a further kanban.
+        // The counter is updated at the flush, which must happen without another kanban arriving.
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(HTTP.send(metrics, HttpResponse.BodyHandlers.ofString())
                                 .body())

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
-/** Entries of the log for tests. */
+/** Creates kanban log entries for tests. */
 public final class Entries {
 
     /** 2026-01-01T00:00:00Z in microseconds. */
@@ -52,7 +52,9 @@ public final class Entries {
         return new LogEntry(7, 1, properties, "after.camera%2Efront", "found.3", body);
     }
 
-    /** The kanban {@code k<from>} to {@code k<to - 1>}, a millisecond apart. Each 37th has a broken body. */
+    /**
+     * Returns a batch of the kanban {@code k<from>} to {@code k<to - 1>}, 1 ms apart. Every 37th has an invalid body.
+     */
     public static LogEntry batch(String service, int from, int to) {
         byte[] body = LogBatch.write(IntStream.range(from, to)
                 .mapToObj(i -> new LogBatch.KanbanCopy(

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
-/** The stream of the log as a test makes and fills it: one service's exchange bound to it. */
+/** Creates RabbitMQ's log stream, bound to one microservice's exchange, and publishes kanban to it. */
 public final class LogStream implements AutoCloseable {
 
     private static final String SERVICE = "sensor";
@@ -44,7 +44,7 @@ public final class LogStream implements AutoCloseable {
         channel.queueDelete(Names.LOG_STREAM);
     }
 
-    /** Publishes kanban {@code k<from>} to {@code k<to - 1>}; every third begins a flow. */
+    /** Publishes the kanban {@code k<from>} to {@code k<to - 1>}. Every third kanban starts a flow. */
     public void publish(int from, int to) throws IOException {
         publish(from, to, 0);
     }

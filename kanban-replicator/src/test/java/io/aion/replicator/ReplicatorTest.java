@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From a real stream into a real store, with everything that may happen on the way. */
+/** Replicates a real RabbitMQ stream to a real store, through restarts, outages and invalid messages. */
 @OnRabbitMq
 class ReplicatorTest {
 
@@ -70,7 +70,7 @@ class ReplicatorTest {
                         () -> assertThat(running.store().size().kanbanCount()).isEqualTo(count));
     }
 
-    private static void assertAll(Running running, int count) {
+    private static void assertAllStored(Running running, int count) {
         assertThat(running.store().find(LogSelection.ALL, 5_000).kanban())
                 .extracting(StoredKanban::id)
                 .containsExactlyInAnyOrderElementsOf(
@@ -78,7 +78,7 @@ class ReplicatorTest {
     }
 
     @Test
-    void everyKanbanIsStoredOnceAlsoOverARestart() throws Exception {
+    void everyKanbanIsStoredOnceAcrossARestart() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 1_200);
         try (Running running = start()) {
@@ -90,7 +90,7 @@ class ReplicatorTest {
         stream.publish(1_200, 1_500);
         try (Running running = start()) {
             awaitStored(running, 1_500);
-            assertAll(running, 1_500);
+            assertAllStored(running, 1_500);
             running.replicator().close();
             assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(300);
             assertThat(running.count(AionMeter.KNOWN)).isZero();
@@ -99,7 +99,7 @@ class ReplicatorTest {
     }
 
     @Test
-    void batchesAreStoredByTheirBodiesWhateverTheirSummariesSay() throws Exception {
+    void batchesAreStoredFromTheirBodiesAndTheirSummariesAreIgnored() throws Exception {
         stream.make(Map.of());
         for (int from = 0; from < 148; from += 74) {
             stream.publish(withWrongSummary(Entries.batch("sensor", from, from + 74)));
@@ -110,14 +110,14 @@ class ReplicatorTest {
                 assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(74);
                 assertThat(running.count(AionMeter.KNOWN)).isZero();
                 assertThat(running.count(AionMeter.BAD)).isEqualTo(2);
-                assertAll(running, from + 74);
+                assertAllStored(running, from + 74);
                 assertThat(running.store().findByFlows(List.of("k" + from), 10).kanban())
                         .hasSize(1);
             }
         }
     }
 
-    /** With the properties and headers that the clients of release 33a86859 add. */
+    /** Adds the properties and headers that the clients of release 33a86859 send, with wrong values. */
     private static LogEntry withWrongSummary(LogEntry batch) {
         Map<String, Object> headers = new HashMap<>(batch.properties().getHeaders());
         headers.putAll(Map.of("aion-summary", new byte[74 * 48], "aion-key", "other.1", "aion-parent", "other"));
@@ -131,13 +131,13 @@ class ReplicatorTest {
     }
 
     @Test
-    void aCrashBetweenTheBatchAndItsPositionChangesNothing() throws Exception {
+    void crashBetweenStoringABatchAndItsPositionCreatesNoDuplicates() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);
         LogPosition early;
         try (Running running = start()) {
             awaitStored(running, 100);
-            // Its end waits for the position, which is written after the kanban.
+            // close() waits for the position, which is written after the kanban.
             running.replicator().close();
             early = Objects.requireNonNull(running.store().position(Names.LOG_STREAM));
         }
@@ -145,7 +145,7 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 400);
         }
-        // As the crash leaves it: the kanban are there, the position is the one before them.
+        // Recreates the state after the crash: the kanban are stored, but the position is from before them.
         try (Running other = start()) {
             other.replicator().close();
             other.store().setPosition(Names.LOG_STREAM, early);
@@ -156,12 +156,12 @@ class ReplicatorTest {
             running.replicator().close();
             assertThat(running.count(AionMeter.KNOWN)).isEqualTo(300);
             assertThat(running.count(AionMeter.WRITTEN)).isZero();
-            assertAll(running, 400);
+            assertAllStored(running, 400);
         }
     }
 
     @Test
-    void goodBadGood() throws Exception {
+    void invalidMessagesAreRecordedAndDoNotStopReplication() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 1);
         AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
@@ -198,7 +198,7 @@ class ReplicatorTest {
     }
 
     @Test
-    void aStreamThatIsNotThereYetIsWaitedFor() throws Exception {
+    void replicatorWaitsForAMissingStream() throws Exception {
         try (Running running = start()) {
             await().atMost(LIMIT)
                     .until(() -> running.replicator().state() instanceof LogState.Waiting waiting
@@ -211,7 +211,7 @@ class ReplicatorTest {
     }
 
     @Test
-    void lostConnectionsToRabbitMqAreMadeAgain() throws Exception {
+    void replicatorReconnectsToRabbitMq() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);
         try (Running running = start()) {
@@ -223,30 +223,30 @@ class ReplicatorTest {
             });
             stream.publish(100, 200);
             awaitStored(running, 200);
-            assertAll(running, 200);
+            assertAllStored(running, 200);
         }
     }
 
     @Test
-    void aStoreThatIsAwayIsWaitedFor() throws Exception {
+    void replicatorWaitsForAnUnreachableStore() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);
         try (Running running = start()) {
             awaitStored(running, 100);
             int port = embedded.port();
             embedded.close();
-            // More than wait in memory.
+            // These are more kanban than the replicator buffers in memory.
             stream.publish(100, 2_100);
             await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Waiting);
             embedded = EmbeddedStore.open(StoreOptions.inFolder(folder).withPort(port));
             await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Reading);
             awaitStored(running, 2_100);
-            assertAll(running, 2_100);
+            assertAllStored(running, 2_100);
         }
     }
 
     @Test
-    void whatTheStreamHasDroppedIsCountedAndReadingGoesOn() throws Exception {
+    void kanbanDroppedByTheStreamAreCountedAndReadingContinues() throws Exception {
         stream.make(Map.of("x-max-length-bytes", 200_000, "x-stream-max-segment-size-bytes", 50_000));
         stream.publish(0, 10);
         try (Running running = start()) {
@@ -276,25 +276,25 @@ class ReplicatorTest {
     }
 
     @Test
-    void aStreamMadeAnewIsReadFromItsBeginning() throws Exception {
+    void recreatedStreamIsReadFromItsBeginning() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 300);
         try (Running running = Running.start(host.amqp(), url, Duration.ofSeconds(2))) {
             awaitStored(running, 300);
             stream.delete();
-            // Shorter than the stored position
+            // The new stream is shorter than the stored position.
             stream.make(Map.of());
             stream.publish(300, 310);
             awaitStored(running, 310);
             stream.delete();
             running.replicator().close();
         }
-        // Longer than the stored position
+        // The new stream is longer than the stored position.
         stream.make(Map.of());
         stream.publish(310, 700);
         try (Running running = start()) {
             awaitStored(running, 700);
-            assertAll(running, 700);
+            assertAllStored(running, 700);
             assertThat(running.count(AionMeter.MISSED)).isZero();
         }
     }
@@ -305,12 +305,12 @@ class ReplicatorTest {
         stream.publish(0, 100);
         try (Running killed = start()) {
             awaitStored(killed, 100);
-            // Without its connection, its end can store nothing.
+            // Closes the store first, so that the replicator cannot write anything during shutdown.
             killed.store().close();
         }
         try (Running running = start()) {
             awaitStored(running, 100);
-            assertAll(running, 100);
+            assertAllStored(running, 100);
         }
     }
 }

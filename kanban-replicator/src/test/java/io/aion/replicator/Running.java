@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 
-/** A replicator that runs, with its store and figures. */
+/** A running replicator with its store and metrics. */
 record Running(Replicator replicator, KanbanStore store, ReplicatorMetrics progress, MeterRegistry meters)
         implements AutoCloseable {
 
@@ -19,7 +19,11 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorMetrics progr
         return start(broker, storeUrl, Duration.ofSeconds(60));
     }
 
-    /** @param firstAnswer how long it takes to notice a new stream that is shorter than the stored position */
+    /**
+     * Starts a replicator.
+     *
+     * @param firstAnswer how long it takes to notice a new stream that is shorter than the stored position
+     */
     static Running start(String broker, String storeUrl, Duration firstAnswer) {
         LogReaderSettings settings = new LogReaderSettings(
                 Names.LOG_STREAM,

@@ -27,14 +27,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code kill -9} of the store while kanban come: none is missing afterwards, and the store counts them right. */
+/**
+ * Kills the store with {@code kill -9} while kanban arrive. Afterwards no kanban is missing, and the count is correct.
+ */
 @OnRabbitMq
 @OnMongoDb
 @Tag("more")
 class StoreKillTest {
 
     private static final int KILLS = Integer.getInteger("aion.kills", 3);
-    private static final int AT_ONCE = 20;
+    private static final int BATCH_SIZE = 20;
 
     @TempDir
     Path folder;
@@ -53,7 +55,7 @@ class StoreKillTest {
             int sent = 0;
             try (Running running = Running.start(host.amqp(), "mongodb://127.0.0.1:" + port + "/log")) {
                 // On a busy machine the kills could otherwise all come before the first write.
-                stream.publish(sent, sent += AT_ONCE);
+                stream.publish(sent, sent += BATCH_SIZE);
                 await().atMost(Duration.ofSeconds(120))
                         .ignoreExceptions()
                         .until(() -> running.store()
@@ -65,16 +67,16 @@ class StoreKillTest {
                     long end = System.nanoTime()
                             + Duration.ofMillis(500 + random.nextInt(1_000)).toNanos();
                     while (System.nanoTime() < end) {
-                        stream.publish(sent, sent += AT_ONCE);
+                        stream.publish(sent, sent += BATCH_SIZE);
                     }
                     store.destroyForcibly().waitFor();
-                    stream.publish(sent, sent += AT_ONCE);
+                    stream.publish(sent, sent += BATCH_SIZE);
                     store = startStore(port);
                 }
                 int all = sent;
                 await().atMost(Duration.ofSeconds(120)).ignoreExceptions().until(() -> {
                     Set<String> ids = new HashSet<>();
-                    // In pieces: an answer has a limit.
+                    // Queries in pages, because the size of a response is limited.
                     for (int from = 0; from < all; from += 1_000) {
                         List<String> wanted = new ArrayList<>();
                         for (int i = from; i < Math.min(all, from + 1_000); i++) {

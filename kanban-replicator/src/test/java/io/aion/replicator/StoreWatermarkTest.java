@@ -9,40 +9,40 @@ class StoreWatermarkTest {
     private static final long SECOND = 1_000_000;
     private static final long NOW = 1_000 * SECOND;
 
-    private final StoreWatermark until = new StoreWatermark(NOW);
+    private final StoreWatermark watermark = new StoreWatermark(NOW);
 
     @Test
-    void whileItCatchesUpItIsAsFarAsItsLastBatchAlsoInAGap() {
-        until.recordBatch(NOW - 480 * SECOND, NOW);
-        until.recordEmptyPoll(NOW + SECOND);
-        assertThat(until.get()).isEqualTo(NOW - 480 * SECOND);
+    void whileCatchingUpTheWatermarkStaysAtTheLastBatchDespiteAnEmptyPoll() {
+        watermark.recordBatch(NOW - 480 * SECOND, NOW);
+        watermark.recordEmptyPoll(NOW + SECOND);
+        assertThat(watermark.get()).isEqualTo(NOW - 480 * SECOND);
 
-        quiet(NOW + 2 * SECOND);
-        assertThat(until.get()).isEqualTo(NOW + 2 * SECOND);
+        pollUntilCaughtUp(NOW + 2 * SECOND);
+        assertThat(watermark.get()).isEqualTo(NOW + 2 * SECOND);
     }
 
     @Test
-    void oneLateKanbanIsNoBacklog() {
-        quiet(NOW);
-        until.recordBatch(NOW - 480 * SECOND, NOW);
-        assertThat(until.get()).isEqualTo(NOW);
+    void singleLateKanbanDoesNotCountAsABacklog() {
+        pollUntilCaughtUp(NOW);
+        watermark.recordBatch(NOW - 480 * SECOND, NOW);
+        assertThat(watermark.get()).isEqualTo(NOW);
 
-        until.recordEmptyPoll(NOW + SECOND);
-        assertThat(until.get()).isEqualTo(NOW + SECOND);
+        watermark.recordEmptyPoll(NOW + SECOND);
+        assertThat(watermark.get()).isEqualTo(NOW + SECOND);
     }
 
     @Test
-    void afterAFailureItHasToReachTheEndAgain() {
-        quiet(NOW);
-        until.recordFailure();
-        until.recordEmptyPoll(NOW + 60 * SECOND);
+    void afterAFailureTheWatermarkWaitsUntilTheReaderHasCaughtUp() {
+        pollUntilCaughtUp(NOW);
+        watermark.recordFailure();
+        watermark.recordEmptyPoll(NOW + 60 * SECOND);
 
-        assertThat(until.get()).isEqualTo(NOW);
+        assertThat(watermark.get()).isEqualTo(NOW);
     }
 
-    private void quiet(long now) {
-        for (int look = 0; look < 5; look++) {
-            until.recordEmptyPoll(now);
+    private void pollUntilCaughtUp(long now) {
+        for (int poll = 0; poll < 5; poll++) {
+            watermark.recordEmptyPoll(now);
         }
     }
 }

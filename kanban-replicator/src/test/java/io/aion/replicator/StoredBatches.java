@@ -17,17 +17,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Two buckets of whole batches that the code of release 33a86859 wrote, and its answers about them. No later release can make this file
- * again.
+ * Two buckets of whole batches that release 33a86859 wrote, and that release's responses to queries about them. No
+ * later release can regenerate this file.
  *
- * <p>They hold 80 flows through sensor, control and valve: 40 from {@link Entries#START} on, and 40 ten seconds later. Reading N has
- * {@code "names": "operator N"}. The valve sent receipts. The second batch of control had no summary, and has one broken body.
+ * <p>The buckets hold 80 flows through sensor, control and valve: 40 starting at {@link Entries#START}, and 40 ten
+ * seconds later. Reading N has {@code "names": "operator N"}. The valve sent receipts. The second batch of control had
+ * no summary, and has one invalid body.
  */
 public final class StoredBatches {
 
     private StoredBatches() {}
 
-    /** The collections as Extended JSON, and the answers {@code kanban} and {@code traces}. */
+    /** Returns the collections as Extended JSON, and the recorded responses {@code kanban} and {@code traces}. */
     public static JsonNode read() throws IOException {
         try (InputStream in = new GZIPInputStream(
                 requireNonNull(StoredBatches.class.getResourceAsStream("/33a86859-whole-batches.json.gz")))) {
@@ -35,7 +36,7 @@ public final class StoredBatches {
         }
     }
 
-    /** A new store on this server that has those buckets. */
+    /** Creates a store with these buckets on the given server. */
     public static KanbanStore open(String server) throws IOException {
         String url = Stores.newDatabase(server);
         JsonNode file = read();

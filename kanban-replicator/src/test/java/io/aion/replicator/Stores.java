@@ -5,7 +5,7 @@ import io.aion.spring.mongo.StoreDatabase;
 import java.time.Duration;
 import java.util.UUID;
 
-/** Stores for tests, each with a database of its own. */
+/** Opens stores for tests, each in its own database. */
 public final class Stores {
 
     private Stores() {}

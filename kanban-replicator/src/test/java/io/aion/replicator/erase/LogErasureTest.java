@@ -33,13 +33,13 @@ import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** On the embedded store, and on FerretDB or MongoDB where there is one. */
+/** Tests erasure on the embedded store, and on FerretDB or MongoDB if one is available. */
 @OnMongoDb
 @OnServers
 @Tag("more")
 class LogErasureTest {
 
-    private static final String ODD = "Jane \"$JJ\" *O'Neil";
+    private static final String ID_WITH_SPECIAL_CHARACTERS = "Jane \"$JJ\" *O'Neil";
     private static final Instant END = Instant.parse("2026-01-02T00:00:00Z");
     private static final Clock AT_END = Clock.fixed(END, ZoneOffset.UTC);
 
@@ -84,7 +84,7 @@ class LogErasureTest {
         return refs.stream().map(Ref::id).sorted().distinct().toList();
     }
 
-    private static List<String> left(KanbanStore store) {
+    private static List<String> remainingIds(KanbanStore store) {
         return store.find(LogSelection.ALL, 1_000).kanban().stream()
                 .map(StoredKanban::id)
                 .sorted()
@@ -97,9 +97,9 @@ class LogErasureTest {
                 store,
                 List.of(
                         kanban("a", "a", 1, Map.of("frame", 1)),
-                        kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a"),
+                        kanban("b", "a", 2, Map.of("person", Map.of("id", ID_WITH_SPECIAL_CHARACTERS)), "a"),
                         kanban("c", "a", 3, Map.of("count", 1), "b")));
-        // The first are in a bucket, and the rest are single.
+        // The flush moves the first kanban into a bucket. The remaining kanban stay outside of buckets.
         store.flush();
         Documents.write(
                 store,
@@ -111,24 +111,24 @@ class LogErasureTest {
     }
 
     @Test
-    void aPersonGoesWithWhatWasMadeFromThem() {
+    void erasingAPersonAlsoErasesDerivedKanban() {
         onEachStore(store -> {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
-            List<Ref> odd = found(erasure, person(ODD));
-            assertThat(ids(odd)).as("not the frame before").containsExactly("b", "c", "h");
+            List<Ref> toErase = found(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
+            assertThat(ids(toErase)).as("not the frame before").containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, person("4711")))).containsExactly("g");
             assertThat(found(erasure, person("x\"}"))).isEmpty();
-            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true)))
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", toErase, true)))
                     .isEqualTo(3);
-            assertThat(left(store)).containsExactly("a", "d", "e", "g");
-            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", odd, true)))
+            assertThat(remainingIds(store)).containsExactly("a", "d", "e", "g");
+            assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", toErase, true)))
                     .isZero();
         });
     }
 
     @Test
-    void aPersonGoesFromTheWholeBatchesOfRelease33a86859() throws IOException {
+    void personIsErasedFromTheWholeBatchesOfRelease33a86859() throws IOException {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = StoredBatches.open(embedded.url())) {
             LogErasure erasure = new LogErasure(store, AT_END);
@@ -136,42 +136,42 @@ class LogErasureTest {
 
             assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", flow, true)))
                     .isEqualTo(3);
-            assertThat(left(store)).hasSize(237).doesNotContainAnyElementsOf(ids(flow));
+            assertThat(remainingIds(store)).hasSize(237).doesNotContainAnyElementsOf(ids(flow));
             assertThat(found(erasure, person("operator 47"))).isEmpty();
             assertThat(ids(found(erasure, person("operator 48")))).hasSize(3);
         }
     }
 
     @Test
-    void whatComesLaterIsFoundByTheKanbanThatIsGone() {
+    void lateCopiesAndDescendantsOfErasedKanbanAreFound() {
         onEachStore(store -> {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
-            erasure.markErased(new LogCalls.MarkRequest("e1", found(erasure, person(ODD)), true));
-            Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a");
+            erasure.markErased(new LogCalls.MarkRequest("e1", found(erasure, person(ID_WITH_SPECIAL_CHARACTERS)), true));
+            Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ID_WITH_SPECIAL_CHARACTERS)), "a");
             Documents.write(store, List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
-            ErasureCriteria nobody = new ErasureCriteria(null, null, END, List.of(), false);
-            List<Ref> late = found(erasure, nobody);
+            ErasureCriteria noCriteria = new ErasureCriteria(null, null, END, List.of(), false);
+            List<Ref> late = found(erasure, noCriteria);
             assertThat(ids(late)).containsExactly("b", "late");
             erasure.deleteRecordsExcept(List.of("e1"));
-            assertThat(found(erasure, nobody)).hasSameSizeAs(late);
+            assertThat(found(erasure, noCriteria)).hasSameSizeAs(late);
             erasure.deleteRecordsExcept(List.of("another"));
-            assertThat(found(erasure, nobody)).isEmpty();
+            assertThat(found(erasure, noCriteria)).isEmpty();
         });
     }
 
-    /** Else nobody would know which files have to go once the kanban is handled. */
+    /** Otherwise, AION would not know which files to delete once the kanban has been handled. */
     @Test
-    void whatWaitsForItsFilesStaysInTheLogWhateverItsAge() {
+    void retentionKeepsKanbanWhoseFilesStillAwaitErasure() {
         onEachStore(store -> {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
-            List<Ref> odd = found(erasure, person(ODD));
-            erasure.markErased(new LogCalls.MarkRequest("e1", odd, false));
+            List<Ref> toErase = found(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
+            erasure.markErased(new LogCalls.MarkRequest("e1", toErase, false));
             assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(100))))
                     .isEqualTo(3);
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(1);
-            assertThat(left(store)).containsExactly("b", "c", "h");
+            assertThat(remainingIds(store)).containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, new ErasureCriteria(null, null, END, List.of(), false))))
                     .containsExactly("b", "c", "h");
             List<Ref> many = IntStream.range(0, 600)
@@ -179,14 +179,14 @@ class LogErasureTest {
                     .toList();
             erasure.markErased(new LogCalls.MarkRequest("e1", many, false));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isZero();
-            erasure.markErased(new LogCalls.MarkRequest("e1", odd.subList(0, 1), true));
+            erasure.markErased(new LogCalls.MarkRequest("e1", toErase.subList(0, 1), true));
             erasure.deleteRecordsExcept(List.of("another"));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(2);
         });
     }
 
     @Test
-    void aMicroserviceForASpanOfTime() {
+    void erasesAMicroservicesKanbanInATimeRange() {
         onEachStore(store -> {
             write(store);
             List<Document> many = new ArrayList<>();
@@ -199,13 +199,13 @@ class LogErasureTest {
             assertThat(ids(found(erasure, span(1_000, 3_000)))).hasSize(1_200);
             assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(2_100))))
                     .isEqualTo(6 + 1_100);
-            assertThat(left(store)).contains("g", "m1150").doesNotContain("a", "m1");
+            assertThat(remainingIds(store)).contains("g", "m1150").doesNotContain("a", "m1");
         });
     }
 
-    /** The embedded store can't hold them in one answer. */
+    /** The embedded store cannot return all these kanban in one response. */
     @Test
-    void largeKanbanAreSearchedPieceByPiece() {
+    void largeKanbanAreSearchedInPages() {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
             store.prepare();
@@ -224,9 +224,9 @@ class LogErasureTest {
         }
     }
 
-    /** Else the erasure would be over while some of it is still there. */
+    /** Otherwise, the erasure would finish while some of its kanban remain. */
     @Test
-    void whatIsTooMuchForOneAnswerIsSaid() {
+    void responseSaysWhenMoreKanbanRemain() {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
             store.prepare();
@@ -248,12 +248,12 @@ class LogErasureTest {
                 }
             }
             assertThat(answers).isGreaterThan(1);
-            assertThat(left(store)).isEmpty();
+            assertThat(remainingIds(store)).isEmpty();
         }
     }
 
     @Test
-    void aPersonGoesAlsoFromKanbanOfAClockThatWasAhead() {
+    void personIsAlsoFoundInKanbanFromAClockThatWasAhead() {
         onEachStore(store -> {
             store.prepare();
             Map.of("before", -600L, "soon after", 600L, "ahead", 9 * 3_600L).forEach((id, seconds) -> {

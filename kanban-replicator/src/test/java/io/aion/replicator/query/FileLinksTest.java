@@ -48,7 +48,7 @@ class FileLinksTest {
     }
 
     @Test
-    void thereAreNoMoreThanAPersonOpens() {
+    void numberOfLinksIsLimited() {
         assertThat(links("", IntStream.range(0, 5_000).mapToObj(i -> i + ".jpg").toList()))
                 .hasSize(FileLinks.MAX_LINKS);
     }

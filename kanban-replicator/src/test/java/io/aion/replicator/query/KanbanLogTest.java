@@ -76,7 +76,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void aKanbanThatWasSentAgainHasWaitedSinceThen() {
+    void hopTimeOfAResentKanbanCountsFromTheResend() {
         long later = 360_000_000;
         write(
                 new Trail("a", "a", List.of(), "sensor", 1, at(0), 0, 0, ""),
@@ -114,7 +114,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void whileTheLogIsBehindAFlowThatIsMissingMayStillCome() {
+    void missingFlowGives503WhileTheLogIsBehind() {
         Instant now = Instant.parse("2026-01-01T12:44:00Z");
         assertThatThrownBy(() ->
                         controller(LogLag.of(now.minusSeconds(480), now, "")).trace("new"))
@@ -138,7 +138,7 @@ class KanbanLogTest {
                 trail("b1", "b", 2),
                 trail("b2", "b", 3, "b1"),
                 trail("b3", "b", 4, "b1"),
-                // made from both flows; belongs to the first
+                // Derived from both flows. It belongs to the first.
                 trail("ab", "a", 5, "a1", "b2"),
                 trail("ab1", "a", 6, "ab"),
                 trail("x1", "x", 7),
@@ -146,7 +146,7 @@ class KanbanLogTest {
                 trail("x3", "x", 9, "x2"),
                 trail("other", "other", 10));
         store.flush();
-        // What a's kanban were made from, and what was made from them: not b3, which only shares an ancestor, nor x1,
+        // The trace has the ancestors and descendants of flow a. It excludes b3, which only shares an ancestor, and x1,
         // which only shares a descendant.
         assertThat(ids("a")).containsExactly("a1", "b1", "b2", "ab", "ab1", "x2", "x3");
         assertThat(ids("b")).contains("b1", "b2", "b3", "ab", "ab1", "x3");
@@ -155,7 +155,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void aFlowThatGoesRoundInCirclesEnds() {
+    void traceOfALoopingFlowIsTruncated() {
         List<Trail> trails = new ArrayList<>();
         trails.add(trail("k0", "k0", 0));
         for (int i = 1; i < 1_500; i++) {
@@ -204,7 +204,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void leavesOutReceiptsInBucketsAndAmongSingleKanban() {
+    void excludesReceiptsInsideAndOutsideOfBuckets() {
         for (int count : List.of(600, 2)) {
             List<Document> documents = new ArrayList<>();
             for (int i = 0; i < count; i++) {
@@ -220,7 +220,7 @@ class KanbanLogTest {
         assertThat(search(Map.of("receipts", List.of("false")))).containsExactly("2-0", "600-0");
     }
 
-    /** All pages: on a busy machine one may end before it is full. */
+    /** Reads all pages, because on a busy machine a page may end before it is full. */
     private List<String> search(Map<String, List<String>> parameters) {
         List<String> ids = new ArrayList<>();
         Map<String, List<String>> next = new HashMap<>(parameters);

@@ -19,7 +19,7 @@ class KanbanQueryTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_000);
 
     @Test
-    void everyConditionHasToHold() {
+    void allParametersAreCombinedInTheSelection() {
         KanbanQuery query = KanbanQuery.of(
                 Map.of(
                         "service", List.of("watch"),
@@ -40,7 +40,7 @@ class KanbanQueryTest {
     }
 
     @Test
-    void nothingAskedMeansTheNewestHundred() {
+    void defaultLimitIs100() {
         assertThat(KanbanQuery.of(Map.of(), NOW).limit()).isEqualTo(100);
     }
 
@@ -59,7 +59,7 @@ class KanbanQueryTest {
                 "meta.|a|meta.<path>",
                 "to|2026-13-01T00:00:00Z|must be a time"
             })
-    void saysWhatIsWrongAndWhatWouldBeRight(String name, String value, String expected) {
+    void invalidParameterGetsAnErrorThatNamesTheValidValues(String name, String value, String expected) {
         assertThatThrownBy(() -> KanbanQuery.of(Map.of(name, List.of(value)), NOW))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageStartingWith("400")
@@ -67,7 +67,7 @@ class KanbanQueryTest {
     }
 
     @Test
-    void aConditionGivenTwiceOrARangeThatIsNoneIsRefused() {
+    void repeatedParameterInvertedRangeAndOverlongValueAreRefused() {
         assertThatThrownBy(() -> KanbanQuery.of(Map.of("flow", List.of("a", "b")), NOW))
                 .hasMessageContaining("2 times");
         assertThatThrownBy(() -> KanbanQuery.of(Map.of("from", List.of("1m"), "to", List.of("2m")), NOW))

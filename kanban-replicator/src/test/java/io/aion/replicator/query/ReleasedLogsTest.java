@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The log of each release in {@code testing/system-tests/stored} answers as it did then. */
+/** Checks that the log of each release in {@code testing/system-tests/stored} still gives the recorded responses. */
 class ReleasedLogsTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -34,18 +34,18 @@ class ReleasedLogsTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void itIsWhole(Path release, @TempDir Path taken) throws Exception {
-        Process tar = new ProcessBuilder("tar", "-xzf", release.toString(), "-C", taken.toString()).start();
+    void logOfAReleaseHasAllItsKanbanAndTraces(Path release, @TempDir Path unpacked) throws Exception {
+        Process tar = new ProcessBuilder("tar", "-xzf", release.toString(), "-C", unpacked.toString()).start();
         assertThat(tar.waitFor()).isZero();
-        JsonNode answers = JSON.readTree(Files.readString(taken.resolve("answers.json")));
-        JsonNode then = answers.path("/api/kanban?limit=500").path("kanban");
-        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inFolder(taken.resolve("state/store")));
+        JsonNode answers = JSON.readTree(Files.readString(unpacked.resolve("answers.json")));
+        JsonNode recorded = answers.path("/api/kanban?limit=500").path("kanban");
+        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inFolder(unpacked.resolve("state/store")));
                 KanbanStore store = Stores.open(embedded.url() + "/aion")) {
             store.prepare();
             KanbanLog log = new KanbanLog(store, Clock.systemUTC());
             List<KanbanView> all = all(log);
-            assertThat(all).hasSize(then.size()).isNotEmpty();
-            for (JsonNode kanban : then) {
+            assertThat(all).hasSize(recorded.size()).isNotEmpty();
+            for (JsonNode kanban : recorded) {
                 KanbanView view =
                         KanbanView.of(log.get(kanban.path("id").asString(), "").orElseThrow());
                 assertThat(JSON.readTree(JSON.writeValueAsString(view)).properties())

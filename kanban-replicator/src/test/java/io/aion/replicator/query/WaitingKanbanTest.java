@@ -35,7 +35,10 @@ import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What waits for "reader", which gets the kanban of "camera" with any key but "blurred". Times are seconds. */
+/**
+ * Tests how the log infers which kanban are queued for "reader", which receives the kanban of "camera" with any key but
+ * "blurred". Times are in seconds.
+ */
 @OnMongoDb
 class WaitingKanbanTest {
 
@@ -50,7 +53,7 @@ class WaitingKanbanTest {
     }
 
     @Test
-    void theFirstOfALongQueueAreListedWithThePaceOfBothSides() {
+    void headOfALongQueueIsListedWithArrivalRateAndWorkTime() {
         for (int i = 0; i < 1_200; i++) {
             sent("k" + i, "default", i);
         }
@@ -66,13 +69,13 @@ class WaitingKanbanTest {
     }
 
     @Test
-    void kanbanWaitByTheirKeyOrBecauseSomebodySentThemThere() {
+    void kanbanAreQueuedByTheirKeyOrBecauseTheyWereSentDirectly() {
         sent("dropped earlier", "default", 0);
         sent("other key", "sharp", 1);
         sent("blurred", "blurred", 2);
         sent("receipt", "", 3);
-        direct("by hand", "(by hand)", "reader", 4);
-        direct("by hand to another", "(by hand)", "recorder", 5);
+        sentDirectly("by hand", "(by hand)", "reader", 4);
+        sentDirectly("by hand to another", "(by hand)", "recorder", 5);
         sent("after the count", "default", 11);
         assertThat(ids(waiting(2, 10, "1"))).containsExactly("other key", "by hand");
     }
@@ -86,7 +89,7 @@ class WaitingKanbanTest {
     }
 
     @Test
-    void aCountThatIsTooHighBringsNoOldKanbanBack() {
+    void queueCountThatIsTooHighDoesNotListOldKanban() {
         sent("given up", "default", 1);
         sent("handled", "default", 2);
         handled("handled", 1, 8);
@@ -99,7 +102,7 @@ class WaitingKanbanTest {
     }
 
     @Test
-    void aCountThatIsTooLowLeavesOutNoKanbanAtTheHead() {
+    void queueCountThatIsTooLowOmitsNoKanbanAtTheHead() {
         for (int i = 1; i <= 20; i++) {
             sent("k" + i, "default", i);
         }
@@ -128,20 +131,20 @@ class WaitingKanbanTest {
     }
 
     @Test
-    void oneThatWasSentAgainWaitsSinceThenAndOneThatWasDroppedDoesNot() {
+    void resentKanbanWaitsSinceTheResendAndADroppedKanbanIsNotListed() {
         sent("again", "default", 1);
         sent("dropped", "default", 2);
-        byHand(ManualAction.DROPPED, "dropped", 3);
+        manualAction(ManualAction.DROPPED, "dropped", 3);
         sent("new", "default", 4);
-        byHand(ManualAction.SENT_AGAIN, "again", 5);
+        manualAction(ManualAction.SENT_AGAIN, "again", 5);
         WaitingKanban waiting = waiting(3, 10, "1");
         assertThat(ids(waiting)).containsExactly("new", "again");
         assertThat(waiting.kanban().getLast().since()).isEqualTo("2026-01-01T00:00:05.000000Z");
     }
 
     @Test
-    void aMicroserviceWithoutASenderHereHasTheKanbanOfOtherDevices() {
-        direct("from afar", "far-camera", "reader", 1);
+    void microserviceWithoutALocalSenderListsKanbanFromOtherDevices() {
+        sentDirectly("from afar", "far-camera", "reader", 1);
         assertThat(ids(ask(Map.of("count", List.of("1"))))).containsExactly("from afar");
         assertThatThrownBy(() -> ask(Map.of("count", List.of("-1"))))
                 .isInstanceOf(ProblemException.class)
@@ -159,13 +162,13 @@ class WaitingKanbanTest {
                 Map.of()));
     }
 
-    private void byHand(String action, String id, long at) {
+    private void manualAction(String action, String id, long at) {
         Trail trail = new Trail(action + id, id, List.of(id), ManualAction.SERVICE, 0, micros(at), 0, 0, "");
         Kanban record = new ManualAction(action, new Names.Instance("reader", 1)).toKanban();
         entries.add(Entries.document(trail, record.metadata()).append(KanbanFields.KEY, action));
     }
 
-    private void direct(String id, String sender, String to, long at) {
+    private void sentDirectly(String id, String sender, String to, long at) {
         AMQP.BasicProperties copy = DirectCopy.withTarget(
                 TrailHeaders.toProperties(Trail.first(id, sender, 0, micros(at)), KanbanCodec.JSON_CONTENT_TYPE),
                 Names.beforeExchange(to));
@@ -184,7 +187,7 @@ class WaitingKanbanTest {
         return ask(parameters);
     }
 
-    /** With a clock that stands still, so that a busy machine does not end the search. */
+    /** Queries with a stopped clock, so that the search does not time out on a busy machine. */
     private WaitingKanban ask(Map<String, List<String>> parameters) {
         store.prepare();
         Documents.write(store, entries);

@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The {@link StoredBatches} answer as they did in their release. */
+/** Checks that the {@link StoredBatches} give the same responses as in the release that wrote them. */
 class WholeBatchesTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-01-01T00:01:00Z"), ZoneOffset.UTC);
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
-    private final JsonNode then;
+    private final JsonNode recorded;
     private final KanbanStore store;
     private final KanbanLog log;
 
     WholeBatchesTest() throws IOException {
-        then = StoredBatches.read();
+        recorded = StoredBatches.read();
         store = StoredBatches.open(embedded.url());
         log = new KanbanLog(store, CLOCK);
     }
@@ -46,7 +46,7 @@ class WholeBatchesTest {
 
     @Test
     void thePagesHaveEveryKanban() {
-        assertAsThen(pages(Map.of()), 240);
+        assertMatchesRecorded(pages(Map.of()), 240);
     }
 
     @Test
@@ -54,16 +54,16 @@ class WholeBatchesTest {
         assertThat(pages(Map.of("service", List.of("valve")))).hasSize(80);
         assertThat(pages(Map.of("text", List.of("弁")))).hasSize(79);
         assertThat(pages(Map.of("meta.names", List.of("operator 47")))).hasSize(1);
-        assertThat(log.get(then.at("/kanban/200/id").asString(), "")).isPresent();
+        assertThat(log.get(recorded.at("/kanban/200/id").asString(), "")).isPresent();
     }
 
     @Test
     void tracesHaveEveryHop() {
-        assertThat(then.path("traces")).hasSize(2).allSatisfy(trace -> {
+        assertThat(recorded.path("traces")).hasSize(2).allSatisfy(trace -> {
             List<Trace.Hop> hops =
                     log.trace(trace.path("flow").asString()).orElseThrow().hops();
             assertThat(hops).extracting(Trace.Hop::service).containsExactly("sensor", "control", "valve");
-            assertHave(hops, trace.path("hops"));
+            assertContainsRecordedFields(hops, trace.path("hops"));
         });
     }
 
@@ -73,10 +73,10 @@ class WholeBatchesTest {
         try (RetentionTask retention = new RetentionTask(store, limits, Duration.ofDays(1), CLOCK)) {
             assertThat(retention.sweep()).isEqualTo(150);
         }
-        assertAsThen(pages(Map.of()), 90);
+        assertMatchesRecorded(pages(Map.of()), 90);
     }
 
-    /** As a recording for a trial reads them. */
+    /** Reads all pages, as the recording for a dry run does. */
     private List<KanbanView> pages(Map<String, List<String>> conditions) {
         Map<String, List<String>> query = new HashMap<>(conditions);
         query.put("limit", List.of("50"));
@@ -91,15 +91,15 @@ class WholeBatchesTest {
         }
     }
 
-    private void assertAsThen(List<KanbanView> newest, int count) {
+    private void assertMatchesRecorded(List<KanbanView> newest, int count) {
         assertThat(newest).hasSize(count);
-        assertHave(newest, then.path("kanban"));
+        assertContainsRecordedFields(newest, recorded.path("kanban"));
     }
 
-    /** A later release may add fields. */
-    private static void assertHave(List<?> today, JsonNode earlier) {
-        JsonNode answers = JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsString(today));
-        for (int i = 0; i < today.size(); i++) {
+    /** Checks only the recorded fields, because a later release may add fields. */
+    private static void assertContainsRecordedFields(List<?> actual, JsonNode earlier) {
+        JsonNode answers = JsonMapper.shared().readTree(JsonMapper.shared().writeValueAsString(actual));
+        for (int i = 0; i < actual.size(); i++) {
             assertThat(answers.get(i).properties()).containsAll(earlier.get(i).properties());
         }
     }

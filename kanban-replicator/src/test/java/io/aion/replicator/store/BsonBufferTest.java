@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class BsonBufferTest {
 
     @Test
-    void itWritesTheBytesOfTheLibrary() {
+    void writesTheSameBytesAsTheBsonLibrary() {
         Document small = new Document("_id", "")
                 .append("圧力", "a\0ü𠮷")
                 .append("numbers", List.of(Long.MIN_VALUE, Long.MAX_VALUE, -1, 256, -0.0, 0.1, Double.NaN))

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A log in buckets answers as one in memory does. */
+/** Checks that a log stored in buckets gives the same results as a log that is still in memory. */
 @OnMongoDb
 class BucketsTest {
 
@@ -50,37 +50,37 @@ class BucketsTest {
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final String url = Stores.newDatabase(TestMongo.insteadOf(embedded.url()));
-    private final KanbanStore packed = Stores.open(url);
+    private final KanbanStore bucketed = Stores.open(url);
     private final KanbanStore inMemory = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
     private final MongoClient client = MongoClients.create(url);
     private final MongoDatabase database = client.getDatabase(requireNonNull(new ConnectionString(url).getDatabase()));
 
     @BeforeEach
     void prepare() {
-        packed.prepare();
+        bucketed.prepare();
         inMemory.prepare();
     }
 
     @AfterEach
     void close() {
         client.close();
-        packed.close();
+        bucketed.close();
         inMemory.close();
         embedded.close();
     }
 
     @Test
     @Tag("more")
-    void everyQuestionHasTheSameAnswerAlsoAfterRemovals() {
+    void everyQueryGivesTheSameResultBeforeAndAfterRemovals() {
         Seeds.once(random -> {
             List<Document> all = log(random, 900);
             Documents.write(inMemory, all);
             for (int from = 0; from < all.size(); ) {
                 int to = Math.min(all.size(), from + 1 + random.nextInt(128));
-                // Some come twice.
-                Documents.write(packed, all.subList(Math.max(0, from - 5), to));
+                // Some kanban are written twice.
+                Documents.write(bucketed, all.subList(Math.max(0, from - 5), to));
                 if (random.nextInt(4) > 0) {
-                    packed.flush();
+                    bucketed.flush();
                 }
                 from = to;
             }
@@ -97,23 +97,23 @@ class BucketsTest {
                     store.removeOldest(LogSelection.ALL.ofServices(Set.of("s1")).before(middle), 1_000));
             assertSameAnswers(random, all);
             assertSame(store -> store.removeOldest(LogSelection.ALL, 1_000));
-            assertThat(packed.size().kanbanCount()).isZero();
+            assertThat(bucketed.size().kanbanCount()).isZero();
             assertThat(buckets().countDocuments()).isZero();
         });
     }
 
     @Test
-    void retentionSplitsNoBucketForAPiece() {
+    void retentionSplitsABucketOnlyToStayWithinItsRemovalLimit() {
         for (int from = 0; from < 300; from += 100) {
             Entries.batch("s", from, from + 100)
                     .unpack()
-                    .forEach(entry -> packed.write(KanbanDocument.of(entry, Entries.START)));
-            packed.flush();
+                    .forEach(entry -> bucketed.write(KanbanDocument.of(entry, Entries.START)));
+            bucketed.flush();
         }
 
-        assertThat(packed.removeOldest(LogSelection.ALL, 10, 250)).isEqualTo(100);
-        assertThat(packed.removeOldest(LogSelection.ALL, 150, 150)).isEqualTo(150);
-        assertThat(pages(packed, LogSelection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
+        assertThat(bucketed.removeOldest(LogSelection.ALL, 10, 250)).isEqualTo(100);
+        assertThat(bucketed.removeOldest(LogSelection.ALL, 150, 150)).isEqualTo(150);
+        assertThat(pages(bucketed, LogSelection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
     }
 
     @Test
@@ -131,39 +131,39 @@ class BucketsTest {
             writer.add(List.of(RawKanban.of(reading("early", 1)), RawKanban.of(reading("late", 70_000))));
             assertThat(writer.countNextPage(false, 0)).isEmpty();
 
-            assertThat(writer.countNextPage(false, 0)).contains(packed.size());
-            assertThat(packed.size().kanbanCount()).isEqualTo(599);
+            assertThat(writer.countNextPage(false, 0)).contains(bucketed.size());
+            assertThat(bucketed.size().kanbanCount()).isEqualTo(599);
         }
     }
 
     @Test
     void aKanbanThatComesAgainLaterIsShownOnce() {
         store(List.of(reading("a", 1)));
-        Documents.write(packed, List.of(reading("a", 2)));
+        Documents.write(bucketed, List.of(reading("a", 2)));
 
-        assertThat(packed.find(LogSelection.ALL, 10).kanban())
+        assertThat(bucketed.find(LogSelection.ALL, 10).kanban())
                 .extracting(StoredKanban::at)
                 .containsExactly(Entries.START + SECOND);
     }
 
     @Test
-    void aQuietDeviceMakesOneBucketAMinute() {
+    void quietDeviceCreatesOneBucketPerMinute() {
         for (int i = 0; i < 12; i++) {
             store(List.of(reading("k" + i, i * 11)));
         }
 
         assertThat(buckets().countDocuments()).isEqualTo(2);
-        assertThat(pages(packed, LogSelection.ALL, 5)).hasSize(12);
-        assertThat(pages(packed, LogSelection.ALL.before(Entries.START + 1), 5)).hasSize(1);
+        assertThat(pages(bucketed, LogSelection.ALL, 5)).hasSize(12);
+        assertThat(pages(bucketed, LogSelection.ALL.before(Entries.START + 1), 5)).hasSize(1);
     }
 
     @Test
-    void anErasedKanbanIsBehindTheStoredPosition() {
-        Documents.write(packed, List.of(reading("a", 1)));
-        packed.setPosition("log", new LogPosition(7, "a"));
-        assertThat(packed.position("log")).isNull();
+    void erasureStoresThePositionSoThatTheKanbanIsNotReadAgain() {
+        Documents.write(bucketed, List.of(reading("a", 1)));
+        bucketed.setPosition("log", new LogPosition(7, "a"));
+        assertThat(bucketed.position("log")).isNull();
 
-        assertThat(packed.remove(List.of(new Ref("a", "a")))).isOne();
+        assertThat(bucketed.remove(List.of(new Ref("a", "a")))).isOne();
         assertThat(database.getCollection("position").find())
                 .containsExactly(new Document("_id", "log").append("offset", 7L).append("id", "a"));
     }
@@ -171,15 +171,15 @@ class BucketsTest {
     @Test
     void aSearchDuringALongConversionIsRefusedRatherThanIncomplete() {
         database.getCollection("kanban").insertMany(log(new Random(1), 600));
-        try (KanbanStore hasty =
+        try (KanbanStore withoutWait =
                 new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(30)), Duration.ZERO, 1 << 20)) {
-            assertThatThrownBy(() -> hasty.find(LogSelection.ALL, 1)).isInstanceOf(LogConvertingException.class);
+            assertThatThrownBy(() -> withoutWait.find(LogSelection.ALL, 1)).isInstanceOf(LogConvertingException.class);
         }
-        assertThat(packed.size().kanbanCount()).isEqualTo(600);
+        assertThat(bucketed.size().kanbanCount()).isEqualTo(600);
     }
 
     @Test
-    void theLogOfAnEarlierAionIsConvertedWhole() {
+    void logOfAnEarlierReleaseIsConvertedCompletely() {
         List<Document> all = log(new Random(1), 1_199);
         all.add(reading("0123456789abcdef01234567", 1));
         database.getCollection("kanban").insertMany(all);
@@ -188,7 +188,7 @@ class BucketsTest {
         assertSame(store -> pages(store, LogSelection.ALL, 1_000));
         assertThat(database.getCollection("kanban").countDocuments()).isZero();
         try (KanbanStore restarted = Stores.open(url)) {
-            assertThat(restarted.size()).isEqualTo(packed.size());
+            assertThat(restarted.size()).isEqualTo(bucketed.size());
         }
     }
 
@@ -198,24 +198,24 @@ class BucketsTest {
         store(all);
         buckets().deleteMany(new Document());
 
-        assertThat(packed.find(LogSelection.ALL, 10).kanban()).isEmpty();
+        assertThat(bucketed.find(LogSelection.ALL, 10).kanban()).isEmpty();
         assertThat(store(all)).isEqualTo(100);
-        assertThat(packed.size().kanbanCount()).isEqualTo(100);
+        assertThat(bucketed.size().kanbanCount()).isEqualTo(100);
     }
 
     @Test
-    void aCrashWhileConvertingShowsNoKanbanTwiceAndAnErasureTakesBothCopies() {
+    void crashDuringConversionShowsNoKanbanTwiceAndErasureRemovesBothCopies() {
         List<Document> all = log(new Random(3), 100);
         store(all);
         database.getCollection("kanban").insertMany(all);
 
-        assertThat(pages(packed, LogSelection.ALL, 30)).hasSize(100);
-        packed.remove(List.of(ref(all.getFirst())));
-        assertThat(packed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL)
+        assertThat(pages(bucketed, LogSelection.ALL, 30)).hasSize(100);
+        bucketed.remove(List.of(ref(all.getFirst())));
+        assertThat(bucketed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL)
                         .kanban())
                 .isEmpty();
 
-        assertThat(packed.size().kanbanCount()).isEqualTo(99);
+        assertThat(bucketed.size().kanbanCount()).isEqualTo(99);
     }
 
     @Test
@@ -224,14 +224,14 @@ class BucketsTest {
         for (Document bucket : buckets().find().into(new ArrayList<>())) {
             buckets().replaceOne(Filters.eq(bucket.get("_id")), new Document("zlib", new byte[] {1, 2, 3}));
         }
-        assertThat(packed.find(LogSelection.ALL, 10).kanban()).isEmpty();
-        packed.removeOldest(LogSelection.ALL, 10);
-        assertThat(packed.size().kanbanCount()).isZero();
+        assertThat(bucketed.find(LogSelection.ALL, 10).kanban()).isEmpty();
+        bucketed.removeOldest(LogSelection.ALL, 10);
+        assertThat(bucketed.size().kanbanCount()).isZero();
     }
 
-    /** With the query that the manual gives for Mongo Express. */
+    /** Uses the query that the manual gives for Mongo Express. */
     @Test
-    void onMongoDbAPersonFindsAKanbanInItsBucket() {
+    void onMongoDbAPlainQueryFindsAKanbanInItsBucket() {
         assumeTrue(
                 database.runCommand(new Document("collStats", "bucketHeaders")).containsKey("wiredTiger"));
         List<Document> all = log(new Random(5), 100);
@@ -276,18 +276,18 @@ class BucketsTest {
         plain.insertMany(all);
         for (String path : List.of("value", "value.deep", "value.0")) {
             for (Object value : List.of("1", 0L, 1L, 9_007_199_254_740_992L, true)) {
-                assertThat(pages(packed, where(path, value), 1_000))
+                assertThat(pages(bucketed, where(path, value), 1_000))
                         .as("%s = %s", path, value)
                         .hasSize((int) plain.countDocuments(Filters.eq("metadata." + path, value)));
             }
         }
     }
 
-    private <T> void assertSame(Function<KanbanStore, T> question) {
-        assertThat(question.apply(packed)).isEqualTo(question.apply(inMemory));
+    private <T> void assertSame(Function<KanbanStore, T> query) {
+        assertThat(query.apply(bucketed)).isEqualTo(query.apply(inMemory));
     }
 
-    /** Flows that overlap and join, with ids of AION and of others, equal times, and a clock that jumps. */
+    /** Generates flows that overlap and join, with AION's and foreign ids, equal times, and a clock that jumps. */
     private static List<Document> log(Random random, int count) {
         List<Object> values = List.of(
                 1L,
@@ -328,8 +328,8 @@ class BucketsTest {
     }
 
     private int store(List<Document> kanban) {
-        Documents.write(packed, kanban);
-        return packed.flush().added();
+        Documents.write(bucketed, kanban);
+        return bucketed.flush().added();
     }
 
     private static List<StoredKanban> pages(KanbanStore store, LogSelection selection, int limit) {

@@ -3,7 +3,7 @@ package io.aion.replicator.store;
 import java.util.List;
 import org.bson.Document;
 
-/** For tests that look into their documents, or change them. */
+/** Writes BSON documents to a store, for tests that inspect or modify the documents. */
 public final class Documents {
     private Documents() {}
 

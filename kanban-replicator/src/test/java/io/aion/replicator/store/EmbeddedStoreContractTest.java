@@ -40,22 +40,22 @@ class EmbeddedStoreContractTest extends StoreContract {
         return embedded.url();
     }
 
-    /** Else a new primary could roll them back, and the position would say that they are stored. */
+    /** Otherwise, a new primary could roll the kanban back while the position says that they are stored. */
     @Test
-    void aMajorityOfReplicasHasTheKanbanBeforeThePositionIsKept() throws Exception {
-        try (Tap tap = new Tap(URI.create(embedded.url()));
-                KanbanStore store = Stores.open(Stores.newDatabase("mongodb://127.0.0.1:" + tap.port()))) {
+    void kanbanAreWrittenToAMajorityOfReplicasBeforeThePositionIsStored() throws Exception {
+        try (RecordingProxy proxy = new RecordingProxy(URI.create(embedded.url()));
+                KanbanStore store = Stores.open(Stores.newDatabase("mongodb://127.0.0.1:" + proxy.port()))) {
             assertThat(store.position("log")).isNull();
-            tap.forget();
+            proxy.forget();
             Documents.write(store, List.of(new Document("_id", "k1")));
             store.flush();
-            assertThat(tap.seen()).contains("update", "buckets", "majority").doesNotContain("_class");
+            assertThat(proxy.seen()).contains("update", "buckets", "majority").doesNotContain("_class");
         }
     }
 
-    /** This store refuses an answer of more than 16 MiB. */
+    /** The embedded store refuses responses larger than 16 MiB. */
     @Test
-    void flowsOfLargeKanbanAreFoundInPartAndTheOldestGoAllTheSame() {
+    void queriesForLargeKanbanReturnPartialResultsAndRetentionStillWorks() {
         String text = "x".repeat(900_000);
         List<String> ids = new ArrayList<>();
         try (KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
@@ -83,13 +83,13 @@ class EmbeddedStoreContractTest extends StoreContract {
         }
     }
 
-    /** What a client sends to the store, on its way there. */
-    private static final class Tap implements AutoCloseable {
+    /** A TCP proxy that records what a client sends to the store. */
+    private static final class RecordingProxy implements AutoCloseable {
         private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
         private final URI store;
 
-        Tap(URI store) throws IOException {
+        RecordingProxy(URI store) throws IOException {
             this.store = store;
             Thread.ofVirtual().start(this::accept);
         }
@@ -111,28 +111,28 @@ class EmbeddedStoreContractTest extends StoreContract {
                 while (true) {
                     Socket client = server.accept();
                     Socket target = new Socket(store.getHost(), store.getPort());
-                    Thread.ofVirtual().start(() -> pass(client, target, true));
-                    Thread.ofVirtual().start(() -> pass(target, client, false));
+                    Thread.ofVirtual().start(() -> copy(client, target, true));
+                    Thread.ofVirtual().start(() -> copy(target, client, false));
                 }
             } catch (IOException e) {
-                // closed
+                // The proxy was closed.
             }
         }
 
-        private void pass(Socket from, Socket to, boolean note) {
+        private void copy(Socket from, Socket to, boolean shouldRecord) {
             byte[] buffer = new byte[8192];
             try (from;
                     to) {
                 for (int read = from.getInputStream().read(buffer);
                         read >= 0;
                         read = from.getInputStream().read(buffer)) {
-                    if (note) {
+                    if (shouldRecord) {
                         sent.write(buffer, 0, read);
                     }
                     to.getOutputStream().write(buffer, 0, read);
                 }
             } catch (IOException e) {
-                // one of them has gone
+                // One side has disconnected.
             }
         }
 

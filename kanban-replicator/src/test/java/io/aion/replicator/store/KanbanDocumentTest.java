@@ -36,9 +36,9 @@ class KanbanDocumentTest {
                 "after.watch",
                 "found.1",
                 KanbanCodec.toJson(kanban));
-        KanbanDocument made = KanbanDocument.of(entry, NOW).getFirst();
-        assertThat(made.bodyError()).isEmpty();
-        StoredKanban read = StoredKanban.of(made.raw());
+        KanbanDocument stored = KanbanDocument.of(entry, NOW).getFirst();
+        assertThat(stored.bodyError()).isEmpty();
+        StoredKanban read = StoredKanban.of(stored.raw());
         assertThat(read)
                 .isEqualTo(new StoredKanban(
                         "k2",
@@ -63,12 +63,12 @@ class KanbanDocumentTest {
                         entry.body().length,
                         false,
                         ""));
-        assertThat(made.document().get(KanbanFields.LINKS)).isEqualTo(List.of("k0"));
+        assertThat(stored.document().get(KanbanFields.LINKS)).isEqualTo(List.of("k0"));
     }
 
-    /** A client that knows nothing of AION sent it to a queue by name; who, and where, is in the routing key alone. */
+    /** A plain AMQP client sent this message to a named queue. Only the routing key identifies the sender and queue. */
     @Test
-    void whatATracedMicroserviceSentIsItsOwnWithTheQueueAsKey() {
+    void messageOfATracedMicroserviceIsAttributedToItWithTheQueueAsKey() {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .messageId("m")
                 .contentType("application/json")
@@ -84,12 +84,12 @@ class KanbanDocumentTest {
             assertThat(read.instanceNumber()).isEqualTo(12);
             assertThat(read.key()).isEqualTo("my.queue");
         }
-        LogEntry stranger = new LogEntry(9, 1, properties, "traced", "to.a.%zz", body);
-        assertThat(KanbanDocument.of(stranger, NOW)).hasSize(1);
+        LogEntry malformedKey = new LogEntry(9, 1, properties, "traced", "to.a.%zz", body);
+        assertThat(KanbanDocument.of(malformedKey, NOW)).hasSize(1);
     }
 
     @Test
-    void whatNamedAnotherDeviceSaysWhereItLeftFor() {
+    void kanbanSentToAnotherDeviceRecordsThatDevice() {
         AMQP.BasicProperties properties =
                 TrailHeaders.toProperties(Entries.trail("k2", "k1", "watch", 900, "k1"), KanbanCodec.JSON_CONTENT_TYPE);
         Kanban kanban = Kanban.of(Map.of("load", 3)).withNextDeviceName("edge.2");
@@ -103,18 +103,18 @@ class KanbanDocumentTest {
                 KanbanDocument.withoutBody(left, NOW, "no matter why").raw());
         assertThat(unread.key()).isEqualTo("x.y");
         assertThat(unread.toDevice()).isEqualTo("edge.2");
-        // Sent by status-kanban, which knows the devices: that name is none of them, and it stayed here.
+        // status-kanban sent this one. It knows that no device has that name, so the kanban stayed on this device.
         LogEntry stayed =
                 new LogEntry(9, 1, properties, "after.watch", Names.afterKey("x.y", 1), KanbanCodec.toJson(kanban));
         read = StoredKanban.of(KanbanDocument.of(stayed, NOW).getFirst().raw());
         assertThat(read.device()).isEqualTo("edge.2");
         assertThat(read.toDevice()).isEmpty();
-        LogEntry nonsense = new LogEntry(9, 1, properties, "after.watch", "%zz.1.device.%z", bytes("{"));
-        assertThat(KanbanDocument.of(nonsense, NOW)).hasSize(1);
+        LogEntry malformed = new LogEntry(9, 1, properties, "after.watch", "%zz.1.device.%z", bytes("{"));
+        assertThat(KanbanDocument.of(malformed, NOW)).hasSize(1);
     }
 
     @Test
-    void aReceiptIsOneForEachKanbanThatWasHandled() {
+    void receiptBecomesOneDocumentPerHandledKanban() {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType(Receipt.CONTENT_TYPE)
                 .appId("watch")
@@ -125,7 +125,7 @@ class KanbanDocumentTest {
                 + one.formatted(2, 2, Entries.START + 3, Entries.START + 4) + "]");
         LogEntry entry = new LogEntry(9, 1, properties, "after.watch", Names.receiptKey(2), body);
         List<StoredKanban> read = KanbanDocument.of(entry, NOW).stream()
-                .map(made -> StoredKanban.of(made.raw()))
+                .map(stored -> StoredKanban.of(stored.raw()))
                 .toList();
         assertThat(read).extracting(StoredKanban::id).containsExactly("x1", "x2");
         assertThat(read).extracting(StoredKanban::parents).containsExactly(List.of("k1"), List.of("k2"));
@@ -141,41 +141,41 @@ class KanbanDocumentTest {
         LogEntry broken = new LogEntry(9, 1, properties, "after.watch", Names.receiptKey(2), bytes("[{}]"));
         assertThat(KanbanDocument.of(broken, NOW))
                 .singleElement()
-                .satisfies(made -> assertThat(made.bodyError()).contains("receipt"));
+                .satisfies(stored -> assertThat(stored.bodyError()).contains("receipt"));
     }
 
     @Test
-    void aBodyThatIsNoKanbanKeepsWhatItsPropertiesSay() {
+    void invalidBodyKeepsTheFieldsFromTheMessageProperties() {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType("application/json")
                 .messageId("k9")
                 .correlationId("k1")
                 .headers(Map.of(TrailHeaders.SENT, Entries.START + 7))
                 .build();
-        KanbanDocument made = KanbanDocument.of(Entries.entry(properties, bytes("{\"metadata\": [")), NOW)
+        KanbanDocument stored = KanbanDocument.of(Entries.entry(properties, bytes("{\"metadata\": [")), NOW)
                 .getFirst();
-        assertThat(made.bodyError()).isNotEmpty();
-        assertThat(StoredKanban.of(made.raw()))
+        assertThat(stored.bodyError()).isNotEmpty();
+        assertThat(StoredKanban.of(stored.raw()))
                 .returns("k9", StoredKanban::id)
                 .returns("k1", StoredKanban::flow)
                 .returns("camera.front", StoredKanban::service)
                 .returns("found", StoredKanban::key)
                 .returns(Entries.START + 7, StoredKanban::at)
                 .returns(Map.of(), StoredKanban::metadata)
-                .returns(made.bodyError(), StoredKanban::bodyError);
+                .returns(stored.bodyError(), StoredKanban::bodyError);
     }
 
     @Test
-    void aForeignOneWithoutAnIdHasTheSameOneEachTimeItIsRead() {
-        AMQP.BasicProperties nothing = new AMQP.BasicProperties.Builder().build();
+    void foreignMessageWithoutAnIdGetsAStableId() {
+        AMQP.BasicProperties noProperties = new AMQP.BasicProperties.Builder().build();
         KanbanDocument once =
-                KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW).getFirst();
-        KanbanDocument again = KanbanDocument.of(Entries.entry(nothing, bytes("hello")), NOW + 99)
+                KanbanDocument.of(Entries.entry(noProperties, bytes("hello")), NOW).getFirst();
+        KanbanDocument again = KanbanDocument.of(Entries.entry(noProperties, bytes("hello")), NOW + 99)
                 .getFirst();
         assertThat(again.document().get(KanbanFields.ID))
                 .isEqualTo(once.document().get(KanbanFields.ID));
         assertThat(once.document().get(KanbanFields.FOREIGN)).isEqualTo(true);
-        assertThat(KanbanDocument.of(Entries.entry(nothing, bytes("other")), NOW)
+        assertThat(KanbanDocument.of(Entries.entry(noProperties, bytes("other")), NOW)
                         .getFirst()
                         .document()
                         .get(KanbanFields.ID))
@@ -183,7 +183,7 @@ class KanbanDocumentTest {
     }
 
     @Test
-    void aClockThatCannotBeRightIsNotBelieved() {
+    void implausibleSendTimeIsReplacedByTheCurrentTime() {
         for (long sent : new long[] {0, 86_400_000_000L, NOW + 7_200_000_000L}) {
             AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                     .messageId("k")

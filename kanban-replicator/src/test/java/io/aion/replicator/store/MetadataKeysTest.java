@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MetadataKeysTest {
 
     @Test
-    void everyKeyComesBackAndTakesNoMeaningOnTheWay() {
+    void everyKeySurvivesEscapingAndContainsNoMongoDbSyntax() {
         Seeds.forEach(20_000, random -> {
             StringBuilder key = new StringBuilder();
             for (int length = random.nextInt(6); length > 0; length--) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the replicator asks of a database, whichever it is. */
+/** The behaviour that the replicator needs from every supported database. */
 abstract class StoreContract {
 
     private KanbanStore store;
@@ -48,12 +48,12 @@ abstract class StoreContract {
     }
 
     @Test
-    void writingTwiceIsWritingOnce() {
-        List<Document> documents = some(10);
+    void writesAreIdempotent() {
+        List<Document> documents = sampleDocuments(10);
         Documents.write(store, documents);
         Documents.write(store, documents);
         assertThat(store.flush()).isEqualTo(new WriteCounts(10, 10));
-        List<Document> more = new ArrayList<>(some(12));
+        List<Document> more = new ArrayList<>(sampleDocuments(12));
         Documents.write(store, more);
         assertThat(store.flush()).isEqualTo(new WriteCounts(2, 10));
         assertThat(store.size().kanbanCount()).isEqualTo(12);
@@ -62,7 +62,7 @@ abstract class StoreContract {
 
     @Test
     void preparingAgainChangesNothing() {
-        write(some(3));
+        write(sampleDocuments(3));
         store.prepare();
         assertThat(store.find(LogSelection.ALL, 10).kanban()).hasSize(3);
     }
@@ -79,7 +79,7 @@ abstract class StoreContract {
     }
 
     @Test
-    void metadataComesBackAsItWasWhateverItsKeysAre() {
+    void metadataWithAnyKeysSurvivesARoundTrip() {
         Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
         metadata.put("plain", "text");
         metadata.put("large", new BigInteger("18446744073709551615"));
@@ -91,7 +91,7 @@ abstract class StoreContract {
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uD800"));
         write(List.of(Entries.document(Entries.trail("odd", "odd", "s", 1), metadata)));
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uFFFD"));
-        // Not every store has a number for it.
+        // Not every store has a numeric type this large.
         metadata.put("large", "18446744073709551615");
         assertThat(store.findByIds(List.of("odd"), LogSelection.ALL)
                         .kanban()
@@ -102,7 +102,7 @@ abstract class StoreContract {
 
     @Test
     void findsByServiceAndTimeNewestFirst() {
-        write(some(40));
+        write(sampleDocuments(40));
         KanbanResult found = store.find(LogSelection.ALL.ofServices(Set.of("s1")), 5);
         assertThat(found.isComplete()).isFalse();
         assertThat(found.kanban()).extracting(StoredKanban::id).containsExactly("k39", "k37", "k35", "k33", "k31");
@@ -134,7 +134,7 @@ abstract class StoreContract {
     }
 
     @Test
-    void findsWhatIsLinked() {
+    void findsKanbanLinkedToAnotherFlow() {
         write(List.of(
                 Entries.document(Entries.trail("a", "a", "s", 1), Map.of()),
                 Entries.document(Entries.trail("b", "b", "s", 2), Map.of()),
@@ -147,7 +147,7 @@ abstract class StoreContract {
     }
 
     @Test
-    void anAnswerHasALimitOfBytesToo() {
+    void resultSizeIsAlsoLimitedInBytes() {
         String text = "x".repeat(900_000);
         for (int i = 0; i < 12; i++) {
             write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
@@ -158,7 +158,7 @@ abstract class StoreContract {
     }
 
     @Test
-    void anAnswerOfLargeKanbanComesInPages() {
+    void largeKanbanAreReturnedInPages() {
         String text = "x".repeat(900_000);
         for (int i = 0; i < 25; i++) {
             write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
@@ -178,14 +178,14 @@ abstract class StoreContract {
 
     private List<String> pages(int limit) {
         List<String> ids = new ArrayList<>();
-        PageCursor place = PageCursor.NEWEST;
+        PageCursor cursor = PageCursor.NEWEST;
         KanbanResult page;
         do {
-            page = store.find(LogSelection.ALL, place, limit);
+            page = store.find(LogSelection.ALL, cursor, limit);
             assertThat(page.kanban()).isNotEmpty();
             for (StoredKanban kanban : page.kanban()) {
                 ids.add(kanban.id());
-                place = PageCursor.of(kanban);
+                cursor = PageCursor.of(kanban);
             }
         } while (!page.isComplete());
         return ids;
@@ -193,7 +193,7 @@ abstract class StoreContract {
 
     @Test
     void theSweepRemovesTheOldestByAgeThenByNumberAndSize() {
-        write(some(3_000));
+        write(sampleDocuments(3_000));
         Instant end = Instant.EPOCH.plus(Entries.START + 3_000_000, ChronoUnit.MICROS);
         Clock clock = Clock.fixed(end, ZoneOffset.UTC);
         assertThat(sweep(new RetentionLimits(Duration.ofMillis(2_500), 10_000, 1L << 30), clock))
@@ -218,7 +218,7 @@ abstract class StoreContract {
         device.log("ahead");
         device.pass(Duration.ofHours(5));
         assertThat(device.sweep()).isZero();
-        // The newest kanban has the wrong date by now, and must not prove it.
+        // The newest kanban now has the wrong date too, and must not count as proof that the clock is right.
         device.restart();
         device.pass(Duration.ofHours(5));
         assertThat(device.sweep()).isZero();
@@ -231,7 +231,7 @@ abstract class StoreContract {
     }
 
     @Test
-    void aDeviceThatWasOffForAYearSweepsInTheEnd() {
+    void deviceThatWasOffForAYearSweepsAfterTheGracePeriod() {
         Device device = new Device();
         device.log("before");
         device.set(YEAR);
@@ -245,7 +245,7 @@ abstract class StoreContract {
 
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** Its wall clock can be set; its steady one only passes. */
+    /** A simulated device. Its wall clock can be set, and its monotonic clock only advances. */
     private final class Device {
         private final RetentionLimits week = new RetentionLimits(Duration.ofDays(7), 1_000, 1L << 30);
         private final AtomicLong nanos = new AtomicLong();
@@ -308,7 +308,7 @@ abstract class StoreContract {
         return store.find(LogSelection.ALL, 5_000).kanban().getLast().id();
     }
 
-    private static List<Document> some(int count) {
+    private static List<Document> sampleDocuments(int count) {
         List<Document> documents = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             documents.add(Entries.document(

@@ -26,17 +26,17 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A tiny HTTP server stands in as collector. */
+/** A small HTTP server stands in for the collector. */
 class OtlpSpanExporterTest {
 
     private static final String FLOW = "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b";
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ConcurrentLinkedQueue<Integer> answers = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<JsonNode> requests = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> authorizations = new ConcurrentLinkedQueue<>();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private CountDownLatch open = new CountDownLatch(0);
+    private CountDownLatch collectorGate = new CountDownLatch(0);
     private HttpServer server;
 
     @BeforeEach
@@ -46,7 +46,7 @@ class OtlpSpanExporterTest {
         server.createContext("/v1/traces", exchange -> {
             byte[] body = exchange.getRequestBody().readAllBytes();
             try {
-                open.await();
+                collectorGate.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -63,7 +63,7 @@ class OtlpSpanExporterTest {
 
     @AfterEach
     void stop() {
-        open.countDown();
+        collectorGate.countDown();
         server.stop(0);
     }
 
@@ -97,9 +97,11 @@ class OtlpSpanExporterTest {
         return meters.get(meter).counter().count();
     }
 
-    /** The collector has a span before the export counts it, and closing does not wait for that. */
+    /**
+     * Waits for the counter. The collector receives a span before it is counted, and close() does not wait for that.
+     */
     private void awaitSent(int spans) {
-        await().atMost(LONG).until(() -> count("aion.traces.sent") == spans);
+        await().atMost(TIMEOUT).until(() -> count("aion.traces.sent") == spans);
     }
 
     @Test
@@ -134,23 +136,23 @@ class OtlpSpanExporterTest {
 
     @Test
     void aTraceThatIsNotSampledIsLeftOut() {
-        Trail quiet = new Trail(
+        Trail unsampled = new Trail(
                 "q", FLOW, List.of(), "sensor", 1, 1, 0, 0, "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00");
         try (OtlpSpanExporter export = export(100, 10)) {
-            export.offer(List.of(Entries.entry(quiet, Map.of()), entry("r", "sensor", 1)));
-            await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(1));
+            export.offer(List.of(Entries.entry(unsampled, Map.of()), entry("r", "sensor", 1)));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(spans()).hasSize(1));
         }
     }
 
     @Test
-    void aCollectorThatIsBusyIsAskedAgainAndOneThatRefusesIsNot() {
+    void exporterRetriesABusyCollectorButNotARejectedRequest() {
         answers.addAll(List.of(503, 429));
         try (OtlpSpanExporter export = export(100, 10)) {
             export.offer(List.of(entry("a", "sensor", 1)));
-            await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(1));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(spans()).hasSize(1));
             answers.add(400);
             export.offer(List.of(entry("b", "sensor", 1)));
-            await().atMost(LONG)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(count("aion.traces.dropped")).isEqualTo(1));
             export.offer(List.of(entry("c", "sensor", 1)));
@@ -160,25 +162,25 @@ class OtlpSpanExporterTest {
     }
 
     @Test
-    void aCollectorThatHangsHoldsNothingUp() {
-        open = new CountDownLatch(1);
+    void hangingCollectorDoesNotBlockTheCaller() {
+        collectorGate = new CountDownLatch(1);
         OtlpSpanExporter export = export(20, 5);
         List<LogEntry> many = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             many.add(entry("k" + i, "sensor", i));
         }
         export.offer(many);
-        // At most the queue and the batch in work are kept; offering came back although nobody takes them.
+        // offer() returned although the collector hangs. At most the queue and the batch in flight are kept.
         assertThat(count("aion.traces.dropped")).isGreaterThanOrEqualTo(1_000 - 20 - 5);
-        open.countDown();
-        // Closing gives up after 3 s, and does not count what is left then.
-        await().atMost(LONG).until(() -> count("aion.traces.dropped") + count("aion.traces.sent") >= 1_000);
+        collectorGate.countDown();
+        // close() gives up after 3 s, and does not count the remaining spans.
+        await().atMost(TIMEOUT).until(() -> count("aion.traces.dropped") + count("aion.traces.sent") >= 1_000);
         export.close();
         assertThat(count("aion.traces.dropped") + count("aion.traces.sent")).isEqualTo(1_000);
     }
 
     @Test
-    void theCollectorIsTheOneThatIsNamed() {
+    void collectorAddressComesFromTheSettingOrTheEnvironment() {
         assertThat(OtlpCollector.of(name -> null, "", "d")).isEmpty();
         assertThat(OtlpCollector.of(Map.of("OTEL_SDK_DISABLED", "True")::get, "http://c:4318", "d"))
                 .isEmpty();
@@ -199,7 +201,7 @@ class OtlpSpanExporterTest {
     }
 
     @Test
-    void bodiesAreWhatOtlpSays() {
+    void bodyFollowsTheOtlpJsonFormat() {
         byte[] body = OtlpJson.encode(KanbanSpan.of(entry(FLOW, "a\"b", 5)), "d");
         JsonNode span = JsonMapper.shared()
                 .readTree(new String(body, StandardCharsets.UTF_8))

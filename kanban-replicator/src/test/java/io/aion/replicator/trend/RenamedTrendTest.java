@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The microservice {@code old} became {@code mid}, and then {@code new}. */
+/** Tests trends of a microservice that was renamed from {@code old} to {@code mid}, and then to {@code new}. */
 class RenamedTrendTest {
 
     private static final long START = Entries.START / 1_000;

@@ -52,7 +52,7 @@ class SummariesTest {
     private final StoreDatabase database = StoreDatabase.connect(url, Duration.ofSeconds(60));
     private KanbanStore store = Stores.open(url);
 
-    private record Question(String field, long from, long to, long hold, long step) {}
+    private record Query(String field, long from, long to, long hold, long step) {}
 
     @BeforeEach
     void prepare() {
@@ -71,10 +71,10 @@ class SummariesTest {
         Seeds.forEach(4, random -> {
             store.removeOldest(LogSelection.ALL, Integer.MAX_VALUE);
             writeRandomMachine(random);
-            List<Question> questions = new ArrayList<>();
+            List<Query> questions = new ArrayList<>();
             for (String field :
                     List.of("heat", "rare", "motor.amps", "DB1.level", "on", "mode", "faults.2", "serial")) {
-                questions.add(new Question(
+                questions.add(new Query(
                         field,
                         random.nextLong(20 * MINUTE),
                         40 * MINUTE + random.nextLong(30 * MINUTE),
@@ -105,14 +105,14 @@ class SummariesTest {
         summarize();
         collection("buckets").deleteMany(new Document());
         List<Trend.Point> points =
-                trend(new Question("DB1.heat", 0, 168 * HOUR, 0, 6 * MINUTE)).points();
+                trend(new Query("DB1.heat", 0, 168 * HOUR, 0, 6 * MINUTE)).points();
         assertThat(points.stream().mapToInt(Trend.Point::count).sum()).isEqualTo(14 * 60);
         assertThat(points)
                 .filteredOn(point -> point.max() > 20)
                 .map(Trend.Point::max)
                 .containsExactly(999.0);
         assertThat(points).filteredOn(Trend.Point::gap).hasSize(14);
-        assertThat(trend(new Question("faults.2", 0, 13 * HOUR, 0, MINUTE)).points())
+        assertThat(trend(new Query("faults.2", 0, 13 * HOUR, 0, MINUTE)).points())
                 .map(Trend.Point::state)
                 .containsExactly("false", "false", "true", "true");
     }
@@ -139,7 +139,7 @@ class SummariesTest {
         int count = 0;
         AtomicLong nanos = new AtomicLong();
         for (long to = HOUR; to > 0; ) {
-            Trend page = trend(new Question("heat", 0, to, 0, MINUTE), () -> nanos.addAndGet(5_000_000_000L));
+            Trend page = trend(new Query("heat", 0, to, 0, MINUTE), () -> nanos.addAndGet(5_000_000_000L));
             assertThat(page.reached() - START).isLessThan(to);
             count += page.points().stream().mapToInt(Trend.Point::count).sum();
             to = page.reached() - START;
@@ -148,7 +148,7 @@ class SummariesTest {
     }
 
     @Test
-    void anErasureDeletesTheSummariesOfItsPeriodAtOnce() {
+    void erasureImmediatelyDeletesTheSummariesOfItsPeriod() {
         writeAnHour();
         store.remove(List.of(new Ref("k" + SPIKE, "k" + SPIKE)));
         assertThat(collection("summaries").countDocuments(Filters.regex("_id", "T00:15")))
@@ -250,7 +250,7 @@ class SummariesTest {
 
     private void assertHour(int count, double max) {
         List<Trend.Point> points =
-                trend(new Question("heat", 0, 90 * MINUTE, 0, MINUTE)).points();
+                trend(new Query("heat", 0, 90 * MINUTE, 0, MINUTE)).points();
         assertThat(points.stream().mapToInt(Trend.Point::count).sum()).isEqualTo(count);
         assertThat(points.stream().mapToDouble(Trend.Point::max).max()).hasValue(max);
     }
@@ -329,7 +329,7 @@ class SummariesTest {
         return reading;
     }
 
-    private static void assertSame(Trend actual, Trend expected, Question question) {
+    private static void assertSame(Trend actual, Trend expected, Query question) {
         assertThat(actual)
                 .as(question.toString())
                 .usingRecursiveComparison()
@@ -348,11 +348,11 @@ class SummariesTest {
         }
     }
 
-    private Trend trend(Question question) {
+    private Trend trend(Query question) {
         return trend(question, () -> 0);
     }
 
-    private Trend trend(Question question, LongSupplier nanoClock) {
+    private Trend trend(Query question, LongSupplier nanoClock) {
         long to = START + question.to();
         TrendScan scan = new TrendScan(
                 new MachineReadings("plcs", "machine.name", "a", ServiceRenames.parse("")),

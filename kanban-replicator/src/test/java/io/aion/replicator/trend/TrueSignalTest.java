@@ -59,7 +59,7 @@ class TrueSignalTest {
     private final TrendController log =
             new TrendController(store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC));
 
-    /** The power in each second, or NaN while nobody can know it. */
+    /** The power in each second, or NaN while it is unknown. */
     private final double[] kw = new double[LENGTH];
 
     private final @Nullable String[] mode = new String[LENGTH];
@@ -105,7 +105,7 @@ class TrueSignalTest {
     }
 
     @Test
-    void aPressThatRunsOneSecondInFiveHasAFifthOfItsPower() {
+    void pressThatRunsOneSecondInFiveAveragesAFifthOfItsPower() {
         for (int second = 0; second < LENGTH; second += 5) {
             for (int tenth = 0; tenth <= 10; tenth++) {
                 send(second * 1_000L + tenth * 100, Map.of("kw", tenth == 10 ? 0 : 99 + tenth % 2 * 2), Map.of());
@@ -120,7 +120,7 @@ class TrueSignalTest {
     }
 
     @Test
-    void theWeightsOfPartsKeepTheirMeanByReadings() {
+    void partWeightsAreAveragedPerReadingAndNotOverTime() {
         // Each minute has nine light parts in quick succession, and then a heavy one that takes most of the time.
         for (int part = 0; part < 1_200; part++) {
             send(part / 10 * 60_000L + part % 10 * 1_000, Map.of("grams", part % 10 == 9 ? 200 : 100), Map.of());
@@ -132,7 +132,7 @@ class TrueSignalTest {
     }
 
     @Test
-    void aSlowerRateIsNoGapAndDoesNotHideAnOutageAtTheFasterRate() {
+    void slowerRateIsNotAGapAndDoesNotHideAnOutageAtTheFasterRate() {
         IntStream.range(0, 200).forEach(n -> send(n * 30_000L, Map.of("kw", 1), Map.of()));
         IntStream.range(6_000, 6_150)
                 .filter(second -> second < 6_050 || second >= 6_090)
