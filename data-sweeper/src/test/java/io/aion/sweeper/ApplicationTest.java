@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The whole service, asked over HTTP. */
+/** Starts the whole data-sweeper service and tests it over HTTP. */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before all tests
 class ApplicationTest {
@@ -36,7 +36,7 @@ class ApplicationTest {
     static Path home;
 
     private static final int PORT = FreePorts.next();
-    private static final int ORIGINAL = FreePorts.next();
+    private static final int ORIGINAL_API_PORT = FreePorts.next();
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static TestVirtualHost host;
     private static ConfigurableApplicationContext application;
@@ -63,14 +63,14 @@ class ApplicationTest {
                         "--aion.data-sweeper.every=1d",
                         "--aion.data-sweeper.grace=0s",
                         "--aion.data-sweeper.sweeper.enabled=true",
-                        "--aion.data-sweeper.sweeper.port=" + ORIGINAL);
+                        "--aion.data-sweeper.sweeper.port=" + ORIGINAL_API_PORT);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> !call("GET", "/api/sweeps/plan", false)
                         .body()
                         .path("note")
                         .stringValue()
                         .contains("can't see"));
-        // After the first look at RabbitMQ: a kanban from before may need what was there before.
+        // Write the file after the first poll of RabbitMQ, because an earlier kanban may need any older file.
         Files.writeString(home.resolve("Data/camera_1/a.jpg"), "12345");
     }
 
@@ -99,7 +99,7 @@ class ApplicationTest {
     }
 
     @Test
-    void keepsPlansAndSweeps() throws Exception {
+    void apiProtectsFilesShowsThePlanAndSweeps() throws Exception {
         String kept = "/api/sweeps/kept?path=Data/camera_1/a.jpg";
         assertThat(call("POST", "/api/sweeps", false).status()).isEqualTo(401);
         assertThat(call("PUT", kept, false).status()).isEqualTo(401);
@@ -131,7 +131,7 @@ class ApplicationTest {
     }
 
     @Test
-    void saysHowFullTheDiskIs() throws Exception {
+    void apiReportsDiskUsage() throws Exception {
         Answer answer = call("GET", "/api/sweeps/disk", false);
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().path("fullPercent").doubleValue()).isEqualTo(80);
@@ -143,9 +143,9 @@ class ApplicationTest {
         assertThat(disk.path("hoursUntilFull").isNull()).isTrue();
     }
 
-    private static Answer original(boolean token, String json) throws Exception {
+    private static Answer callOriginalApi(boolean token, String json) throws Exception {
         return call(
-                ORIGINAL,
+                ORIGINAL_API_PORT,
                 "POST",
                 "/sweeper",
                 token,
@@ -153,17 +153,17 @@ class ApplicationTest {
     }
 
     @Test
-    void eachSweepSeesWhatIsOpenNow() throws Exception {
+    void eachSweepSkipsTheFilesThatAreCurrentlyOpen() throws Exception {
         Path folder = Files.createDirectories(home.resolve("Data/open_1"));
         Path first = Files.writeString(folder.resolve("first"), "12345");
         Path second = folder.resolve("second");
         String all = "{\"dir_path\": \"HOME/Data/open_1\"}";
         try (var _ = Files.newInputStream(first)) {
-            original(true, all);
+            callOriginalApi(true, all);
             assertThat(first).exists();
         }
         try (var _ = Files.newOutputStream(second)) {
-            original(true, all);
+            callOriginalApi(true, all);
             assertThat(first).doesNotExist();
             assertThat(second).exists();
         }
@@ -171,7 +171,7 @@ class ApplicationTest {
     }
 
     @Test
-    void emptiesAFolderAsTheOriginalDid() throws Exception {
+    void originalApiEmptiesAFolder() throws Exception {
         Path folder = home.resolve("Data/other_1/day");
         Files.createDirectories(folder.resolve("night"));
         Path outside = Files.createDirectory(home.resolve("outside"));
@@ -183,8 +183,8 @@ class ApplicationTest {
         Files.writeString(folder.resolveSibling("e.jpg"), "12345");
         String day = "{\"dir_path\": \"HOME/Data/other_1/day\"";
 
-        assertThat(original(false, day + "}").status()).isEqualTo(401);
-        assertThat(call(ORIGINAL, "GET", "/api/sweeps", true, HttpRequest.BodyPublishers.noBody())
+        assertThat(callOriginalApi(false, day + "}").status()).isEqualTo(401);
+        assertThat(call(ORIGINAL_API_PORT, "GET", "/api/sweeps", true, HttpRequest.BodyPublishers.noBody())
                         .status())
                 .as("only this call is answered there")
                 .isEqualTo(404);
@@ -197,15 +197,15 @@ class ApplicationTest {
                 day + ", \"exclude_files\": [\"*.jpg\"]}",
                 day + ", \"exclude_file_extensions\": [\"*.mp4\"]}",
                 day + ", \"is_recursive\": \"no\"}")) {
-            assertThat(original(true, wrong).status()).as(wrong).isEqualTo(400);
+            assertThat(callOriginalApi(true, wrong).status()).as(wrong).isEqualTo(400);
         }
         String except =
                 ", \"exclude_files\": [\"a.jpg\"], \"exclude_file_extensions\": [\"mp4\", \".json\", \"tar.gz\"]";
-        assertThat(original(true, day + except + "}").body().path("files").intValue())
+        assertThat(callOriginalApi(true, day + except + "}").body().path("files").intValue())
                 .isEqualTo(1);
         assertThat(folder.resolve("b.jpg")).doesNotExist();
         assertThat(folder.resolve("night/d.jpg")).exists();
-        assertThat(original(true, day + ", \"is_recursive\": true}")
+        assertThat(callOriginalApi(true, day + ", \"is_recursive\": true}")
                         .body()
                         .path("files")
                         .intValue())

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Of two kanban that name a person, one still waits. */
+/** Runs one attempt to erase a person's kanban, while one of those kanban is still queued. */
 @OnRabbitMq
 class ErasureAttemptTest {
 
@@ -60,9 +60,9 @@ class ErasureAttemptTest {
     @TempDir
     Path home;
 
-    private final List<LogCalls.MarkRequest> noted = new CopyOnWriteArrayList<>();
+    private final List<LogCalls.MarkRequest> markRequests = new CopyOnWriteArrayList<>();
 
-    private final FilesInUse waiting = new FilesInUse() {
+    private final FilesInUse filesInUse = new FilesInUse() {
         @Override
         public String useReason(long path) {
             return path == PathHash.of("Data/door_1/needed") ? "a kanban needs it" : "";
@@ -85,8 +85,8 @@ class ErasureAttemptTest {
         return new Item(file, "f", "door", "default", "", folder.toString(), List.of(file), List.of());
     }
 
-    /** Answers for all services that keep something of people. */
-    private HttpServer keepers(LogCalls.SearchResponse found) throws IOException {
+    /** Starts a stub that answers for all services that store personal data. */
+    private HttpServer startStubServices(LogCalls.SearchResponse found) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", call -> {
             byte[] asked = call.getRequestBody().readAllBytes();
@@ -94,30 +94,30 @@ class ErasureAttemptTest {
             if (call.getRequestURI().getPath().equals(LogCalls.FIND_PATH)) {
                 answer = found;
             } else if (call.getRequestURI().getPath().equals(LogCalls.MARK_PATH)) {
-                noted.add(JsonMapper.shared().readValue(asked, LogCalls.MarkRequest.class));
+                markRequests.add(JsonMapper.shared().readValue(asked, LogCalls.MarkRequest.class));
             }
-            byte[] said = JsonMapper.shared().writeValueAsBytes(answer);
-            call.sendResponseHeaders(200, said.length);
-            call.getResponseBody().write(said);
+            byte[] responseBody = JsonMapper.shared().writeValueAsBytes(answer);
+            call.sendResponseHeaders(200, responseBody.length);
+            call.getResponseBody().write(responseBody);
             call.close();
         });
         server.start();
         return server;
     }
 
-    private static String told(Channel channel) throws IOException {
+    private static String nextNotice(Channel channel) throws IOException {
         return new String(channel.basicGet(Names.deviceQueue("before"), true).getBody(), StandardCharsets.UTF_8);
     }
 
     @Test
-    void allThatIsFoundIsNotedAndNobodyWaitsForADeviceThatIsNoMore() throws Exception {
+    void attemptMarksAllFoundKanbanAndDoesNotWaitForARemovedDevice() throws Exception {
         Path usb = Files.createDirectories(home.resolve("usb"));
         Files.writeString(usb.resolve("picture"), "12345");
         Item outside = new Item("outside", "f", "door", "default", "", usb.toString(), List.of("picture"), List.of());
         Files.createDirectories(home.resolve("Data/door_1"));
         Files.createSymbolicLink(home.resolve("Data/door_1/usb"), usb);
         Item linked = new Item("linked", "f", "door", "default", "", "door_1/usb", List.of("picture"), List.of());
-        HttpServer server = keepers(new LogCalls.SearchResponse(
+        HttpServer server = startStubServices(new LogCalls.SearchResponse(
                 List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -135,7 +135,7 @@ class ErasureAttemptTest {
                     new FileEraser(
                             home,
                             new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))),
-                            waiting,
+                            filesInUse,
                             () -> DatabasePaths.EMPTY,
                             Duration.ZERO,
                             CLOCK),
@@ -144,15 +144,15 @@ class ErasureAttemptTest {
                     asked,
                     asked.toCriteria("key", List.of("person"), false));
             attempt.run(FILE);
-            assertThat(noted)
+            assertThat(markRequests)
                     .extracting(
-                            one -> one.kanban().stream().map(LogCalls.Ref::id).toList() + " " + one.remove())
+                            request -> request.kanban().stream().map(LogCalls.Ref::id).toList() + " " + request.remove())
                     .containsExactly("[free, outside, linked] true", "[needed] false");
             assertThat(home.resolve("Data/door_1/free")).doesNotExist();
             assertThat(channel.messageCount(Names.deviceQueue("before")))
                     .as("nextService may have named it when the kanban went")
                     .isEqualTo(1);
-            assertThat(told(channel))
+            assertThat(nextNotice(channel))
                     .as("a file that AION can't delete does not keep the others from hearing of it")
                     .contains("free", "outside", "linked")
                     .doesNotContain("needed");

@@ -33,7 +33,7 @@ class ErasureNoticesTest {
     }
 
     @Test
-    void aKanbanWentWhereTheFileOrItselfSays() {
+    void targetDevicesComeFromTheServicesFileOrFromTheKanban() {
         ServicesFile file = ServicesParser.parse("""
                         devices: {far: {addr: 127.0.0.1}, near: {addr: 127.0.0.1}}
                         microservices:
@@ -50,30 +50,30 @@ class ErasureNoticesTest {
                 .isEmpty();
     }
 
-    /** Send-anything takes the message from one queue to the other as it is. */
+    /** The test stands in for send-anything, which moves the message between the two queues unchanged. */
     @Test
-    void whatOneDeviceTellsTheOtherUnderstands() throws Exception {
-        ErasureNotices.ErasureNotice told =
+    void receiverParsesTheNoticeThatAnotherDeviceSent() throws Exception {
+        ErasureNotices.ErasureNotice notice =
                 new ErasureNotices.ErasureNotice("e1", List.of(new Ref("k1", "f1"), new Ref("k2", "f1")));
-        BlockingQueue<Delivery> heard = new LinkedBlockingQueue<>();
+        BlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel();
                 ErasureNotices devices = new ErasureNotices(new BrokerAddress(host.amqp()), Clock.systemUTC())) {
             String queue = Names.deviceQueue("far");
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
-            devices.send("far", told);
-            devices.send("gone", told);
+            devices.send("far", notice);
+            devices.send("gone", notice);
             assertThat(devices.devicesWithPendingNotices(List.of("far", "gone")))
                     .containsExactly("far", "gone");
             GetResponse sent = channel.basicGet(queue, true);
             assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES_QUEUE);
             assertThat(devices.devicesWithPendingNotices(List.of("far"))).isEmpty();
-            devices.listen(heard::add);
-            devices.listen(heard::add);
+            devices.listen(received::add);
+            devices.listen(received::add);
             channel.basicPublish("", Names.ERASURES_QUEUE, sent.getProps(), sent.getBody());
-            Delivery delivery = Objects.requireNonNull(heard.poll(60, TimeUnit.SECONDS));
-            assertThat(ErasureNotices.parse(delivery)).contains(told);
+            Delivery delivery = Objects.requireNonNull(received.poll(60, TimeUnit.SECONDS));
+            assertThat(ErasureNotices.parse(delivery)).contains(notice);
             delivery.acknowledge();
         }
     }

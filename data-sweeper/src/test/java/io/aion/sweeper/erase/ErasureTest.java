@@ -14,7 +14,7 @@ class ErasureTest {
 
     private static final String DEVICE = "the key of this device";
 
-    private static Person asked(Erasure erasure) {
+    private static Person personOf(Erasure erasure) {
         return Objects.requireNonNull(
                 erasure.toCriteria(DEVICE, List.of("person"), false).person());
     }
@@ -24,25 +24,25 @@ class ErasureTest {
     }
 
     @Test
-    void whatServicesAreToldIsOfNoUseForAnotherErasure() {
+    void eachErasureGivesServicesItsOwnHashKey() {
         Erasure one = erasure("one", Erasure.hashKey("one", DEVICE));
         Erasure two = erasure("two", Erasure.hashKey("two", DEVICE));
-        assertThat(asked(one).key())
+        assertThat(personOf(one).key())
                 .isNotEqualTo(DEVICE)
-                .isNotEqualTo(asked(two).key());
-        assertThat(Person.of(asked(one).key(), "4711", List.of()).hash())
-                .isNotEqualTo(asked(two).hash());
+                .isNotEqualTo(personOf(two).key());
+        assertThat(Person.of(personOf(one).key(), "4711", List.of()).hash())
+                .isNotEqualTo(personOf(two).hash());
         for (Erasure erasure : List.of(one, two)) {
-            assertThat(asked(erasure).new Search().isFoundIn(Map.of("person", 4711)))
+            assertThat(personOf(erasure).new Search().isFoundIn(Map.of("person", 4711)))
                     .isTrue();
             assertThat(erasure.isKeyLost(DEVICE)).isFalse();
             assertThat(erasure.isKeyLost("another device")).isTrue();
         }
     }
 
-    /** Else it would delete what comes in the next nine hours. */
+    /** Without the cap, the erasure would delete the data that arrives in the next nine hours. */
     @Test
-    void whatWasAskedForByAClockThatWasAheadEndsAtThePresent() {
+    void erasureRequestedWhileTheClockWasAheadIsCappedAtThePresent() {
         Instant present = Instant.parse("2026-12-21T10:00:00Z");
         Instant ahead = present.plusSeconds(9 * 3_600);
         ServiceTimeRange span = new ServiceTimeRange("camera", present.minusSeconds(60), ahead);
@@ -53,9 +53,9 @@ class ErasureTest {
     }
 
     @Test
-    void whatAnEarlierVersionHasNotedIsStillFound() {
+    void erasureStoredByAnEarlierVersionStillFindsThePerson() {
         Erasure earlier = erasure("one", DEVICE);
-        assertThat(asked(earlier).new Search().isFoundIn(Map.of("person", "4711")))
+        assertThat(personOf(earlier).new Search().isFoundIn(Map.of("person", "4711")))
                 .isTrue();
         assertThat(earlier.isKeyLost(DEVICE)).isFalse();
         assertThat(earlier.isKeyLost("another device")).isTrue();

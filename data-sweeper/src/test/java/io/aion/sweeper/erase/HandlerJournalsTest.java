@@ -34,7 +34,7 @@ class HandlerJournalsTest {
     Path data;
 
     @Test
-    void sentOutputsGoWhileTheClientWorksOn() throws IOException {
+    void sentOutputsAreErasedWhileTheClientKeepsRunning() throws IOException {
         Path journal = journal("door_1", (COUNTED + SENT).repeat(200));
         StoredState running = open("door_1");
         erasePerson(true);
@@ -50,7 +50,7 @@ class HandlerJournalsTest {
     }
 
     @Test
-    void whatAHandlerStillNeedsStaysAndIsNamed() throws IOException {
+    void dataThatAHandlerStillNeedsIsKeptAndReported() throws IOException {
         Path unsent = journal("door_1", COUNTED + "{\"sen");
         journal("desk_2", "{\"state\":{\"P-4711\":\"1\"}}\n");
         journal("other_1", "{\"state\":{\"P-47110\":\"1\"}}\n");
@@ -62,7 +62,7 @@ class HandlerJournalsTest {
     }
 
     @Test
-    void aSpanConcernsOnlyItsMicroservice() throws IOException {
+    void timeRangeErasesOnlyTheJournalOfItsMicroservice() throws IOException {
         Path door = journal("door_1", COUNTED + SENT);
         Path other = journal("other_1", COUNTED + SENT);
         Instant now = Instant.now();
@@ -77,7 +77,7 @@ class HandlerJournalsTest {
     }
 
     @Test
-    void aWriteThatIsTornAnywhereLeavesValidJson() throws IOException {
+    void redactionInterruptedAtAnyByteLeavesValidJson() throws IOException {
         byte[] old = "\\\"é\\\\\\\"\\u00e9 ก山힣😀\\\\".getBytes(UTF_8);
         byte[] blank = HandlerJournals.redact(old);
         for (int cut = 0; cut <= old.length; cut++) {

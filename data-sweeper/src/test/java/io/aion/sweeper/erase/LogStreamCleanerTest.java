@@ -26,21 +26,24 @@ class LogStreamCleanerTest {
 
     private static final int SEGMENT = 200_000;
 
-    /** As the service broker sets it, with shorter limits: RabbitMQ looks for what is too old only when a segment is full. */
+    /**
+     * Declares the stream as the service broker does, but with lower limits. RabbitMQ drops expired messages only when
+     * a segment is full.
+     */
     @Test
-    void aQuietLogDropsWhatIsOldOnceItIsFilledUp() throws Exception {
+    void idleLogDropsExpiredKanbanOnceItIsPadded() throws Exception {
         Clock clock = Clock.systemUTC();
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
-            LogStreamCleaner copies = new LogStreamCleaner(new BrokerAddress(host.amqp()), clock, SEGMENT);
+            LogStreamCleaner cleaner = new LogStreamCleaner(new BrokerAddress(host.amqp()), clock, SEGMENT);
             channel.queueDeclare(
                     Names.LOG_STREAM,
                     true,
                     false,
                     false,
                     Map.of("x-queue-type", "stream", "x-max-age", "5s", "x-stream-max-segment-size-bytes", SEGMENT));
-            assertThat(copies.oldestSendTime()).isEmpty();
+            assertThat(cleaner.oldestSendTime()).isEmpty();
             Trail trail = Trail.first("k1", "camera", 1, Micros.now(clock));
             channel.basicPublish(
                     "",
@@ -48,14 +51,14 @@ class LogStreamCleanerTest {
                     TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE),
                     "{\"metadata\":{\"person\":\"4711\"}}".getBytes(StandardCharsets.UTF_8));
             await().atMost(Duration.ofSeconds(30))
-                    .until(() -> copies.oldestSendTime().isPresent());
+                    .until(() -> cleaner.oldestSendTime().isPresent());
             Instant asked = clock.instant();
-            assertThat(copies.oldestSendTime().orElseThrow()).isBefore(asked);
+            assertThat(cleaner.oldestSendTime().orElseThrow()).isBefore(asked);
             await().atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> {
-                        copies.pad();
-                        assertThat(copies.oldestSendTime().orElseThrow()).isAfterOrEqualTo(asked);
+                        cleaner.pad();
+                        assertThat(cleaner.oldestSendTime().orElseThrow()).isAfterOrEqualTo(asked);
                     });
         }
     }

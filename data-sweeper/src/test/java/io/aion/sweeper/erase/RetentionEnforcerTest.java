@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real files, and the time that services.yml gives them. */
+/** Applies the retention periods of services.yml to real files. */
 class RetentionEnforcerTest {
 
     private static final String FILE = """
@@ -47,7 +47,7 @@ class RetentionEnforcerTest {
 
     private final Set<String> needed = ConcurrentHashMap.newKeySet();
 
-    private final FilesInUse waiting = new FilesInUse() {
+    private final FilesInUse filesInUse = new FilesInUse() {
         @Override
         public String useReason(long path) {
             return needed.stream().anyMatch(file -> PathHash.of(file) == path) ? "a kanban needs it" : "";
@@ -64,11 +64,11 @@ class RetentionEnforcerTest {
         }
     };
 
-    private RetentionEnforcer terms(KeptFiles kept) {
+    private RetentionEnforcer newEnforcer(KeptFiles kept) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofHours(2));
         return new RetentionEnforcer(
                 new FormerServices(new AtomicFile(home.resolve("Data/.sweeper/personal"))),
-                new FileEraser(home, kept, waiting, () -> DatabasePaths.EMPTY, Duration.ofMinutes(1), clock),
+                new FileEraser(home, kept, filesInUse, () -> DatabasePaths.EMPTY, Duration.ofMinutes(1), clock),
                 new ErasureClient(keeper -> Optional.empty(), ApiToken.readOrCreate(new AionHome(home))),
                 new DataPaths(home),
                 clock);
@@ -80,7 +80,7 @@ class RetentionEnforcerTest {
         Files.writeString(file, "12345");
     }
 
-    private List<String> left() throws IOException {
+    private List<String> remainingFiles() throws IOException {
         try (Stream<Path> all = Files.walk(home.resolve("Data"))) {
             return all.filter(Files::isRegularFile)
                     .map(file -> home.resolve("Data").relativize(file).toString())
@@ -89,16 +89,16 @@ class RetentionEnforcerTest {
         }
     }
 
-    /** What it has left behind is still about people. */
+    /** The files that the microservice left behind still contain personal data. */
     @Test
-    void aRemovedOrRenamedMicroserviceKeepsItsTerm() throws Exception {
-        AtomicFile note = new AtomicFile(home.resolve("Data/.sweeper/personal"));
+    void removedOrRenamedMicroserviceKeepsItsRetentionPeriod() throws Exception {
+        AtomicFile stateFile = new AtomicFile(home.resolve("Data/.sweeper/personal"));
         Instant start = Instant.parse("2026-12-01T10:00:00Z");
         var before =
                 services("{old: {personalData: {keep: 1h, metadata: [person.id]}}, b: {personalData: {keep: 1d}}}");
         var after = services("{new: {renamedFrom: old, personalData: {keep: 1h, metadata: [worker]}}, b: {}}");
-        new FormerServices(note).update(before, start);
-        FormerServices former = new FormerServices(note);
+        new FormerServices(stateFile).update(before, start);
+        FormerServices former = new FormerServices(stateFile);
         assertThat(former.personFields(after)).containsExactly("worker", "person.id");
         assertThat(former.searchedFields(after)).containsExactly("worker", "person.id", "trouble.reason");
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
@@ -109,10 +109,10 @@ class RetentionEnforcerTest {
         assertThat(former.update(after, start)).containsOnlyKeys("new");
 
         file("door_1/x");
-        RetentionEnforcer terms = terms(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
+        RetentionEnforcer enforcer = newEnforcer(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
         former.update(services("{door: {personalData: {keep: 1h}}}"), start);
-        terms.enforce(services("{gate: {renamedFrom: door}}"));
-        assertThat(terms.statuses()).extracting(RetentionStatus::service).contains("door");
+        enforcer.enforce(services("{gate: {renamedFrom: door}}"));
+        assertThat(enforcer.statuses()).extracting(RetentionStatus::service).contains("door");
         assertThat(home.resolve("Data/door_1/x")).doesNotExist();
     }
 
@@ -124,7 +124,7 @@ class RetentionEnforcerTest {
     }
 
     @Test
-    void onlyWhatTheFileNamesGoesAndOnlyWhenItIsOld() throws Exception {
+    void onlyExpiredFilesInTheConfiguredFoldersAreDeleted() throws Exception {
         for (String name : List.of(
                 "camera_1/frames/a.jpg",
                 "camera_2/frames/day/b.jpg",
@@ -147,12 +147,12 @@ class RetentionEnforcerTest {
         needed.add("Data/camera_1/frames/needed.jpg");
         KeptFiles kept = new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept")));
         kept.protect("Data/camera_1/frames/kept.jpg");
-        RetentionEnforcer terms = terms(kept);
+        RetentionEnforcer enforcer = newEnforcer(kept);
         var file = ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        terms.enforce(file);
-        assertThat(left())
+        enforcer.enforce(file);
+        assertThat(remainingFiles())
                 .containsExactly(
                         ".sweeper/kept",
                         ".sweeper/personal",
@@ -166,11 +166,11 @@ class RetentionEnforcerTest {
                         "plain_1/e",
                         "unsaid_1/g",
                         "unsure_1/f");
-        RetentionStatus camera = terms.statuses().getFirst();
-        assertThat(terms.statuses())
+        RetentionStatus camera = enforcer.statuses().getFirst();
+        assertThat(enforcer.statuses())
                 .extracting(RetentionStatus::service)
                 .containsExactly("camera", "door", "unsaid", "unsure");
-        assertThat(terms.statuses().getLast().waits())
+        assertThat(enforcer.statuses().getLast().waits())
                 .anyMatch(reason -> reason.startsWith("all files of unsure were kept"));
         assertThat(camera.gone().files()).isEqualTo(2);
         assertThat(camera.waits())
@@ -183,8 +183,8 @@ class RetentionEnforcerTest {
                         "avis-backend has not started yet");
         needed.clear();
         kept.unprotect("Data/camera_1/frames/kept.jpg");
-        terms.enforce(file);
-        assertThat(terms.statuses().getFirst().gone().files()).isEqualTo(4);
-        assertThat(terms.statuses().getFirst().waits()).allMatch(reason -> reason.endsWith("has not started yet"));
+        enforcer.enforce(file);
+        assertThat(enforcer.statuses().getFirst().gone().files()).isEqualTo(4);
+        assertThat(enforcer.statuses().getFirst().waits()).allMatch(reason -> reason.endsWith("has not started yet"));
     }
 }

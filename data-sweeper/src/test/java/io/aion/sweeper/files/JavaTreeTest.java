@@ -1,6 +1,6 @@
 package io.aion.sweeper.files;
 
-/** The same with what Java offers on every system. */
+/** Runs the tests of {@link TreeWalkerTest} with the portable Java file API. */
 class JavaTreeTest extends TreeWalkerTest {
 
     @Override

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KeptFilesTest {
 
-    /** As when its disk is mounted after AION's start. */
+    /** Simulates a data disk that is mounted after AION has started. */
     @Test
-    void theListIsThatOfTheDiskWhichIsThere(@TempDir Path home) throws Exception {
+    void protectedListIsReadFromTheCurrentlyMountedDisk(@TempDir Path home) throws Exception {
         Path data = home.resolve("Data");
         KeptFiles kept = new KeptFiles(home, new AtomicFile(data.resolve(".sweeper/kept")));
         Path disk = Files.createDirectories(home.resolve("disk/.sweeper"));
@@ -27,9 +27,9 @@ class KeptFilesTest {
                 .containsExactly("Data/camera_1/accident.mp4", "Data/camera_1/other.mp4");
     }
 
-    /** Sweeps follow no link, and so would not know it by another name. */
+    /** Sweeps do not follow links, so they would not recognize the file under another path. */
     @Test
-    void aFileIsKeptWhereItReallyIs(@TempDir Path folder) throws Exception {
+    void fileIsProtectedByItsRealPath(@TempDir Path folder) throws Exception {
         Path home = Files.createDirectories(folder.resolve("home"));
         Path disk = Files.createDirectories(folder.resolve("disk"));
         Files.createSymbolicLink(home.resolve("Data"), disk);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody leads it out of its folder, whatever happens to folders meanwhile. */
+/** Checks that the walker never leaves its root folder, even if folders change during the walk. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class TreeWalkerTest {
 
@@ -26,11 +26,11 @@ class TreeWalkerTest {
 
     private Path root;
     private Path outside;
-    private final List<String> closed = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
     private final List<Long> deleted = new ArrayList<>();
-    private boolean slowly;
-    private int decided;
-    private int mostWaited;
+    private boolean throttled;
+    private int visitedFiles;
+    private int maxPendingDeletions;
     private Runnable atFirstFile = () -> {};
 
     @BeforeEach
@@ -42,12 +42,12 @@ class TreeWalkerTest {
         Files.writeString(root.resolve("a/b/file"), "x");
     }
 
-    /** How the first folder is opened: by Linux's own calls, where it has them. */
+    /** Returns the opener of the root folder, which uses Linux system calls where they are available. */
     TreeWalker.Opener opener() {
         return OpenFolder::of;
     }
 
-    /** Deletes all that it is shown. */
+    /** Walks the root folder and deletes every file. */
     private void deleteAll(Consumer<String> entered) {
         new TreeWalker<>(
                         new TreeWalker.Visitor<String>() {
@@ -64,16 +64,16 @@ class TreeWalkerTest {
 
                             @Override
                             public boolean visitFile(String folder, TreeWalker.Entry entry) {
-                                if (decided++ == 0) {
+                                if (visitedFiles++ == 0) {
                                     atFirstFile.run();
                                 }
-                                mostWaited = Math.max(mostWaited, decided - deleted.size());
+                                maxPendingDeletions = Math.max(maxPendingDeletions, visitedFiles - deleted.size());
                                 return true;
                             }
 
                             @Override
                             public boolean shouldThrottle() {
-                                return slowly;
+                                return throttled;
                             }
 
                             @Override
@@ -83,17 +83,17 @@ class TreeWalkerTest {
 
                             @Override
                             public void onDeleteFailed(String folder, String name, String reason) {
-                                closed.add(folder + "/" + name + ": " + reason);
+                                problems.add(folder + "/" + name + ": " + reason);
                             }
 
                             @Override
                             public void onMountSkipped(String folder) {
-                                closed.add(folder);
+                                problems.add(folder);
                             }
 
                             @Override
                             public void onUnreadable(String folder, String reason) {
-                                closed.add(folder + ": " + reason);
+                                problems.add(folder + ": " + reason);
                             }
                         },
                         MountTable.read(),
@@ -102,17 +102,17 @@ class TreeWalkerTest {
     }
 
     @Test
-    void linksAreEntriesAndNoWay() throws IOException {
+    void symbolicLinksAreNotFollowed() throws IOException {
         Files.createSymbolicLink(root.resolve("a/out"), outside);
         Files.createSymbolicLink(root.resolve("a/up"), root);
         deleteAll(folder -> {});
         assertThat(outside.resolve("precious")).exists();
         assertThat(root.resolve("a/b/file")).doesNotExist();
-        assertThat(closed).isEmpty();
+        assertThat(problems).isEmpty();
     }
 
     @Test
-    void aFolderThatIsSwappedWhileItIsOpenStaysTheSame() throws IOException {
+    void walkerStaysInAnOpenFolderThatIsReplacedByALink() throws IOException {
         deleteAll(folder -> {
             if (folder.equals("root/a/b")) {
                 swap(root.resolve("a/b"), home.resolve("moved"));
@@ -122,16 +122,16 @@ class TreeWalkerTest {
         assertThat(home.resolve("moved/file")).doesNotExist();
     }
 
-    /** Between any two steps, as often as a second allows. */
+    /** Swaps the folder for one second, so that a swap can fall between any two steps of the walk. */
     @Test
-    void aFolderThatIsSwappedAllTheTimeLeadsNowhere() throws Exception {
+    void walkerDoesNotEscapeThroughAFolderThatIsSwappedRepeatedly() throws Exception {
         AtomicBoolean end = new AtomicBoolean();
         Path folder = root.resolve("a/b");
         Path aside = home.resolve("aside");
         Thread swapping = Thread.ofPlatform().start(() -> {
             while (!end.get()) {
                 swap(folder, aside);
-                back(folder, aside);
+                swapBack(folder, aside);
             }
         });
         long until = System.nanoTime() + 1_000_000_000L;
@@ -143,9 +143,9 @@ class TreeWalkerTest {
         assertThat(outside.resolve("precious")).exists();
     }
 
-    /** More than are read at once, with all kinds of names. */
+    /** The folder has more entries than one read returns, including long and non-ASCII names. */
     @Test
-    void everyFileOfALargeFolder() throws IOException {
+    void walkerDeletesEveryFileOfALargeFolder() throws IOException {
         Path folder = root.resolve("a/b");
         for (int i = 0; i < 1_500; i++) {
             Files.writeString(folder.resolve("ü".repeat(i % 100) + i), "xy");
@@ -153,30 +153,33 @@ class TreeWalkerTest {
         Files.createDirectory(folder.resolve("x".repeat(255)));
         Files.writeString(folder.resolve("x".repeat(255)).resolve("y".repeat(255)), "xyz");
         deleteAll(entered -> {});
-        assertThat(closed).isEmpty();
+        assertThat(problems).isEmpty();
         assertThat(deleted).hasSize(1_502).contains(1L, 2L, 3L);
         assertThat(folder).isDirectoryNotContaining(Files::isRegularFile);
     }
 
-    /** While each deletion has a pause, a file that is written to meanwhile must not go by what was seen of it seconds ago. */
+    /**
+     * Throttling pauses after each deletion. A file that is written meanwhile must not be deleted based on attributes
+     * that were read seconds ago.
+     */
     @Test
-    void whileOthersHaveTheDiskFirstItLooksAtFewFilesAtOnce() throws IOException {
+    void throttledWalkerReadsOnlyAFewFilesAhead() throws IOException {
         for (int i = 0; i < 100; i++) {
             Files.createFile(root.resolve("a/" + i));
         }
-        slowly = true;
+        throttled = true;
         atFirstFile = this::writeAll;
         deleteAll(entered -> {});
         assertThat(deleted).hasSize(101);
         assertThat(deleted.stream().filter(bytes -> bytes == 0)).hasSizeLessThanOrEqualTo(8);
-        assertThat(mostWaited).isLessThanOrEqualTo(8);
-        assertThat(closed).isEmpty();
+        assertThat(maxPendingDeletions).isLessThanOrEqualTo(8);
+        assertThat(problems).isEmpty();
     }
 
     /** Only root can mount a file system. */
     @Test
     @Tag("more")
-    void anotherFileSystemIsLeftOut() throws Exception {
+    void mountedFileSystemIsSkipped() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "left out: only root can mount a file system");
         Path mounted = root.resolve("a/b");
         Files.delete(mounted.resolve("file"));
@@ -186,7 +189,7 @@ class TreeWalkerTest {
             Files.writeString(mounted.resolve("file"), "x");
             deleteAll(entered -> {});
             assertThat(mounted.resolve("file")).exists();
-            assertThat(closed).containsExactly("root/a/b");
+            assertThat(problems).containsExactly("root/a/b");
         } finally {
             assertThat(run("umount", mounted.toString())).isZero();
         }
@@ -215,7 +218,7 @@ class TreeWalkerTest {
         }
     }
 
-    private static void back(Path folder, Path aside) {
+    private static void swapBack(Path folder, Path aside) {
         try {
             // The walk may have deleted the link.
             Files.deleteIfExists(folder);

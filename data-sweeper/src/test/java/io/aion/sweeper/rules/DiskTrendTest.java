@@ -10,7 +10,7 @@ class DiskTrendTest {
 
     private static final long GB = 1_000_000_000;
 
-    /** @param free bytes at each minute */
+    /** Returns the trend after one sample per minute. The functions give the free bytes and inodes at each minute. */
     private static DiskTrend after(int minutes, IntToLongFunction free, IntToLongFunction freeInodes) {
         DiskTrend trend = new DiskTrend();
         for (int minute = 0; minute <= minutes; minute++) {
@@ -26,8 +26,8 @@ class DiskTrendTest {
     }
 
     @Test
-    void saysWhenADiskWillBeFull() {
-        // A gigabyte each ten minutes: 6 an hour.
+    void trendPredictsWhenTheDiskWillBeFull() {
+        // The disk fills by 1 GB every ten minutes, which is 6 GB per hour.
         assertThat(after(60, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
                 .hasValue(5);
         assertThat(after(300, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
@@ -39,7 +39,7 @@ class DiskTrendTest {
     }
 
     @Test
-    void isCalmWhereNothingFills() {
+    void trendPredictsNothingWithoutSteadyGrowth() {
         assertThat(after(60, minute -> 50 * GB).hoursUntilFull()).isEmpty();
         assertThat(after(5, minute -> 50 * GB - minute * GB).hoursUntilFull())
                 .as("too few looks")
@@ -53,7 +53,7 @@ class DiskTrendTest {
     }
 
     @Test
-    void knowsADiskThatStaysFull() {
+    void trendDetectsADiskThatStaysFull() {
         assertThat(after(20, minute -> 15 * GB).staysAbove(80)).isTrue();
         assertThat(after(20, minute -> minute == 18 ? 30 * GB : 15 * GB).staysAbove(80))
                 .as("a sweep has made room")

@@ -8,6 +8,7 @@ import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the keys of the original aion-core's data-sweeper.yml, which AION still accepts. */
 class OriginalKeysTest {
 
     private static RulesFile.ParseResult parse(String text) {
@@ -18,7 +19,7 @@ class OriginalKeysTest {
         return new RuleSet(parse(text).rules().orElseThrow(), Duration.ofDays(7), Duration.ofMinutes(1));
     }
 
-    /** The rule for a file. */
+    /** Describes the first rule that matches the file, or returns an empty string. */
     private static String rule(RuleSet set, String folder, String name) {
         return set.rulesFor(folder).fileRules().stream()
                 .map(set.rules()::get)
@@ -30,7 +31,7 @@ class OriginalKeysTest {
     }
 
     @Test
-    void readsFilesOfTheOriginal() {
+    void parserAcceptsTheOriginalFileFormat() {
         String file = """
             sweepTargets:
               - name: 'picture'
@@ -66,7 +67,7 @@ class OriginalKeysTest {
     }
 
     @Test
-    void whenItSweeps() {
+    void sweepSettingsDetermineTheSchedule() {
         String targets = "sweepTargets: [{name: a, fileExtention: [a], interval: 1}]\n";
         SweepSchedule midnight = new SweepSchedule.Daily(LocalTime.MIDNIGHT);
         SweepSchedule tenMinutes = new SweepSchedule.FixedDelay(Duration.ofMinutes(10));
@@ -87,7 +88,7 @@ class OriginalKeysTest {
     }
 
     @Test
-    void namesFaultsWithTheirLines() {
+    void errorsAreReportedWithTheirLines() {
         RulesFile.ParseResult parsed = parse("""
             sweepTargets:
               - name: a
@@ -109,7 +110,7 @@ class OriginalKeysTest {
     }
 
     @Test
-    void withoutTargetsNothingGoes() {
+    void fileWithoutTargetsHasNoRules() {
         assertThat(parse("sweepTargets: []\nignoreMicroservices: []\n").rules().orElseThrow())
                 .isEmpty();
     }
@@ -123,7 +124,7 @@ class OriginalKeysTest {
     }
 
     @Test
-    void anIgnoredTextMayStandAnywhereInThePath() {
+    void ignoredTextMatchesAnywhereInThePath() {
         for (String text : List.of("Data/camera", "camera_1/", "camera_1/video/", "video/la")) {
             RuleSet set = set("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]\n"
                     + "ignoreMicroservices: [{microservice: " + text + ", fileExtention: [jpg]}]");

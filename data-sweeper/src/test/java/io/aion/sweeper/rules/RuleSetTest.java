@@ -22,7 +22,7 @@ class RuleSetTest {
     }
 
     @Test
-    void whatAionNeedsBelongsToNoRule() {
+    void filesThatAionNeedsMatchNoRule() {
         RuleSet set = set("rules: [{folder: Data, olderThan: 1d}]");
         for (String folder : List.of(
                 "Data/.sweeper",
@@ -57,7 +57,7 @@ class RuleSetTest {
     }
 
     @Test
-    void aServiceHasAFolderForEachNumber() {
+    void serviceRuleMatchesTheFolderOfEachInstance() {
         RuleSet set = set("rules: [{service: cam, olderThan: 1d}, {folder: Data/cam_1/x, olderThan: 1d}]");
         assertThat(set.rulesFor("Data/cam_1").fileRules()).containsExactly(0);
         assertThat(set.rulesFor("Data/cam_12/x/y").fileRules()).containsExactly(0);

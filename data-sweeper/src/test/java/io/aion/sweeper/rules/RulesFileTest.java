@@ -22,13 +22,13 @@ class RulesFileTest {
     }
 
     @Test
-    void aWrongIndentationIsNamed() {
+    void wrongIndentationIsReported() {
         assertThat(parse("rules:\n  - folder: Data\n    olderThan: 7d\ndryRun: yes\n")
                         .faults())
                 .singleElement()
                 .asString()
                 .contains(":4:1: error: wrong indentation: 'dryRun' belongs in an entry of 'rules'");
-        // Read as the one ending "jpg - png", it would protect neither.
+        // YAML reads this as the single extension "jpg - png", which would protect neither type.
         assertThat(parse("ignoreMicroservices:\n  - fileExtention:\n      - jpg\n        - png\n")
                         .faults())
                 .singleElement()
@@ -92,7 +92,7 @@ class RulesFileTest {
     }
 
     @Test
-    void namesEveryFaultWithItsLineAndCure() {
+    void everyErrorIsReportedWithItsLineAndAHint() {
         RulesFile.ParseResult parsed = parse("""
             rules:
               - folder: /var/lib/aion/Data/a
@@ -130,10 +130,10 @@ class RulesFileTest {
         assertThat(parsed.faults().get(5).hint()).isEqualTo("did you mean keepLast?");
     }
 
-    /** Without the folder, the rule would be for all files in Data. */
+    /** With the default for {@code folder}, for example, the rule would apply to all files in Data. */
     @Test
-    void aKeyWithoutAValueIsNotItsDefault() {
-        List<String> saving = List.of("folder", "service", "pattern", "keepLast");
+    void keyWithoutAValueIsReportedInsteadOfUsingItsDefault() {
+        List<String> narrowingKeys = List.of("folder", "service", "pattern", "keepLast");
         for (String key : List.of("folder", "service", "pattern", "keepLast", "olderThan", "maxFiles", "every")) {
             String others = key.equals("pattern") ? "maxSize: 1G, service: a" : "maxSize: 1G, pattern: '*.jpg'";
             RulesFile.ParseResult parsed =
@@ -147,7 +147,7 @@ class RulesFileTest {
             assertThat(rules.getFirst().protects())
                     .as("what protects files stays in effect")
                     .isTrue();
-            assertThat(rules.getLast().dryRun()).as(key).isEqualTo(saving.contains(key));
+            assertThat(rules.getLast().dryRun()).as(key).isEqualTo(narrowingKeys.contains(key));
         }
         assertThat(parse("rules: [{pattern: a, olderThan: 1d, keepLast: 0}]").faults())
                 .as("the default itself")
@@ -162,7 +162,7 @@ class RulesFileTest {
     }
 
     @Test
-    void theExamplesOfTheManualAreRight() throws IOException {
+    void examplesInTheManualAreValid() throws IOException {
         List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "operating", "data-sweeper.md")))
                 .results()
                 .map(found -> found.group(1))

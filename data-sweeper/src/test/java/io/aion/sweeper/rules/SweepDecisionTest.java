@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Against the plain way to decide: sort all files. */
+/** Checks the decisions for random rules and files against the simple approach of sorting all files by age. */
 class SweepDecisionTest {
 
     private static final long NOW = 1_800_000_000_000L;
@@ -22,7 +22,7 @@ class SweepDecisionTest {
     private record Outcome(File file, FileVerdict verdict) {}
 
     @Test
-    void theOldestGoAsFarAsTheLimitsSay() {
+    void oldestFilesAreDeletedUntilTheLimitsAreMet() {
         Seeds.forEach(2_000, SweepDecisionTest::check);
     }
 
@@ -34,7 +34,7 @@ class SweepDecisionTest {
         List<File> files = new ArrayList<>();
         long spread = DAY * random.nextInt(1, 400);
         for (int i = random.nextInt(200); i > 0; i--) {
-            // Often the same time: many files are written within one tick of the kernel.
+            // Timestamps often repeat, because many files are written within one kernel tick.
             long written = files.isEmpty() || random.nextInt(3) > 0
                     ? NOW - random.nextLong(spread)
                     : files.get(random.nextInt(files.size())).written();
@@ -82,11 +82,11 @@ class SweepDecisionTest {
     private static List<Outcome> decide(List<SweepRule> rules, List<File> files, SpaceToFree need) {
         SweepDecision decision =
                 new SweepDecision(rules, rule -> true, need, new SweepTime(NOW, NOW, Long.MAX_VALUE, NOW));
-        int looks = 0;
+        int passes = 0;
         while (decision.needsPass()) {
             files.forEach(file -> decision.count(file.rule(), file.rule(), file.written(), file.bytes()));
             decision.endPass();
-            assertThat(++looks).as("looks at all files").isLessThanOrEqualTo(6);
+            assertThat(++passes).as("looks at all files").isLessThanOrEqualTo(6);
         }
         return files.stream()
                 .map(file -> {
@@ -102,7 +102,7 @@ class SweepDecisionTest {
 
     private static void checkRule(SweepRule rule, List<Outcome> outcomes) {
         SweepRule.Limits limits = rule.limits();
-        List<File> gone = new ArrayList<>();
+        List<File> deleted = new ArrayList<>();
         List<File> left = new ArrayList<>();
         for (Outcome outcome : outcomes) {
             long age = NOW - outcome.file().written();
@@ -111,7 +111,7 @@ class SweepDecisionTest {
                 assertThat(rule.deletesWhenFull()).isTrue();
             }
             boolean byRule = outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER;
-            (byRule ? gone : left).add(outcome.file());
+            (byRule ? deleted : left).add(outcome.file());
             if (old) {
                 assertThat(outcome.verdict()).isIn(FileVerdict.OLD, FileVerdict.LAST);
             }
@@ -120,21 +120,21 @@ class SweepDecisionTest {
             }
         }
         int all = outcomes.size();
-        long goneWhenFull = outcomes.stream()
+        long deletedWhenFull = outcomes.stream()
                 .filter(outcome -> outcome.verdict() == FileVerdict.FULL)
                 .count();
-        assertThat(left.size() - goneWhenFull).isGreaterThanOrEqualTo(Math.min(all, limits.keepLast()));
-        // Whatever went is at least as old as whatever stayed.
-        long newestGone = gone.stream().mapToLong(File::written).max().orElse(Long.MIN_VALUE);
+        assertThat(left.size() - deletedWhenFull).isGreaterThanOrEqualTo(Math.min(all, limits.keepLast()));
+        // Every deleted file is at least as old as every remaining file.
+        long newestDeleted = deleted.stream().mapToLong(File::written).max().orElse(Long.MIN_VALUE);
         long oldestLeft = left.stream().mapToLong(File::written).min().orElse(Long.MAX_VALUE);
-        assertThat(newestGone).isLessThanOrEqualTo(oldestLeft);
-        long most = Math.max(limits.maxFiles(), limits.keepLast());
+        assertThat(newestDeleted).isLessThanOrEqualTo(oldestLeft);
+        long maxRemaining = Math.max(limits.maxFiles(), limits.keepLast());
         boolean free = left.stream().noneMatch(file -> NOW - file.written() < GRACE);
         if (free && left.size() > limits.keepLast()) {
-            assertThat((long) left.size()).as("maxFiles").isLessThanOrEqualTo(most);
+            assertThat((long) left.size()).as("maxFiles").isLessThanOrEqualTo(maxRemaining);
             assertThat(left.stream().mapToLong(File::bytes).sum()).as("maxSize").isLessThanOrEqualTo(limits.maxBytes());
         }
-        // And no more than that: with the newest that went, a limit would not hold.
+        // No file is deleted needlessly: keeping the newest deleted file would exceed a limit.
         List<File> over = outcomes.stream()
                 .filter(outcome -> outcome.verdict() == FileVerdict.OVER)
                 .map(Outcome::file)
@@ -153,7 +153,7 @@ class SweepDecisionTest {
     }
 
     private static void checkFull(SpaceToFree need, List<Outcome> outcomes) {
-        List<File> gone = outcomes.stream()
+        List<File> deleted = outcomes.stream()
                 .filter(outcome -> outcome.verdict() == FileVerdict.FULL)
                 .map(Outcome::file)
                 .toList();
@@ -161,21 +161,21 @@ class SweepDecisionTest {
                 .filter(outcome -> outcome.verdict() == FileVerdict.ROOM)
                 .map(Outcome::file)
                 .toList();
-        long bytes = gone.stream().mapToLong(SweepDecisionTest::blocks).sum();
+        long bytes = deleted.stream().mapToLong(SweepDecisionTest::blocks).sum();
         if (!need.isNeeded()) {
-            assertThat(gone).isEmpty();
+            assertThat(deleted).isEmpty();
         } else if (!left.isEmpty()) {
             assertThat(bytes).isGreaterThanOrEqualTo(need.bytes());
-            assertThat((long) gone.size()).isGreaterThanOrEqualTo(need.files());
-            long newestGone = gone.stream().mapToLong(File::written).max().orElse(Long.MIN_VALUE);
-            assertThat(newestGone)
+            assertThat((long) deleted.size()).isGreaterThanOrEqualTo(need.files());
+            long newestDeleted = deleted.stream().mapToLong(File::written).max().orElse(Long.MIN_VALUE);
+            assertThat(newestDeleted)
                     .isLessThanOrEqualTo(
                             left.stream().mapToLong(File::written).min().orElse(0));
         }
-        if (!gone.isEmpty()) {
+        if (!deleted.isEmpty()) {
             long largest =
-                    gone.stream().mapToLong(SweepDecisionTest::blocks).max().orElse(0);
-            assertThat(gone.size() - 1 < need.files() || bytes - largest < need.bytes())
+                    deleted.stream().mapToLong(SweepDecisionTest::blocks).max().orElse(0);
+            assertThat(deleted.size() - 1 < need.files() || bytes - largest < need.bytes())
                     .as("no more than needed")
                     .isTrue();
         }
@@ -186,7 +186,7 @@ class SweepDecisionTest {
     }
 
     @Test
-    void whatWasWrittenBeforeTheClockWasSetBackIsOldest() {
+    void fileWrittenBeforeTheClockWasSetBackCountsAsOldest() {
         SweepRule rule = new SweepRule(
                 "r",
                 new RuleScope.Folder("Data"),

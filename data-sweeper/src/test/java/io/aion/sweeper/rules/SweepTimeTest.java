@@ -13,7 +13,7 @@ class SweepTimeTest {
     private static final Instant START = Instant.parse("2026-06-01T08:00:00Z");
 
     @Test
-    void whatWasWrittenSinceTheJumpHasTheNewDate() {
+    void fileWrittenAfterAClockJumpAgesByTheNewDate() {
         TrustedClock dates = new TrustedClock(Optional.of(START.minus(Duration.ofDays(10_000))), START);
         dates.update(START, START);
         Instant later = START.plusSeconds(600);
@@ -26,7 +26,7 @@ class SweepTimeTest {
     }
 
     @Test
-    void whatWasYoungBeforeTheJumpStaysYoung() {
+    void fileThatWasRecentBeforeAClockJumpStaysRecent() {
         TrustedClock dates = new TrustedClock(Optional.empty(), START);
         dates.update(START, START);
         Instant later = START.plusSeconds(600);

@@ -15,7 +15,7 @@ class SweepTimetableTest {
 
     private final SweepTimetable timetable = new SweepTimetable(ZoneId.of("Asia/Tokyo"));
 
-    private static SweepRule rule(SweepSchedule turn) {
+    private static SweepRule rule(SweepSchedule schedule) {
         return new SweepRule(
                 "r",
                 new RuleScope.Folder("Data"),
@@ -23,19 +23,19 @@ class SweepTimetableTest {
                 new SweepRule.Limits(1, SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 0, false),
                 Duration.ZERO,
                 false,
-                turn,
+                schedule,
                 false);
     }
 
-    /** Whether it is due after so much time, when the clock on the wall was set by so much. */
-    private boolean due(SweepRule rule, Duration later, Duration set) {
+    /** Returns whether the rule is due after the elapsed time, with the wall clock shifted by the offset. */
+    private boolean due(SweepRule rule, Duration elapsed, Duration clockOffset) {
         return !timetable
-                .dueRules(List.of(rule), NOON.plus(later).plus(set), NOON.plus(later))
+                .dueRules(List.of(rule), NOON.plus(elapsed).plus(clockOffset), NOON.plus(elapsed))
                 .isEmpty();
     }
 
     @Test
-    void onceADayByTheLocalClock() {
+    void dailyRuleIsDueOnceADayInLocalTime() {
         SweepRule night = rule(new SweepSchedule.Daily(LocalTime.MIDNIGHT));
         Duration midnight = Duration.ofHours(3);
         assertThat(due(night, Duration.ZERO, Duration.ZERO)).as("at the start").isFalse();
@@ -48,7 +48,7 @@ class SweepTimetableTest {
     }
 
     @Test
-    void aTimeThatTheClockHasSkippedDidNotCome() {
+    void dailyRuleIsNotDueWhenTheClockJumpsOverItsTime() {
         SweepRule night = rule(new SweepSchedule.Daily(LocalTime.MIDNIGHT));
         due(night, Duration.ZERO, Duration.ZERO);
         assertThat(due(night, Duration.ofSeconds(10), Duration.ofDays(300))).isFalse();
@@ -58,7 +58,7 @@ class SweepTimetableTest {
     }
 
     @Test
-    void againAfterAPause() {
+    void fixedDelayRuleIsDueAgainAfterItsDelay() {
         SweepRule rule = rule(new SweepSchedule.FixedDelay(Duration.ofMinutes(10)));
         assertThat(due(rule, Duration.ZERO, Duration.ZERO)).isTrue();
         timetable.markRun(List.of(rule), NOON);

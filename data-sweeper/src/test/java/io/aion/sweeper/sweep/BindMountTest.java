@@ -33,7 +33,7 @@ class BindMountTest {
     }
 
     @Test
-    void aSweepNamesItAndStaysOut() throws Exception {
+    void sweepReportsAndSkipsTheMountPoint() throws Exception {
         for (String mountPoint : List.of("Data/shared", "Data/camera_1/lot 7")) {
             Path certificate = scene.file(archive + "/certificate.pdf");
             scene.file("Data/camera_1/old.jpg");
@@ -63,7 +63,7 @@ class BindMountTest {
     }
 
     @Test
-    void anErasureEntersItOnlyIfItIsNamed() throws Exception {
+    void erasureEntersTheMountOnlyIfItsFolderIsConfigured() throws Exception {
         Path picture = scene.file(archive + "/face.jpg");
         try (Mounts mounts = new Mounts()) {
             bind(mounts, "Data/camera_1/frames");

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody sets the clock of a device, while AION runs and while it is off. */
+/** Tests sweeps when the device's clock is changed, both while AION runs and while it is stopped. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class ClockTest {
 
@@ -46,9 +46,9 @@ class ClockTest {
         return file;
     }
 
-    /** All files arrive at the same moment, so their dates are later than that. */
+    /** All files are created at the same moment, so the test gives them modification times after that moment. */
     @Test
-    void aYearForwardMakesNothingOldAndAYearBackNothingNew() throws Exception {
+    void clockJumpOfAYearNeitherExpiresFilesNorMakesThemNewest() throws Exception {
         Files.createDirectories(home.resolve("config"));
         Files.writeString(
                 home.resolve("config/data-sweeper.yml"),
@@ -82,46 +82,46 @@ class ClockTest {
         }
     }
 
-    /** Off over the weekend, then on for four hours each morning. */
+    /** The device is off over the weekend, and then runs for four hours each morning. */
     @Test
-    void aDeviceThatNeverRunsForLongBelievesTheDateOnTuesday() {
+    void deviceWithShortUptimesTrustsTheDateOnTheSecondDay() {
         Path data = home.resolve("Data");
-        morning(data, Duration.ZERO);
-        assertThat(morning(data, Duration.ofDays(3)).hasJumped()).isTrue();
-        assertThat(morning(data, Duration.ofDays(4)).hasJumped()).isFalse();
-        assertThat(morning(data, Duration.ofDays(7)).hasJumped()).isTrue();
+        runFourHours(data, Duration.ZERO);
+        assertThat(runFourHours(data, Duration.ofDays(3)).hasJumped()).isTrue();
+        assertThat(runFourHours(data, Duration.ofDays(4)).hasJumped()).isFalse();
+        assertThat(runFourHours(data, Duration.ofDays(7)).hasJumped()).isTrue();
     }
 
-    /** It has no battery, and finds a time server only after its second start. */
+    /** The device has no clock battery, and reaches a time server only after its second start. */
     @Test
-    void aDeviceThatBeginsIn1970BelievesTheTimeServerAtOnce() {
+    void deviceThatStartsIn1970TrustsTheTimeServerImmediately() {
         Path data = home.resolve("Data");
         Duration to1970 = Duration.between(clock.instant(), Instant.EPOCH);
-        morning(data, Duration.ZERO);
-        morning(data, to1970);
+        runFourHours(data, Duration.ZERO);
+        runFourHours(data, to1970);
         clock.set = to1970;
-        SweepClock calendar = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
-        assertThat(calendar.now().trustedNow()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
+        SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
+        assertThat(sweepClock.now().trustedNow()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
         clock.set = Duration.ofHours(9);
-        assertThat(calendar.now().hasJumped()).isFalse();
-        assertThat(calendar.now().trustedNow()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
+        assertThat(sweepClock.now().hasJumped()).isFalse();
+        assertThat(sweepClock.now().trustedNow()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
     }
 
-    /** They were written a few minutes ago, and their dates say that it was decades. */
+    /** The files are a few minutes old, but their timestamps are decades old. */
     @Test
-    void whatADeviceWritesIn1970StaysWhenTheTimeServerAnswers() throws Exception {
+    void filesWrittenIn1970AreKeptWhenTheTimeServerSetsTheClock() throws Exception {
         Path data = home.resolve("Data");
         long week = Duration.ofDays(7).toMillis();
         long lastYear = TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli();
         AtomicLong nanos = new AtomicLong();
-        morning(data, Duration.ZERO);
+        runFourHours(data, Duration.ZERO);
         clock.set = Duration.between(Instant.now(), Instant.EPOCH);
-        SweepClock calendar = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
+        SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         long written = clock.instant().toEpochMilli();
         clock.set = Duration.ofHours(9);
-        assertThat(calendar.now().isOlder(written, week)).isFalse();
-        assertThat(calendar.now().isOlder(lastYear, week)).isTrue();
-        calendar.save(calendar.now());
+        assertThat(sweepClock.now().isOlder(written, week)).isFalse();
+        assertThat(sweepClock.now().isOlder(lastYear, week)).isTrue();
+        sweepClock.save(sweepClock.now());
         assertThat(TrustedTimeFiles.trustedTime(
                         data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
                 .as("what clients read")
@@ -134,20 +134,20 @@ class ClockTest {
         assertThat(restarted.now().isOlder(written, week)).isTrue();
     }
 
-    /** The last moment of four hours. */
-    private SweepTime morning(Path data, Duration day) {
+    /** Runs the device for four hours on the given day, and returns the time at the end. */
+    private SweepTime runFourHours(Path data, Duration day) {
         AtomicLong nanos = new AtomicLong();
         clock.set = day;
-        SweepClock calendar = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
+        SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         for (int minute = 0; minute < 240; minute++) {
-            calendar.save(calendar.now());
+            sweepClock.save(sweepClock.now());
             nanos.addAndGet(Duration.ofMinutes(1).toNanos());
             clock.set = clock.set.plusMinutes(1);
         }
-        return calendar.now();
+        return sweepClock.now();
     }
 
-    /** As far ahead of the real one as it is set. */
+    /** Runs ahead of the system clock by an adjustable offset. */
     private static final class SetClock extends Clock {
         private volatile Duration set = Duration.ZERO;
 

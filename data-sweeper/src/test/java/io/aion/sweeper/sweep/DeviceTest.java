@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random devices: files, links, kanban, rules, a clock that jumps, and kills. No file in use goes, and none outside of {@code Data}. */
+/**
+ * Simulates devices with random files, links, kanban, rules, clock jumps and kills. A sweep must never delete a file
+ * that is in use or outside {@code Data}.
+ */
 class DeviceTest {
 
     private static final SweepSettings SETTINGS =
@@ -50,7 +53,7 @@ class DeviceTest {
     private int devices;
 
     @Test
-    void noFileInUseGoesAndNoneOutside() {
+    void sweepNeverDeletesFilesInUseOrOutsideData() {
         Seeds.forEach(15, random -> check(random, Files.createDirectory(folder.resolve("d" + devices++))));
     }
 
@@ -77,11 +80,11 @@ class DeviceTest {
             reopen(random, home, open);
             Set<String> before = files(home);
             sweep(home, rules, world.waiting(), Duration.ofDays(random.nextInt(1, 400)));
-            Set<String> gone = before.stream()
+            Set<String> deleted = before.stream()
                     .filter(file -> !Files.exists(home.resolve(file), LinkOption.NOFOLLOW_LINKS))
                     .collect(Collectors.toSet());
-            assertThat(gone).matches(all -> all.stream().noneMatch(world.needed()::contains), "needed by no kanban");
-            assertThat(gone).matches(all -> all.stream().noneMatch(open::containsKey), "open in no process");
+            assertThat(deleted).matches(all -> all.stream().noneMatch(world.needed()::contains), "needed by no kanban");
+            assertThat(deleted).matches(all -> all.stream().noneMatch(open::containsKey), "open in no process");
         }
         assertThat(outside.resolve("1")).exists();
         assertThat(outside.resolveSibling("precious")).exists();
@@ -90,7 +93,7 @@ class DeviceTest {
         }
     }
 
-    /** Some files are written, and now and then a folder is a link to the outside. */
+    /** Writes random files, and sometimes creates a link to a folder outside AION_HOME. */
     private static void write(Random random, Path home, Path outside) throws IOException {
         Path link = home.resolve("Data/camera_" + random.nextInt(3) + "/day");
         if (random.nextInt(4) == 0 && !Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
@@ -106,7 +109,7 @@ class DeviceTest {
         }
     }
 
-    /** A few files are open at each time. */
+    /** Closes the open files and opens a new random selection. */
     private static void reopen(Random random, Path home, Map<String, AutoCloseable> open) throws Exception {
         for (AutoCloseable each : open.values()) {
             each.close();
@@ -128,7 +131,7 @@ class DeviceTest {
         }
     }
 
-    /** Each time by another sweeper, at another date. */
+    /** Sweeps with a new sweeper whose clock is ahead by the given time. */
     private static void sweep(Path home, RulesSource rules, WaitingKanbanIndex waiting, Duration later)
             throws Exception {
         Path own = home.resolve("Data/.sweeper");
@@ -138,14 +141,14 @@ class DeviceTest {
                 SETTINGS,
                 rules,
                 new KeptFiles(home, new AtomicFile(own.resolve("kept"))),
-                known(waiting),
+                filesInUse(waiting),
                 Clock.offset(Clock.systemUTC(), later))) {
             sweeper.sweep().get(50, TimeUnit.SECONDS);
             assertThat(rules.faults()).isEmpty();
         }
     }
 
-    private static FilesInUse known(WaitingKanbanIndex waiting) {
+    private static FilesInUse filesInUse(WaitingKanbanIndex waiting) {
         return new FilesInUse() {
             @Override
             public String useReason(long path) {

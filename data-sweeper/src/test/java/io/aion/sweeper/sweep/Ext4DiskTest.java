@@ -3,7 +3,7 @@ package io.aion.sweeper.sweep;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-/** The same on the file system of most devices, which has a journal. */
+/** Runs the tests of {@link FullDiskTest} on ext4, the journaling file system that most devices use. */
 @Tag("more")
 class Ext4DiskTest extends FullDiskTest {
 

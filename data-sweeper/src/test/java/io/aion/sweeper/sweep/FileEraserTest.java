@@ -19,25 +19,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileEraserTest {
 
-    /** A backup has put it back just now, with the date that it had. */
+    /** The file was just restored from a backup, with its original modification time. */
     @Test
-    void aRestoredFileStillHasItsDate(@TempDir Path home) throws Exception {
+    void restoredFileIsErasedByItsOriginalDate(@TempDir Path home) throws Exception {
         Path frames = Files.createDirectories(home.resolve("Data/camera_1/frames"));
         Instant day = Instant.now().minus(Duration.ofDays(30));
         Path restored = Files.writeString(frames.resolve("restored"), "picture");
         Files.setLastModifiedTime(restored, FileTime.from(day));
         Path recent = Files.writeString(frames.resolve("recent"), "picture");
-        FileEraser.ErasureRun look = look(home);
+        FileEraser.ErasureRun run = startRun(home);
         long end = day.plusSeconds(60).toEpochMilli();
-        look.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
-        assertThat(look.fileCount()).isEqualTo(1);
+        run.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        assertThat(run.fileCount()).isEqualTo(1);
         assertThat(restored).doesNotExist();
         assertThat(recent).exists();
     }
 
-    /** Only what would go itself is a reason: a link to the newest picture is none. */
+    /** A link is reported only if its target is due for erasure. A link to the newest picture is not reported. */
     @Test
-    void aLinkIsNotFollowedButWhatIsBehindItIsCounted(@TempDir Path home) throws Exception {
+    void linkIsNotFollowedButExpiredFilesBehindItAreReported(@TempDir Path home) throws Exception {
         Path frames = Files.createDirectories(home.resolve("Data/camera_1/frames"));
         Path usb = Files.createDirectories(home.resolve("usb/day"));
         Files.createSymbolicLink(frames.resolve("usb"), usb.getParent());
@@ -46,18 +46,18 @@ class FileEraserTest {
         Files.createSymbolicLink(frames.resolve("latest"), recent);
         Path old = Files.writeString(usb.resolve("old"), "picture");
         long end = Instant.now().minusSeconds(3_600).toEpochMilli();
-        FileEraser.ErasureRun before = look(home);
+        FileEraser.ErasureRun before = startRun(home);
         before.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
         assertThat(before.unerasable()).isEmpty();
         Files.setLastModifiedTime(old, FileTime.fromMillis(end - 1));
-        FileEraser.ErasureRun after = look(home);
+        FileEraser.ErasureRun after = startRun(home);
         after.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
         assertThat(after.unerasable()).singleElement().asString().contains("does not follow symbolic links");
         assertThat(after.retryReasons().messages()).as("what to try again for").isEmpty();
         assertThat(old).exists();
     }
 
-    private static FileEraser.ErasureRun look(Path home) throws IOException {
+    private static FileEraser.ErasureRun startRun(Path home) throws IOException {
         return new FileEraser(
                         home,
                         new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))),

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code Data} on a disk that breaks, and on one in layers. */
+/** Tests sweeps with {@code Data} on a failing disk and on an overlay file system. */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class FileSystemsTest {
 
-    private static final SweepSettings CALM =
+    private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
     @TempDir
@@ -29,7 +29,7 @@ class FileSystemsTest {
     private Sweeper sweeper() throws IOException {
         Files.createDirectories(home.resolve("config"));
         Files.writeString(home.resolve("config/data-sweeper.yml"), "rules: [{service: camera, olderThan: 7d}]");
-        return Sweepers.of(home, CALM, Clock.offset(Clock.systemUTC(), Duration.ofDays(30)));
+        return Sweepers.of(home, SETTINGS, Clock.offset(Clock.systemUTC(), Duration.ofDays(30)));
     }
 
     private static SweepResult sweep(Sweeper sweeper) throws Exception {
@@ -44,7 +44,7 @@ class FileSystemsTest {
     }
 
     @Test
-    void aDiskThatCanNotBeWrittenIsNamedAndSweptLater() throws Exception {
+    void readOnlyDiskIsReportedAndSweptOnceItIsWritable() throws Exception {
         try (Mounts mounts = new Mounts()) {
             Path data = Files.createDirectory(home.resolve("Data"));
             Mounts.ext4(home.resolve("image"), 8, 200);
@@ -63,9 +63,9 @@ class FileSystemsTest {
         }
     }
 
-    /** As if somebody had pulled out the card. What the kernel has in memory can still be read. */
+    /** Simulates the removal of a memory card. Data in the kernel's cache stays readable. */
     @Test
-    void aDiskThatIsGoneIsNamedAndSweptWhenItIsBack() throws Exception {
+    void removedDiskIsReportedAndSweptWhenItIsBack() throws Exception {
         try (Mounts mounts = new Mounts()) {
             Path data = Files.createDirectory(home.resolve("Data"));
             Path image = home.resolve("image");
@@ -90,9 +90,9 @@ class FileSystemsTest {
         }
     }
 
-    /** As in a container. */
+    /** Containers use such an overlay file system. */
     @Test
-    void whatIsInALowerLayerGoesOnlyFromTheUpperOne() throws Exception {
+    void fileOfALowerLayerIsDeletedOnlyFromTheOverlay() throws Exception {
         try (Mounts mounts = new Mounts()) {
             Path data = Files.createDirectory(home.resolve("Data"));
             Path lower = home.resolve("lower");

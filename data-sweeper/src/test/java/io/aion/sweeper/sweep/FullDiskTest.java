@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a small file system of its own, filled to the last byte or inode. */
+/** Tests sweeps on a small dedicated file system that is filled to the last byte or inode. */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class FullDiskTest {
@@ -48,7 +48,7 @@ class FullDiskTest {
         Files.createDirectory(home.resolve("config"));
     }
 
-    /** One of 16 MB with 1000 inodes. */
+    /** Mounts a file system of 16 MB with 1000 inodes. */
     void mount(Mounts mounts, Path here) throws Exception {
         mounts.tmpfs(here, 16, 1_000);
     }
@@ -81,7 +81,7 @@ class FullDiskTest {
     }
 
     @Test
-    void onlyAionsOwnGoesOldestFirstUntilThereIsRoom() throws Exception {
+    void sweepDeletesOnlyAionsOwnFilesOldestFirstUntilThereIsSpace() throws Exception {
         for (int i = 0; i < 100; i++) {
             write("Data/camera_1/payload/p" + i, 100_000, i);
         }
@@ -112,9 +112,9 @@ class FullDiskTest {
         assertThat(home.resolve("Data/camera_1/payload/p0")).exists();
     }
 
-    /** AION has promised the sending device room for them. */
+    /** AION has promised the sending device space for its files. */
     @Test
-    void receivedFilesGoThoughARuleLetsThemStay() throws Exception {
+    void fullDiskDeletesReceivedFilesThatARuleHasNotExpired() throws Exception {
         String received = "Data/recorder_1/received/11111111-2222-8333-8444-555555555555/";
         Files.createDirectories(home.resolve(received));
         for (String rules : List.of(
@@ -140,7 +140,7 @@ class FullDiskTest {
     }
 
     @Test
-    void withoutAFreeInodeToo() throws Exception {
+    void sweepFreesInodesWhenNoneAreLeft() throws Exception {
         int files = 0;
         try {
             while (true) {
@@ -168,35 +168,35 @@ class FullDiskTest {
         try (Sweeper sweeper = Sweepers.of(home, slow, Clock.offset(Clock.systemUTC(), MONTH))) {
             sweeper.start();
             for (int level = 84; level <= 92; level += 4) {
-                long gone = sweeper.deletedFiles();
-                while (usedBytes() <= level && sweeper.deletedFiles() == gone) {
+                long deletedBefore = sweeper.deletedFiles();
+                while (usedBytes() <= level && sweeper.deletedFiles() == deletedBefore) {
                     write("Data/camera_1/" + files++, 160_000, 0);
                 }
                 await("a sweep at " + level + " %")
                         .atMost(Duration.ofSeconds(20))
-                        .until(() -> sweeper.deletedFiles() > gone);
+                        .until(() -> sweeper.deletedFiles() > deletedBefore);
             }
         }
     }
 
-    /** The sweeper looks as often as by default, each 10 s, and a writer needs only 40 s to fill the disk. */
+    /** The sweeper checks the disk every 10 s, as by default, and the writer needs only 40 s to fill it. */
     @Test
-    void aFastWriterNeverFillsIt() throws Exception {
+    void fastWriterNeverFillsTheDisk() throws Exception {
         Files.writeString(home.resolve("config/data-sweeper.yml"), "rules: [{service: camera, whenFull: yes}]");
         SweepSettings usual = new SweepSettings(
                 80, 70, Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(1), Duration.ofDays(7));
-        double most = 0;
+        double peakPercent = 0;
         try (Sweeper sweeper = Sweepers.of(home, usual, Clock.offset(Clock.systemUTC(), MONTH))) {
             sweeper.sweep().get(50, TimeUnit.SECONDS);
             sweeper.start();
             for (int i = 0; i < 210; i++) {
                 LockSupport.parkNanos(i < 150 ? 0 : 200_000_000);
                 write("Data/camera_1/" + i, 80_000, -i);
-                most = Math.max(most, usedBytes());
+                peakPercent = Math.max(peakPercent, usedBytes());
             }
             assertThat(sweeper.deletedFiles()).isPositive();
         }
-        assertThat(most).isBetween(80.0, 95.0);
+        assertThat(peakPercent).isBetween(80.0, 95.0);
     }
 
     private double usedBytes() {

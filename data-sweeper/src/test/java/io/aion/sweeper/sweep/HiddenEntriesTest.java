@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hidden entries of an instance are written once and then only grow old. */
+/** Tests the hidden files and folders of an instance. They are written once, so any age limit would delete them. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class HiddenEntriesTest {
 
@@ -25,7 +25,7 @@ class HiddenEntriesTest {
     }
 
     @Test
-    void aGeneralRuleKeepsThem() throws Exception {
+    void generalRuleKeepsHiddenEntries() throws Exception {
         for (String rules : List.of(
                 "rules: [{folder: Data, olderThan: 7d}]",
                 "rules: [{folder: Data/inspect_1, maxFiles: 0}]",
@@ -43,7 +43,7 @@ class HiddenEntriesTest {
     }
 
     @Test
-    void aRuleThatNamesOneDeletesItEvenAfterAGeneralRule() throws Exception {
+    void ruleThatNamesAHiddenEntryDeletesItEvenAfterAGeneralRule() throws Exception {
         scene.rules("rules: [{folder: Data, olderThan: 90d}, {folder: Data/inspect_1/.taught/bad, olderThan: 7d}]");
         assertThat(scene.sweep().files()).isEqualTo(1);
         assertThat(taught).doesNotExist();
@@ -53,7 +53,7 @@ class HiddenEntriesTest {
     }
 
     @Test
-    void anIgnoredMicroserviceKeepsThemEvenIfARuleNamesThem() throws Exception {
+    void ignoredMicroserviceKeepsHiddenEntriesEvenIfARuleNamesThem() throws Exception {
         scene.rules("""
                 ignoreMicroservices: [{microservice: inspect}]
                 rules: [{folder: Data/inspect_1/.taught, olderThan: 7d}, {pattern: '.*', olderThan: 7d}]
@@ -62,7 +62,7 @@ class HiddenEntriesTest {
     }
 
     @Test
-    void anErasureReachesThem() throws Exception {
+    void erasureDeletesHiddenEntries() throws Exception {
         scene.erasure().eraseFolders("inspect", List.of(""), entry -> true);
         assertThat(taught).doesNotExist();
         assertThat(hiddenFile).doesNotExist();

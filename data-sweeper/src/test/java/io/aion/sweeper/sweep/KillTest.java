@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sweeper is killed in the middle of its work, and the next one goes on: what is kept stays, and all else goes. */
+/** Kills a sweeper process during a sweep, and checks that the next sweeper completes the work. */
 @Timeout(120)
 class KillTest {
 
@@ -34,11 +34,11 @@ class KillTest {
     Path home;
 
     @Test
-    void whatIsKeptStaysAndAllElseGoes() {
-        Seeds.once(this::killed);
+    void protectedFilesSurviveKillsAndAllOthersAreDeleted() {
+        Seeds.once(this::sweepWithKills);
     }
 
-    private void killed(Random random) throws Exception {
+    private void sweepWithKills(Random random) throws Exception {
         Path camera = Files.createDirectories(home.resolve("Data/camera_1"));
         Files.createDirectories(home.resolve("config"));
         Files.writeString(home.resolve("config/data-sweeper.yml"), "rules: [{service: camera, olderThan: 7d}]");
@@ -72,8 +72,8 @@ class KillTest {
                         home.toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        try (BufferedReader said = process.inputReader()) {
-            assertThat(said.readLine()).isEqualTo("sweeps");
+        try (BufferedReader output = process.inputReader()) {
+            assertThat(output.readLine()).isEqualTo("sweeps");
             LockSupport.parkNanos(nanos);
         } finally {
             process.destroyForcibly().waitFor();
@@ -88,7 +88,7 @@ class KillTest {
             Sweeper sweeper = Sweepers.of(Path.of(args[0]), SETTINGS, CLOCK);
             System.out.println("sweeps");
             sweeper.sweep().get();
-            // Ends with the test, should that end without killing this.
+            // Exits when the test closes stdin, in case the test ends without killing this process.
             System.in.transferTo(OutputStream.nullOutputStream());
             System.exit(0);
         }

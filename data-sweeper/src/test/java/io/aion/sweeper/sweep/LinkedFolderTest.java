@@ -39,7 +39,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aRuleWithItsServiceOrFolderDeletesThere() throws Exception {
+    void ruleForTheServiceOrFolderDeletesInTheLinkedFolder() throws Exception {
         Path beside = scene.file(usb + "/private.jpg");
         for (String rules : List.of(CAMERA, "rules: [{folder: Data/camera_1/day, olderThan: 7d}]")) {
             scene.file(picture.toString());
@@ -57,7 +57,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aFullSecondDiskIsSweptByItsOwnFullness() throws Exception {
+    void fullSecondDiskIsSweptByItsOwnUsage() throws Exception {
         try (Mounts mounts = new Mounts()) {
             mounts.tmpfs(usb.resolve("camera"), 10, 1_000);
             for (int i = 0; i < 9; i++) {
@@ -75,7 +75,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aRuleForAllOfDataDeletesNothingThere() throws Exception {
+    void ruleForAllOfDataDeletesNothingInTheLinkedFolder() throws Exception {
         for (String rules : List.of(
                 "rules: [{folder: Data, olderThan: 7d}]",
                 "rules: [{pattern: '*.jpg', maxFiles: 0}, {service: camera, olderThan: 7d}]",
@@ -87,7 +87,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void otherLinksAreNotFollowedAndThePlanSaysSo() throws Exception {
+    void otherLinksAreNotFollowedAndThePlanListsThem() throws Exception {
         Path other = scene.file(usb + "/other/1.jpg");
         link("Data/archive", usb.resolve("other"));
         link("Data/camera_1/video", usb.resolve("other"));
@@ -101,7 +101,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aFolderThatOverlapsWithAionsOrAnotherInstancesIsLeftOut() throws Exception {
+    void folderThatOverlapsAionHomeOrAnotherInstanceIsSkipped() throws Exception {
         scene.rules(CAMERA);
         link("Data/detector_1", usb.resolve("camera/day"));
         link("Data/camera_2", scene.home().resolve("config"));
@@ -112,7 +112,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aFolderAboveAionsHomeIsLeftOut() throws Exception {
+    void folderAboveAionHomeIsSkipped() throws Exception {
         scene.rules(CAMERA);
         Files.delete(scene.home().resolve("Data/camera_1"));
         link("Data/camera_1", usb.resolve(".."));
@@ -120,7 +120,7 @@ class LinkedFolderTest {
     }
 
     @Test
-    void aFileThereIsKnownByItsRealPathToo() throws Exception {
+    void fileInTheLinkedFolderIsAlsoRecognizedByItsRealPath() throws Exception {
         scene.rules(CAMERA);
         Path needed = scene.file(usb + "/camera/dead/kanban.json");
         assertThat(scene.kept().protect(picture.toString())).isEqualTo("Data/camera_1/day/1.jpg");
@@ -133,10 +133,10 @@ class LinkedFolderTest {
     }
 
     @Test
-    void personalDataIsErasedThere() throws Exception {
-        FileEraser.ErasureRun look = scene.erasure();
-        look.eraseFolders("camera", List.of("day"), entry -> true);
+    void personalDataIsErasedInTheLinkedFolder() throws Exception {
+        FileEraser.ErasureRun run = scene.erasure();
+        run.eraseFolders("camera", List.of("day"), entry -> true);
         assertThat(picture).doesNotExist();
-        assertThat(look.unerasable()).isEmpty();
+        assertThat(run.unerasable()).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A person types one Unicode form of a name, and the disk has the other. */
+/** Tests names that a user types in composed Unicode form (NFC) and the disk stores in decomposed form (NFD). */
 @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
 class LookAlikeNamesTest {
 
@@ -16,7 +16,7 @@ class LookAlikeNamesTest {
     private static final String STORED = "Pru\u0308fung-\u30AB\u3099\u30B9";
 
     @Test
-    void rulesDeleteThem(@TempDir Path home) throws Exception {
+    void rulesMatchNamesInEitherUnicodeForm(@TempDir Path home) throws Exception {
         SweepScene scene = new SweepScene(home);
         scene.file("Data/camera_1/" + STORED + "-1.jpg");
         scene.file("Data/lidar_1/" + STORED + "/1.bin");
@@ -26,7 +26,7 @@ class LookAlikeNamesTest {
     }
 
     @Test
-    void whatKeepsFilesKeepsThem(@TempDir Path home) throws Exception {
+    void protectionMatchesNamesInEitherUnicodeForm(@TempDir Path home) throws Exception {
         SweepScene scene = new SweepScene(home);
         scene.file("Data/camera_1/" + STORED + ".jpg");
         scene.file("Data/camera_1/" + STORED + ".png");

@@ -9,33 +9,36 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** File systems that a test mounts, and that go with it. */
+/** Mounts file systems for a test, and unmounts them on close. */
 final class Mounts implements AutoCloseable {
 
     private final Deque<Path> mounted = new ArrayDeque<>();
 
-    /** Leaves the test out where nothing can be mounted. */
+    /** Skips the test unless it runs as root. */
     Mounts() {
         assumeTrue("root".equals(System.getProperty("user.name")), "left out: only root can mount a file system");
     }
 
-    /** In memory. */
-    void tmpfs(Path here, int megabytes, int inodes) throws Exception {
-        mount(here, "-t", "tmpfs", "-o", "size=" + megabytes + "m,nr_inodes=" + inodes, "aion-test");
+    /** Mounts an in-memory file system. */
+    void tmpfs(Path mountPoint, int megabytes, int inodes) throws Exception {
+        mount(mountPoint, "-t", "tmpfs", "-o", "size=" + megabytes + "m,nr_inodes=" + inodes, "aion-test");
     }
 
-    /** What is in another folder, with a folder that takes all changes. Both those need to be on the same disk. */
-    void overlay(Path here, Path lower, Path upper, Path work) throws Exception {
+    /**
+     * Mounts an overlay that shows {@code lower} and writes to {@code upper}. {@code upper} and {@code work} must be on
+     * the same disk.
+     */
+    void overlay(Path mountPoint, Path lower, Path upper, Path work) throws Exception {
         String layers = "lowerdir=" + lower + ",upperdir=" + upper + ",workdir=" + work;
-        mount(here, "-t", "overlay", "-o", layers, "aion-test");
+        mount(mountPoint, "-t", "overlay", "-o", layers, "aion-test");
     }
 
     /** Shows a folder at a second path, as a container's volume does. */
-    void bind(Path folder, Path here) throws Exception {
-        mount(here, "--bind", folder.toString());
+    void bind(Path folder, Path mountPoint) throws Exception {
+        mount(mountPoint, "--bind", folder.toString());
     }
 
-    /** Makes the ext4 that {@link #image} mounts. */
+    /** Creates an ext4 image for {@link #image}. */
     static void ext4(Path image, int megabytes, int inodes) throws Exception {
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength((long) megabytes << 20);
@@ -44,25 +47,25 @@ final class Mounts implements AutoCloseable {
         assumeTrue(made, "left out: there is no mkfs.ext4");
     }
 
-    /** By a loop device. */
-    void image(Path image, Path here) throws Exception {
-        boolean done = run("mount", "-o", "loop", image.toString(), here.toString());
+    /** Mounts an image through a loop device. */
+    void image(Path image, Path mountPoint) throws Exception {
+        boolean done = run("mount", "-o", "loop", image.toString(), mountPoint.toString());
         assumeTrue(done, "left out: there is no loop device, as in many containers");
-        mounted.push(here);
+        mounted.push(mountPoint);
     }
 
-    private void mount(Path here, String... options) throws Exception {
+    private void mount(Path mountPoint, String... options) throws Exception {
         String[] command = new String[options.length + 2];
         command[0] = "mount";
         System.arraycopy(options, 0, command, 1, options.length);
-        command[options.length + 1] = here.toString();
+        command[options.length + 1] = mountPoint.toString();
         assumeTrue(run(command), "left out: the system does not let root mount " + options[1]);
-        mounted.push(here);
+        mounted.push(mountPoint);
     }
 
-    void unmount(Path here) throws Exception {
-        assertThat(run("umount", here.toString())).isTrue();
-        mounted.remove(here);
+    void unmount(Path mountPoint) throws Exception {
+        assertThat(run("umount", mountPoint.toString())).isTrue();
+        mounted.remove(mountPoint);
     }
 
     static boolean run(String... command) throws InterruptedException {

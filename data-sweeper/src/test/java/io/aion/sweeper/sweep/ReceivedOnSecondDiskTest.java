@@ -58,7 +58,7 @@ class ReceivedOnSecondDiskTest {
         assertCleaned(scene.home().resolve("Data/recorder_1"), "Data/recorder_1/payload");
     }
 
-    /** Fills 90 % of a small disk at that mount point with files in that folder, and sweeps it down to 70 %. */
+    /** Mounts a small disk, fills 90 % of it with files in the folder, and checks that a sweep reduces this to 70 %. */
     private void assertCleaned(Path mountPoint, String folder) throws Exception {
         try (Mounts mounts = new Mounts()) {
             mounts.tmpfs(Files.createDirectories(mountPoint), 10, 1_000);
@@ -90,7 +90,7 @@ class ReceivedOnSecondDiskTest {
     }
 
     @Test
-    void aFileThereIsKnownByItsRealPathToo() throws Exception {
+    void fileOnTheSecondDiskIsAlsoRecognizedByItsRealPath() throws Exception {
         link(RECEIVED, usb);
         Path picture = scene.file(usb + "/" + KANBAN + "/1.jpg");
         scene.rules("rules: [{service: recorder, olderThan: 7d}]");
@@ -104,7 +104,7 @@ class ReceivedOnSecondDiskTest {
     }
 
     @Test
-    void aFolderThatTwoInstancesShareIsLeftOut() throws Exception {
+    void folderThatTwoInstancesShareIsSkipped() throws Exception {
         link(RECEIVED, usb.resolve("inbox"));
         link("Data/recorder_2", usb);
         Path shared = scene.file(usb + "/inbox/" + KANBAN + "/1.jpg");
@@ -119,14 +119,14 @@ class ReceivedOnSecondDiskTest {
     }
 
     @Test
-    void personalDataIsErasedThere() throws Exception {
+    void personalDataIsErasedOnTheSecondDisk() throws Exception {
         link(RECEIVED, usb);
         for (String folder : List.of("", "received/" + KANBAN)) {
             Path picture = scene.file(usb + "/" + KANBAN + "/1.jpg");
-            FileEraser.ErasureRun look = scene.erasure();
-            look.eraseFolders("recorder", List.of(folder), entry -> true);
+            FileEraser.ErasureRun run = scene.erasure();
+            run.eraseFolders("recorder", List.of(folder), entry -> true);
             assertThat(picture).doesNotExist();
-            assertThat(look.unerasable()).isEmpty();
+            assertThat(run.unerasable()).isEmpty();
         }
     }
 }

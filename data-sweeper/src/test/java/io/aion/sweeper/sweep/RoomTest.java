@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sizes agree with {@code du} and {@code df}. */
+/** Checks that file sizes and disk usage agree with {@code du} and {@code df}. */
 @EnabledOnOs(OS.LINUX)
 class RoomTest {
 
@@ -28,9 +28,9 @@ class RoomTest {
         assertThat(scene.sweep().files()).isZero();
     }
 
-    /** They differ on a file system that reserves blocks for root, as ext4 does. */
+    /** Formulas for disk usage differ on a file system that reserves blocks for root, as ext4 does. */
     @Test
-    void aDiskIsAsFullAsDfSays(@TempDir Path home) throws Exception {
+    void diskUsageMatchesDf(@TempDir Path home) throws Exception {
         SweepScene scene = new SweepScene(home);
         scene.file("Data/camera_1/1.jpg");
         double ours = scene.plan().disks().getFirst().usedPercent();
@@ -40,7 +40,7 @@ class RoomTest {
                 .toList()
                 .getLast()
                 .split(" +");
-        // df rounds up, and others write to the disk meanwhile.
+        // df rounds up, and other processes write to the disk meanwhile.
         assertThat(ours + 0.5).isCloseTo(Double.parseDouble(columns[4].replace("%", "")), within(1.5));
     }
 }

@@ -35,15 +35,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** On real folders. Time passes by the clock that the sweeper sees. */
+/** Tests the sweeper on real folders. The tests age files by moving the sweeper's clock ahead. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class SweeperTest {
 
-    private static final SweepSettings CALM =
+    private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
     private static final Duration MONTH = Duration.ofDays(30);
 
-    /** In memory where that can be had: on a busy disk, making 100,000 files can take minutes. */
+    /** Uses a folder in memory if possible, because creating 100,000 files on a busy disk can take minutes. */
     @TempDir(factory = Memory.class)
     Path home;
 
@@ -60,13 +60,13 @@ class SweeperTest {
     private Path camera;
     private Sweeper sweeper;
     private KeptFiles kept;
-    private FilesInUse waiting = new NothingInUse();
+    private FilesInUse filesInUse = new NothingInUse();
 
     @BeforeEach
     void prepare() throws IOException {
         camera = Files.createDirectories(home.resolve("Data/camera_1"));
         Files.createDirectory(home.resolve("config"));
-        later(Duration.ZERO);
+        restartAfter(Duration.ZERO);
     }
 
     @AfterEach
@@ -74,16 +74,16 @@ class SweeperTest {
         sweeper.close();
     }
 
-    /** Goes on at that time after now. */
-    private void later(Duration time) throws IOException {
+    /** Replaces the sweeper with one whose clock is ahead by the given time. */
+    private void restartAfter(Duration time) throws IOException {
         if (sweeper != null) {
             sweeper.close();
         }
         Path own = home.resolve("Data/.sweeper");
         kept = new KeptFiles(home, new AtomicFile(own.resolve("kept")));
         RulesSource source = new RulesSource(
-                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.minAge());
-        sweeper = new Sweeper(home, own, CALM, source, kept, waiting, Clock.offset(Clock.systemUTC(), time));
+                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), SETTINGS.minAge());
+        sweeper = new Sweeper(home, own, SETTINGS, source, kept, filesInUse, Clock.offset(Clock.systemUTC(), time));
     }
 
     private void rules(String text) throws IOException {
@@ -99,7 +99,7 @@ class SweeperTest {
         return sweeper.sweep().get(3, TimeUnit.MINUTES);
     }
 
-    private List<String> left() throws IOException {
+    private List<String> remainingFiles() throws IOException {
         try (Stream<Path> files = Files.walk(camera)) {
             return files.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                     .map(file -> camera.relativize(file).toString())
@@ -109,22 +109,22 @@ class SweeperTest {
     }
 
     @Test
-    void withoutRulesNothingOfAMicroserviceGoes() throws Exception {
+    void noMicroserviceFileIsDeletedWithoutRules() throws Exception {
         file("a");
         file("payload/p");
-        later(MONTH);
+        restartAfter(MONTH);
         assertThat(sweep().files()).isZero();
-        assertThat(left()).containsExactly("a", "payload/p");
+        assertThat(remainingFiles()).containsExactly("a", "payload/p");
     }
 
     @Test
-    void ageCountsFromTheLastUseWhereTheRuleSaysSo() throws Exception {
+    void unusedForCountsFromTheLastUse() throws Exception {
         rules("rules: [{service: camera, unusedFor: 7d}]");
         file("never");
         file("used");
         file("day/1");
         LastUses uses = new LastUses();
-        waiting = new FilesInUse() {
+        filesInUse = new FilesInUse() {
             @Override
             public String useReason(long path) {
                 return "";
@@ -145,17 +145,17 @@ class SweeperTest {
                 return "";
             }
         };
-        long then = Instant.now().plus(Duration.ofDays(5)).toEpochMilli();
-        uses.recordUse(PathHash.of("Data/camera_1/used"), then);
-        uses.recordUse(PathHash.of("Data/camera_1/day"), then);
-        later(Duration.ofDays(8));
+        long usedAt = Instant.now().plus(Duration.ofDays(5)).toEpochMilli();
+        uses.recordUse(PathHash.of("Data/camera_1/used"), usedAt);
+        uses.recordUse(PathHash.of("Data/camera_1/day"), usedAt);
+        restartAfter(Duration.ofDays(8));
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
                 .containsExactly(
                         "true unused for longer than the rule allows 1", "false a kanban may have used it recently 2");
         assertThat(sweep().files()).isEqualTo(1);
-        assertThat(left()).containsExactly("day/1", "used");
-        later(Duration.ofDays(13));
+        assertThat(remainingFiles()).containsExactly("day/1", "used");
+        restartAfter(Duration.ofDays(13));
         assertThat(sweep().files()).isEqualTo(2);
     }
 
@@ -164,21 +164,21 @@ class SweeperTest {
         rules("rules: [{service: camera, olderThan: 7d}]");
         Path copied = file("copied");
         Files.setLastModifiedTime(copied, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
-        Path bornBefore = file("known");
-        boolean tells = Files.readAttributes(copied, BasicFileAttributes.class)
+        Path modifiedLater = file("known");
+        boolean hasCreationTime = Files.readAttributes(copied, BasicFileAttributes.class)
                 .creationTime()
                 .toInstant()
                 .isAfter(Instant.parse("2002-01-01T00:00:00Z"));
-        assumeTrue(tells, "left out: this file system does not know when a file arrived");
+        assumeTrue(hasCreationTime, "left out: this file system does not know when a file arrived");
         assertThat(sweep().files()).isZero();
-        later(MONTH);
-        Files.setLastModifiedTime(bornBefore, FileTime.from(Instant.now().plus(MONTH)));
+        restartAfter(MONTH);
+        Files.setLastModifiedTime(modifiedLater, FileTime.from(Instant.now().plus(MONTH)));
         assertThat(sweep().files()).isEqualTo(1);
-        assertThat(left()).containsExactly("known");
+        assertThat(remainingFiles()).containsExactly("known");
     }
 
     @Test
-    void theNewestStayAndWhatAPersonKeeps() throws Exception {
+    void newestAndProtectedFilesAreKept() throws Exception {
         rules("rules: [{folder: Data/camera_1, pattern: '*.jpg', maxFiles: 2}]");
         for (int i = 0; i < 6; i++) {
             Files.setLastModifiedTime(
@@ -187,7 +187,7 @@ class SweeperTest {
         file("other.txt");
         kept.protect("Data/camera_1/d/0.jpg");
         kept.protect(camera.resolve("d/1.jpg").toString());
-        later(MONTH);
+        restartAfter(MONTH);
         SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
         assertThat(plan.files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
@@ -197,7 +197,7 @@ class SweeperTest {
                         "false protected by 'aionctl keep' 2",
                         "false no rule matches it 1");
         assertThat(sweep().files()).isEqualTo(2);
-        assertThat(left()).containsExactly("d/0.jpg", "d/1.jpg", "d/4.jpg", "d/5.jpg", "other.txt");
+        assertThat(remainingFiles()).containsExactly("d/0.jpg", "d/1.jpg", "d/4.jpg", "d/5.jpg", "other.txt");
         assertThat(sweeper.keptCount(FileVerdict.KEPT)).isEqualTo(2);
         kept.unprotect("Data/camera_1/d/0.jpg");
         assertThat(sweep().files()).isEqualTo(1);
@@ -205,15 +205,15 @@ class SweeperTest {
     }
 
     @Test
-    void aWrongFileChangesNothing() throws Exception {
+    void invalidRulesFileLeavesTheLastValidRulesInEffect() throws Exception {
         rules("rules: [{service: camera, olderThan: 7d, pattern: '*.tmp'}]");
         file("a.tmp");
         file("a.jpg");
         sweep();
         rules("rules: [{service: camera, olderThan: 7}]");
-        later(MONTH);
+        restartAfter(MONTH);
         assertThat(sweep().files()).isEqualTo(1);
-        assertThat(left()).containsExactly("a.jpg");
+        assertThat(remainingFiles()).containsExactly("a.jpg");
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).faults())
                 .singleElement()
                 .asString()
@@ -221,7 +221,7 @@ class SweeperTest {
     }
 
     @Test
-    void aRuleWithoutAFileIsNamed() throws Exception {
+    void planListsARuleThatMatchesNoFile() throws Exception {
         rules("rules: [{pattern: '*.jpg', olderThan: 7d}, {folder: Data/camera-1, olderThan: 7d}]");
         file("a.jpg");
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
@@ -233,33 +233,33 @@ class SweeperTest {
     void aDryRunDeletesNothing() throws Exception {
         rules("rules: [{service: camera, olderThan: 7d, dryRun: yes}]");
         file("a");
-        later(MONTH);
+        restartAfter(MONTH);
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files().getFirst().goes())
                 .isTrue();
         assertThat(sweep().files()).isZero();
     }
 
-    /** A name that Java can't spell is deleted by its bytes. */
+    /** A file whose name Java cannot decode is deleted by the bytes of its name. */
     @Test
-    void namesThatAreNoText() throws Exception {
+    void filesWithUndecodableOrUnusualNamesAreDeleted() throws Exception {
         rules("rules: [{service: camera, olderThan: 7d}]");
         Process touch = new ProcessBuilder(
                         "bash", "-c", "touch \"$0\"/$'\\xff\\xfe' \"$0\"/$'a\\nb' \"$0\"/-rf", camera + "")
                 .start();
         assertThat(touch.waitFor()).isZero();
-        later(MONTH);
+        restartAfter(MONTH);
         assertThat(sweep().files()).isEqualTo(3);
-        assertThat(left()).isEmpty();
+        assertThat(remainingFiles()).isEmpty();
     }
 
     @Test
-    void aFolderThatCanNotBeReadIsNamed() throws Exception {
+    void unreadableFolderIsReported() throws Exception {
         assumeTrue(!"root".equals(System.getProperty("user.name")), "left out: root can read every folder");
         rules("rules: [{service: camera, olderThan: 7d}]");
         file("closed/a");
         file("open/a");
         Files.setPosixFilePermissions(camera.resolve("closed"), PosixFilePermissions.fromString("---------"));
-        later(MONTH);
+        restartAfter(MONTH);
         SweepResult swept = sweep();
         Files.setPosixFilePermissions(camera.resolve("closed"), PosixFilePermissions.fromString("rwx------"));
         assertThat(swept.files()).isEqualTo(1);
@@ -268,7 +268,7 @@ class SweeperTest {
 
     @Test
     @Tag("more")
-    void aHundredThousandFilesWhileSomeVanish() throws Exception {
+    void sweepHandlesAHundredThousandFilesWhileSomeVanish() throws Exception {
         rules("rules: [{service: camera, maxFiles: 10}]");
         for (int i = 0; i < 100_000; i++) {
             if (i % 1_000 == 0) {
@@ -276,7 +276,7 @@ class SweeperTest {
             }
             Files.createFile(camera.resolve("f" + i / 1_000).resolve("n" + i));
         }
-        later(MONTH);
+        restartAfter(MONTH);
         AtomicInteger vanished = new AtomicInteger();
         Thread other = Thread.ofPlatform().start(() -> {
             for (int i = 0; i < 100_000; i += 50) {
@@ -286,22 +286,22 @@ class SweeperTest {
         });
         sweep();
         other.join();
-        // Files that vanish between two looks make room for others.
-        assertThat(left().size()).isBetween(0, vanished.get() + 10);
+        // Each file that vanishes between two passes can let another file stay.
+        assertThat(remainingFiles().size()).isBetween(0, vanished.get() + 10);
         sweep();
-        assertThat(left().size()).isLessThanOrEqualTo(10);
+        assertThat(remainingFiles().size()).isLessThanOrEqualTo(10);
     }
 
-    /** More than a device has in one folder, but some programs never make a second one. */
+    /** This is more than a device usually has in one folder, but some programs never create a second folder. */
     @Test
     @Tag("long")
-    void aMillionFilesInOneFolder() throws Exception {
+    void sweepHandlesAMillionFilesInOneFolder() throws Exception {
         rules("rules: [{service: camera, maxFiles: 10}]");
         for (int i = 0; i < 1_000_000; i++) {
             Files.createFile(camera.resolve("n" + i));
         }
-        later(MONTH);
+        restartAfter(MONTH);
         assertThat(sweeper.sweep().get(10, TimeUnit.MINUTES).files()).isEqualTo(999_990);
-        assertThat(left()).hasSize(10);
+        assertThat(remainingFiles()).hasSize(10);
     }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 
-/** Sweepers of devices without kanban. */
+/** Creates sweepers for a device on which no kanban uses a file. */
 final class Sweepers {
 
     private Sweepers() {}

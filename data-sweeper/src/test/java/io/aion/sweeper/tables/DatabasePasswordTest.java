@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server here speaks MySQL's connection phase up to the full authentication of {@code caching_sha2_password}. */
+/**
+ * Checks which servers receive the database password. A stub server speaks MySQL's connection phase up to the full
+ * authentication of {@code caching_sha2_password}.
+ */
 @Timeout(120)
 @Tag("more")
 class DatabasePasswordTest {
@@ -44,27 +47,27 @@ class DatabasePasswordTest {
 
     private final KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
 
-    /** @param password what the server has learned; empty for nothing */
+    /** @param password the password that the server received, or empty if it received none */
     private record Outcome(String password, String trouble) {}
 
     DatabasePasswordTest() throws GeneralSecurityException {}
 
     @Test
-    void aServerWhoseKeyNobodyNamedGetsNoPassword(@TempDir Path home) throws Exception {
+    void serverGetsNoPasswordUnlessItsPublicKeyIsConfigured(@TempDir Path home) throws Exception {
         Outcome outcome = connect(home, "");
         assertThat(outcome.password()).isEmpty();
         assertThat(outcome.trouble()).contains("public_key.pem", "publicKey: '${secret:");
     }
 
     @Test
-    void theServerWithTheNamedKeyGetsIt(@TempDir Path home) throws Exception {
-        // As MySQL writes its public_key.pem.
+    void serverWithTheConfiguredPublicKeyGetsThePassword(@TempDir Path home) throws Exception {
+        // MySQL ends its public_key.pem with a NUL byte.
         Files.writeString(home.resolve("key"), pem() + "\0");
         assertThat(connect(home, ", publicKey: '${secret:key}'").password()).isEqualTo("tiger");
     }
 
     @Test
-    void aKeyThatIsMissingIsNamed(@TempDir Path home) throws Exception {
+    void missingKeyFileIsReported(@TempDir Path home) throws Exception {
         Outcome outcome = connect(home, ", publicKey: '${secret:key}'");
         assertThat(outcome.password()).isEmpty();
         assertThat(outcome.trouble()).contains(home.resolve("key") + " can't be read");
@@ -137,7 +140,7 @@ class DatabasePasswordTest {
                         .array());
     }
 
-    /** Empty if the client has closed the connection. */
+    /** Reads one packet. Returns an empty array if the client has closed the connection. */
     private static byte[] receive(Socket client) throws IOException {
         byte[] header = client.getInputStream().readNBytes(4);
         return header.length < 4

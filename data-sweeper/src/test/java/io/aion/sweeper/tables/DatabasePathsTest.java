@@ -47,7 +47,7 @@ class DatabasePathsTest {
         }
     }
 
-    /** The original asks {@code strings.Contains(path, value)}. */
+    /** The original aion-core tests {@code strings.Contains(path, value)}. */
     @Test
     void everyPartOfAPathKeepsTheFile() {
         String path = HOME + "/Data/camera_1/2026-12-19/order-4711_front.jpg";
@@ -62,7 +62,7 @@ class DatabasePathsTest {
     }
 
     @Test
-    void namesThatLookTheSameAreTheSame() {
+    void namesMatchInEitherUnicodeForm() {
         assertThat(keeps("Pr\u00FCfung", "Data/camera_1", "Pru\u0308fung-7.jpg"))
                 .isTrue();
         assertThat(keeps("Pru\u0308fung", "Data/camera_1/Pr\u00FCfung", "7.jpg"))
@@ -70,7 +70,7 @@ class DatabasePathsTest {
     }
 
     @Test
-    void otherFilesGo() {
+    void valueThatIsNotPartOfThePathDoesNotProtectTheFile() {
         for (String value : List.of(
                 "",
                 "b.jpg",
@@ -84,7 +84,7 @@ class DatabasePathsTest {
     }
 
     @Test
-    void takesNoMoreThanItHasRoomFor() {
+    void builderRejectsValuesBeyondItsCapacity() {
         DatabasePaths.Builder found = new DatabasePaths.Builder(10_000, HOME, DATA);
         for (int i = 0; i < 10_000; i++) {
             assertThat(found.add("f" + i)).isTrue();

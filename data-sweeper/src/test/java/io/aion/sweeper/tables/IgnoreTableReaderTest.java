@@ -32,13 +32,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mariadb.jdbc.Driver;
 
-/** On a real MariaDB. */
+/** Reads the lists of protected files from a real MariaDB. */
 @SuppressWarnings("NullAway.Init") // set before each test
 @OnServers
 @Tag("more")
 class IgnoreTableReaderTest {
 
-    private static final SweepSettings CALM =
+    private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
     @TempDir
@@ -75,12 +75,12 @@ class IgnoreTableReaderTest {
         return new DatabaseSettings(server.getHost(), server.getPort(), "test", "test", "factory", "");
     }
 
-    private DatabasePaths read(int most) {
-        return new IgnoreTableReader(home.resolve("secrets"), new DataPaths(home), most).read(database());
+    private DatabasePaths read(int maxPaths) {
+        return new IgnoreTableReader(home.resolve("secrets"), new DataPaths(home), maxPaths).read(database());
     }
 
     @Test
-    void namesAreNamesWhateverTheyContain() throws Exception {
+    void tableAndColumnNamesAreQuoted() throws Exception {
         run(
                 "DROP TABLE IF EXISTS `odd ``; DROP TABLE x`, images",
                 "CREATE TABLE `odd ``; DROP TABLE x` (`a``, user() AS ``b` TEXT)",
@@ -101,9 +101,9 @@ class IgnoreTableReaderTest {
         assertThat(read(10).error()).contains("images` -- ");
     }
 
-    /** MariaDB makes the rows itself. */
+    /** MariaDB's sequence engine generates the rows. */
     @Test
-    void aMillionPaths() throws Exception {
+    void readerHandlesAMillionPaths() throws Exception {
         run(
                 "DROP VIEW IF EXISTS million",
                 "CREATE VIEW million AS SELECT CONCAT('/var/lib/aion/Data/camera_1/', seq, '.jpg') AS path"
@@ -117,7 +117,7 @@ class IgnoreTableReaderTest {
     }
 
     @Test
-    void nothingGoesThatADatabaseMayNameWhileItIsSilent() throws Exception {
+    void nothingIsDeletedWhileTheDatabaseIsUnreachable() throws Exception {
         run(
                 "DROP TABLE IF EXISTS images",
                 "CREATE TABLE images (path TEXT)",
@@ -129,11 +129,11 @@ class IgnoreTableReaderTest {
         Files.createDirectory(home.resolve("config"));
         Path own = home.resolve("Data/.sweeper");
         RulesSource source = new RulesSource(
-                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), CALM.minAge());
+                home.resolve("config/data-sweeper.yml"), new AtomicFile(own.resolve("rules.yml")), SETTINGS.minAge());
         try (Sweeper sweeper = new Sweeper(
                 home,
                 own,
-                CALM,
+                SETTINGS,
                 source,
                 new KeptFiles(home, new AtomicFile(own.resolve("kept"))),
                 new NothingInUse(),

@@ -10,15 +10,15 @@ import org.junit.jupiter.api.Test;
 
 class FileReferencesTest {
 
-    private final FileReferences pointers =
+    private final FileReferences references =
             new FileReferences(List.of(Path.of("/home/me/aion/Data"), Path.of("/mnt/disk")));
 
     private List<String> of(String dataPath, String... files) {
-        return List.copyOf(pointers.pathsOf(Kanban.empty().withFiles(dataPath, List.of(files)), "camera_1"));
+        return List.copyOf(references.pathsOf(Kanban.empty().withFiles(dataPath, List.of(files)), "camera_1"));
     }
 
     @Test
-    void filesAndFoldersOfTheList() {
+    void fileListResolvesToFilesAndFoldersInData() {
         assertThat(of("", "/home/me/aion/Data/camera_1/a.jpg", "/mnt/disk/camera_1/day/", "/etc/passwd", ""))
                 .containsExactly("Data/camera_1/a.jpg", "Data/camera_1/day");
         assertThat(of("/home/me/aion/Data/camera_1", "day/a.jpg", "Data/b_1/x", "../b_1/y"))
@@ -26,34 +26,34 @@ class FileReferencesTest {
     }
 
     @Test
-    void namesCountFromTheFolderOfTheInstanceOrFromData() {
+    void relativeNamesResolveAgainstTheInstanceFolderOrData() {
         assertThat(of("", "a.jpg")).containsExactly("Data/camera_1/a.jpg");
         assertThat(of("camera_2/day", "a.jpg")).containsExactly("Data/camera_2/day/a.jpg");
         assertThat(of("Data/camera_2", "a.jpg")).containsExactly("Data/camera_2/a.jpg");
         assertThat(of("camera_2/day")).containsExactly("Data/camera_2/day");
-        assertThat(pointers.pathsOf(Kanban.empty().withFiles("", List.of("a.jpg")), ""))
+        assertThat(references.pathsOf(Kanban.empty().withFiles("", List.of("a.jpg")), ""))
                 .isEmpty();
     }
 
-    /** In a pod or a container the folder has another path. */
+    /** In a pod or a container, the Data folder has a different path. */
     @Test
-    void whateverTheFolderIsCalledThere() {
+    void dataFolderIsRecognizedUnderAnyPrefix() {
         assertThat(of("", "/var/lib/aion/Data/camera_1/a.jpg", "/var/lib/aion/prj/Data/camera_1/b.jpg", "/x/Data"))
                 .containsExactly("Data/camera_1/a.jpg", "Data/camera_1/b.jpg", "Data");
     }
 
     @Test
-    void theFolderWhereNoFileIsNamedUnlessItIsThatOfTheInstance() {
+    void kanbanWithoutFilesRefersToItsDataPathUnlessThatIsTheInstanceFolder() {
         assertThat(of("/var/lib/aion/Data/camera_1/day")).containsExactly("Data/camera_1/day");
         assertThat(of("/var/lib/aion/Data/camera_1")).isEmpty();
         assertThat(of("")).isEmpty();
     }
 
     @Test
-    void payloadFiles() {
+    void payloadReferenceResolvesToItsFile() {
         String key = "0191e0a0-0000-7000-8000-000000000000";
         Map<String, Object> file = Map.of("in", "file", "of", "camera_1", "key", key, "bytes", 5L, "readers", 1L);
         Kanban kanban = Kanban.of(Map.of("aion-payloads", Map.of("image", file, "bad", "x")));
-        assertThat(pointers.pathsOf(kanban, "")).containsExactly("Data/camera_1/payload/" + key);
+        assertThat(references.pathsOf(kanban, "")).containsExactly("Data/camera_1/payload/" + key);
     }
 }

@@ -21,7 +21,10 @@ class LastUsesTest {
     private static final long HOUR = 60 * MINUTE;
     private static final long DAY = 24 * HOUR;
 
-    /** A device without a battery: after each start its clock goes on from where it stood, until a time server sets it. */
+    /**
+     * Simulates a device without a clock battery. After each start, its clock continues from the time of the shutdown
+     * until a time server sets it.
+     */
     private static final class Device {
         private final Random random;
         private final Map<Long, Long> written = new HashMap<>();
@@ -30,7 +33,7 @@ class LastUsesTest {
         private long now = 20_000 * DAY;
         private long ahead;
         private long unnoticed;
-        private long up = DAY;
+        private long uptime = DAY;
         private boolean set;
 
         Device(Random random) {
@@ -39,7 +42,7 @@ class LastUsesTest {
 
         private void pass(long millis) {
             now += millis;
-            up += millis;
+            uptime += millis;
         }
 
         private long date() {
@@ -58,7 +61,7 @@ class LastUsesTest {
         }
 
         private void use(long file) {
-            long covered = LastUses.remainingGraceMillis(written.getOrDefault(file, 0L), date(), up);
+            long covered = LastUses.remainingGraceMillis(written.getOrDefault(file, 0L), date(), uptime);
             long needed = random.nextLong(random.nextBoolean() ? MINUTE : HOUR);
             pass(needed / 2);
             if (random.nextInt(10) == 0) {
@@ -72,7 +75,7 @@ class LastUsesTest {
         }
 
         private void setByAPerson() {
-            if (up >= LastUses.CLOCK_SYNC_UPTIME_MILLIS) {
+            if (uptime >= LastUses.CLOCK_SYNC_UPTIME_MILLIS) {
                 set(random.nextLong(-3 * DAY, 3 * DAY));
             }
         }
@@ -82,12 +85,12 @@ class LastUsesTest {
             unnoticed += by;
             set = true;
             if (Math.abs(unnoticed) >= MINUTE) {
-                uses.onClockChange(unnoticed, up, date());
+                uses.onClockChange(unnoticed, uptime, date());
                 unnoticed = 0;
             }
         }
 
-        /** Of a clock that is wrong for a whole run, nobody can tell the next one. */
+        /** Corrects the clock first, because the next run cannot detect that the clock was wrong for a whole run. */
         private void restart() throws IOException {
             set(-ahead);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -95,7 +98,7 @@ class LastUsesTest {
             long off = random.nextLong(2 * DAY);
             now += off;
             ahead -= off;
-            up = random.nextLong(MINUTE);
+            uptime = random.nextLong(MINUTE);
             uses = new LastUses();
             uses.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), date());
             for (int i = random.nextInt(5); i > 0; i--) {
@@ -108,14 +111,14 @@ class LastUsesTest {
             set(off);
         }
 
-        /** Since when a file is not used, as the sweeper sees it. */
+        /** Returns how long the sweeper believes the file has been unused. */
         long seen(long file) {
             return date() - Math.max(written.getOrDefault(file, 0L) + SweepRule.USE_GRACE_MILLIS, uses.lastUse(file));
         }
     }
 
     @Test
-    void noFileSeemsToBeUnusedForLongerThanItIs() {
+    void idleTimeOfAFileIsNeverOverestimated() {
         Seeds.forEach(30, random -> {
             Device device = new Device(random);
             for (int step = random.nextInt(100); step > 0; step--) {
@@ -133,17 +136,17 @@ class LastUsesTest {
     }
 
     @Test
-    void aMillionFilesThatAreUsedWhenTheyAreWrittenLeaveTheOthersAlone() throws IOException {
+    void fewOfAMillionUnusedFilesAreMistakenForUsedOnes() throws IOException {
         LastUses uses = new LastUses();
         long date = 20_000 * DAY;
         assertThat(LastUses.remainingGraceMillis(date - 5_000, date, DAY)).isGreaterThan(8 * MINUTE);
         for (long old = 0; old < 50_000; old++) {
             uses.recordUse(PathHash.of("Data/camera_1/" + old), date);
         }
-        long longer = LongStream.range(0, 1_000_000)
+        long falsePositives = LongStream.range(0, 1_000_000)
                 .filter(file -> uses.lastUse(PathHash.of("Data/camera_2/" + file)) > 0)
                 .count();
-        assertThat(longer).isLessThan(20_000);
+        assertThat(falsePositives).isLessThan(20_000);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         uses.write(new DataOutputStream(bytes));
         assertThat(bytes.size()).isLessThan(2 << 20);

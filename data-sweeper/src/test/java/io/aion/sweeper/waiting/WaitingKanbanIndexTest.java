@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A file that a waiting kanban needs is known as such, whatever happens; and when all is done, none is. */
+/** Checks that the index knows every file that a queued kanban needs, and is empty once all kanban are handled. */
 class WaitingKanbanIndexTest {
 
     private static final List<String> FILES =
@@ -44,18 +44,21 @@ class WaitingKanbanIndexTest {
         });
     }
 
-    /** Each of the two queues is empty once, but not at the same time: the service broker moves the kanban when its service is removed. */
+    /**
+     * Each of the two queues is empty at some time, but never both at once. The service broker moves the kanban when
+     * its service is removed.
+     */
     @Test
     void aKanbanThatMovesIntoAQueueThatWasEmptyStillWaits() {
-        TargetQueues ways = new TargetQueues(0);
-        ways.update(file("a", "b"), 0);
-        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), ways);
-        WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
+        TargetQueues targets = new TargetQueues(0);
+        targets.update(file("a", "b"), 0);
+        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), targets);
+        WaitingKanbanIndex index = new WaitingKanbanIndex(queues, path -> {});
         long path = PathHash.of("Data/camera_1/1");
-        waiting.add("k", path, QueueTracker.ONE_UNKNOWN_QUEUE, 0, 0);
+        index.add("k", path, QueueTracker.ONE_UNKNOWN_QUEUE, 0, 0);
         for (int now = 100; now < 1_000; now += 20) {
             if (now == 500) {
-                ways.update(file("b"), now);
+                targets.update(file("b"), now);
             }
             String full = Names.beforeQueue(now < 500 ? "a" : "b", 1);
             String empty = Names.beforeQueue(now < 500 ? "b" : "a", 1);
@@ -64,8 +67,8 @@ class WaitingKanbanIndexTest {
                     Map.of(full, new QueueCount(1, 0, false), empty, QueueCount.EMPTY),
                     _ -> true,
                     name -> !name.equals(full));
-            waiting.prune(now);
-            assertThat(waiting.locate(path))
+            index.prune(now);
+            assertThat(index.locate(path))
                     .as("after %d ms", now)
                     .isNotInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
         }
@@ -73,25 +76,25 @@ class WaitingKanbanIndexTest {
 
     @Test
     void aKanbanInASpillWaitsAlthoughItsQueueIsEmpty() {
-        TargetQueues ways = new TargetQueues(0);
-        ways.update(file("a"), 0);
-        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), ways);
-        WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
+        TargetQueues targets = new TargetQueues(0);
+        targets.update(file("a"), 0);
+        QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), targets);
+        WaitingKanbanIndex index = new WaitingKanbanIndex(queues, path -> {});
         String queue = Names.beforeQueue("a", 1);
         long path = PathHash.of("Data/camera_1/1");
-        waiting.add("k", path, queues.numberOf(queue), 0, 0);
+        index.add("k", path, queues.numberOf(queue), 0, 0);
 
         for (int now = 100; now < 1_000; now += 20) {
             Map<String, QueueCount> counts = new HashMap<>(Map.of(queue, QueueCount.EMPTY));
             if (now < 500) {
                 counts.put(Names.spillQueue(queue), new QueueCount(1, 0, false));
-                assertThat(waiting.locate(path)).isNotInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
+                assertThat(index.locate(path)).isNotInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
             }
             QueueTracker.adjustForSpills(counts);
             queues.update(now, counts, _ -> true, _ -> true);
-            waiting.prune(now);
+            index.prune(now);
         }
-        assertThat(waiting.locate(path)).isInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
+        assertThat(index.locate(path)).isInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
     }
 
     private static ServicesFile file(String... services) {
@@ -101,27 +104,27 @@ class WaitingKanbanIndexTest {
                 .orElseThrow();
     }
 
-    /** More than there is room for: then any file may be needed, until all have gone. */
+    /** The kanban exceed the capacity of the index, so any file may be needed until all of them have left the queue. */
     @Test
-    void aMillionKanban() {
+    void overflowingIndexTreatsAllFilesAsNeededUntilTheQueueIsEmpty() {
         SafetyMargins delays = new SafetyMargins(10, 10);
         QueueTracker queues = new QueueTracker(delays, new TargetQueues(0));
-        WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
+        WaitingKanbanIndex index = new WaitingKanbanIndex(queues, path -> {});
         int queue = queues.numberOf("before.a.001");
         for (int i = 0; i < 1_000_000; i++) {
-            if (!waiting.add("k" + i, PathHash.of("Data/" + i), queue, 0, 0)) {
-                waiting.markUnseen(0);
+            if (!index.add("k" + i, PathHash.of("Data/" + i), queue, 0, 0)) {
+                index.markUnseen(0);
             }
         }
-        assertThat(waiting.size()).isEqualTo(WaitingKanbanIndex.MAX_ENTRIES + 1);
-        assertThat(waiting.hasUnseen()).isTrue();
-        assertThat(waiting.locate(PathHash.of("Data/7")))
+        assertThat(index.size()).isEqualTo(WaitingKanbanIndex.MAX_ENTRIES + 1);
+        assertThat(index.hasUnseen()).isTrue();
+        assertThat(index.locate(PathHash.of("Data/7")))
                 .isEqualTo(new WaitingKanbanIndex.KanbanLocation.Queue("before.a.001"));
         for (long now = 100; now < 1_000; now += 20) {
             queues.update(now, Map.of("before.a.001", new QueueCount(0, 0, true)), name -> true, name -> true);
-            waiting.prune(now);
+            index.prune(now);
         }
-        assertThat(waiting.size()).isZero();
-        assertThat(waiting.hasUnseen()).isFalse();
+        assertThat(index.size()).isZero();
+        assertThat(index.hasUnseen()).isFalse();
     }
 }

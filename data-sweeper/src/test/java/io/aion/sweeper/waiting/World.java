@@ -20,14 +20,14 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * RabbitMQ, microservices and people as they may behave, in a time that passes as the test wants. The index learns of them as in reality:
- * late, by the log and by counts, and it is killed and started again.
+ * Simulates RabbitMQ, microservices and operators on a virtual clock. As in production, the index learns of events
+ * late, through the kanban log and queue counts. The simulation also kills and restarts the index.
  */
 public final class World {
 
     private static final SafetyMargins DELAYS = new SafetyMargins(15_000, 30_000);
-    private static final long COUNTED_EVERY = 5_000;
-    private static final long LOG_LATE = 6_000;
+    private static final long COUNT_INTERVAL = 5_000;
+    private static final long MAX_LOG_DELAY = 6_000;
 
     private static final String DETECTOR = Names.beforeQueue("detector", 1);
     private static final String POOL = Names.beforeQueue("pool", 1);
@@ -50,10 +50,12 @@ public final class World {
     private long countedAt;
     private boolean detector = true;
 
-    private QueueTracker known;
-    private TargetQueues ways;
+    private QueueTracker tracker;
+    private TargetQueues targets;
     private WaitingKanbanIndex waiting;
-    /** When the index has told of each path that no kanban needs it any more; {@link WaitingKanbanIndex#ANY_PATH} for all. */
+    /**
+     * Holds the time at which the index released each path. {@link WaitingKanbanIndex#ANY_PATH} stands for all paths.
+     */
     private final Map<Long, Long> released = new HashMap<>();
 
     private byte[] saved = new byte[0];
@@ -67,7 +69,7 @@ public final class World {
 
     private record Handled(long at, String id, String queue) implements Event {}
 
-    /** A kanban that points at a file. */
+    /** A kanban that refers to a file. */
     private static final class Message {
         private final String id;
         private final String file;
@@ -108,29 +110,29 @@ public final class World {
                 .orElseThrow();
     }
 
-    /** With nothing in it. */
+    /** Creates a simulation with empty queues. */
     public World(Random random) {
         this.random = random;
         queues.put(DETECTOR, new Queue(true));
         queues.put(POOL, new Queue(false));
         queues.put(QUIET, new Queue(true));
         queues.put(FAR, new Queue(false));
-        begin();
+        createIndex();
     }
 
-    private void begin() {
-        ways = new TargetQueues(60_000);
-        ways.update(detector ? WITH_DETECTOR : WITHOUT_DETECTOR, now);
-        known = new QueueTracker(DELAYS, ways);
-        waiting = new WaitingKanbanIndex(known, path -> released.put(path, now), 60);
+    private void createIndex() {
+        targets = new TargetQueues(60_000);
+        targets.update(detector ? WITH_DETECTOR : WITHOUT_DETECTOR, now);
+        tracker = new QueueTracker(DELAYS, targets);
+        waiting = new WaitingKanbanIndex(tracker, path -> released.put(path, now), 60);
     }
 
-    /** The index, which is another one after each {@link #kill}. */
+    /** Returns the current index. Each {@link #kill} replaces it. */
     public WaitingKanbanIndex waiting() {
         return waiting;
     }
 
-    /** Something happens, to one of these files perhaps. */
+    /** Simulates one random event, which may involve one of the files. */
     public void step(List<String> files) throws IOException {
         pass(random.nextInt(3_000));
         Queue queue = queue(any(List.copyOf(queues.keySet())));
@@ -138,8 +140,8 @@ public final class World {
             case 0, 1, 2 -> send(any(files));
             case 3, 4, 5 -> take(queue);
             case 6, 7, 8 -> finish(queue);
-            case 9 -> giveUp(queue);
-            case 10 -> decide();
+            case 9 -> deadLetter(queue);
+            case 10 -> resolveDeadKanban();
             default -> {
                 switch (random.nextInt(30)) {
                     case 0 -> kill();
@@ -152,18 +154,18 @@ public final class World {
         }
     }
 
-    /** Time passes. */
+    /** Advances the virtual clock, and delivers the log entries and counts that are due. */
     public void pass(long millis) {
         for (long end = now + millis; now < end; ) {
             now += Math.min(500, end - now);
             while (read < log.size() && log.get(read).at() <= now) {
                 learn(log.get(read++));
             }
-            if (now - countedAt >= COUNTED_EVERY) {
+            if (now - countedAt >= COUNT_INTERVAL) {
                 countedAt = now;
                 countedBefore = counted;
                 counted = count();
-                look();
+                pollCounts();
             }
         }
     }
@@ -174,19 +176,19 @@ public final class World {
                 boolean named = random.nextInt(5) > 0;
                 for (Message message : messages) {
                     int unknown = messages.size() == 1 ? QueueTracker.ONE_UNKNOWN_QUEUE : QueueTracker.ANY_QUEUES;
-                    int queue = named ? known.numberOf(message.queue) : unknown;
+                    int queue = named ? tracker.numberOf(message.queue) : unknown;
                     if (!waiting.add(message.id, PathHash.of(message.file), queue, now, 0)) {
                         waiting.markUnseen(now);
                     }
                 }
             }
-            case Handled(long at, String id, String queue) -> waiting.markHandled(id, known.numberOf(queue), now);
+            case Handled(long at, String id, String queue) -> waiting.markHandled(id, tracker.numberOf(queue), now);
             default -> throw new IllegalStateException();
         }
     }
 
-    private void look() {
-        // Depths and numbers of acknowledgements are counted at different times.
+    private void pollCounts() {
+        // RabbitMQ samples queue depths and acknowledgement counts at different times.
         Map<String, QueueCount> counts = new HashMap<>();
         Map<String, QueueCount> earlier = random.nextBoolean() ? countedBefore : counted;
         Map<String, QueueCount> other = random.nextBoolean() ? countedBefore : counted;
@@ -194,12 +196,12 @@ public final class World {
                 name,
                 new QueueCount(count.depth(), other.getOrDefault(name, count).departedCount(), count.isFifo())));
         if (!counts.isEmpty()) {
-            known.update(now, counts, name -> true, this::seemsEmpty);
+            tracker.update(now, counts, name -> true, this::seemsEmpty);
             waiting.prune(now);
         }
     }
 
-    /** What RabbitMQ says at once: without those that are handed out. */
+    /** Returns RabbitMQ's immediate answer, which ignores delivered but unacknowledged messages. */
     private boolean seemsEmpty(String queue) {
         Queue one = queues.get(queue);
         return one == null ? parked.isEmpty() : one.ready.isEmpty();
@@ -227,12 +229,12 @@ public final class World {
             queue(queue).ready.add(message);
             messages.add(message);
         }
-        log(new Sent(late(), messages));
+        log(new Sent(nextLogTime(), messages));
     }
 
-    private long late() {
+    private long nextLogTime() {
         long last = log.isEmpty() ? 0 : log.getLast().at();
-        return Math.max(last, now + random.nextLong(LOG_LATE));
+        return Math.max(last, now + random.nextLong(MAX_LOG_DELAY));
     }
 
     private void log(Event event) {
@@ -245,17 +247,20 @@ public final class World {
         }
     }
 
-    /** An instance handles in order; several that share a queue, and another device, do not. */
+    /**
+     * Completes some deliveries. A single instance works in order, but a pool of instances and a remote device do not.
+     */
     private void finish(Queue queue) {
         for (int i = random.nextInt(1, 5); i > 0 && !queue.handedOut.isEmpty(); i--) {
             int which = queue.ordered ? 0 : random.nextInt(queue.handedOut.size());
             Message message = queue.handedOut.get(which);
             if (message.queue.equals(DETECTOR) || message.queue.equals(POOL)) {
                 message.handled = true;
-                log(new Handled(late(), message.id, message.queue));
+                log(new Handled(nextLogTime(), message.id, message.queue));
             }
             if (random.nextInt(10) == 0) {
-                // Killed before the acknowledgement: all come again, in front and in order.
+                // The consumer is killed before it acknowledges. All deliveries return to the head of the queue, in
+                // order.
                 queue.ready.addAll(0, queue.handedOut);
                 queue.handedOut.clear();
                 return;
@@ -265,15 +270,15 @@ public final class World {
         }
     }
 
-    private void giveUp(Queue queue) {
+    private void deadLetter(Queue queue) {
         if (!queue.handedOut.isEmpty() && !queue.handedOut.getFirst().handled) {
             parked.add(queue.handedOut.removeFirst());
             queue.left++;
         }
     }
 
-    /** A person drops a parked kanban or sends it again. */
-    private void decide() {
+    /** Simulates an operator who drops or resends a kanban of the dead-letter queue. */
+    private void resolveDeadKanban() {
         if (!parked.isEmpty()) {
             Message message = parked.remove(random.nextInt(parked.size()));
             parkedLeft++;
@@ -284,11 +289,11 @@ public final class World {
         }
     }
 
-    /** A service leaves the file, and what waits for it goes to another one. */
+    /** Removes a service from services.yml, and moves its queued kanban to another service. */
     private void remove() {
         if (detector) {
             detector = false;
-            ways.update(WITHOUT_DETECTOR, now);
+            targets.update(WITHOUT_DETECTOR, now);
             Queue from = queue(DETECTOR);
             from.handedOut.addAll(from.ready);
             for (Message message : from.handedOut) {
@@ -312,7 +317,7 @@ public final class World {
     }
 
     private void kill() throws IOException {
-        begin();
+        createIndex();
         if (saved.length == 0) {
             waiting.markUnseen(now);
             return;
@@ -322,7 +327,7 @@ public final class World {
         pass(1);
     }
 
-    /** Files at which a kanban points that waits somewhere, so far as the log was read. */
+    /** Returns the files that queued kanban refer to, as far as the index has read the log. */
     public Set<String> needed() {
         Set<String> needed = new HashSet<>();
         List<Message> all = new ArrayList<>(parked);
@@ -334,7 +339,7 @@ public final class World {
         return needed;
     }
 
-    /** Until when a kanban may have needed a file, as far as the index has told. */
+    /** Returns the last time at which a kanban may have needed the file, according to the index. */
     long released(String file) {
         return Math.max(
                 released.getOrDefault(PathHash.of(file), 0L), released.getOrDefault(WaitingKanbanIndex.ANY_PATH, 0L));
@@ -344,7 +349,7 @@ public final class World {
         return now;
     }
 
-    /** Everybody does his work, and time passes. */
+    /** Drains all queues and lets time pass. */
     public void calm() {
         for (int i = 0; i < 400; i++) {
             queues.values().forEach(queue -> {
@@ -352,7 +357,7 @@ public final class World {
                 finish(queue);
             });
             while (!parked.isEmpty()) {
-                decide();
+                resolveDeadKanban();
             }
             pass(2_000);
         }

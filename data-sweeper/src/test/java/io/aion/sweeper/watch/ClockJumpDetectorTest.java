@@ -20,7 +20,7 @@ class ClockJumpDetectorTest {
     }
 
     @Test
-    void itIsSetByAPersonAndNotBySleep() {
+    void settingTheClockIsAJumpButSuspendingIsNot() {
         pass(HOUR);
         assertThat(clock.pollJump()).isZero();
         wall += 5 * HOUR;
@@ -38,7 +38,7 @@ class ClockJumpDetectorTest {
     }
 
     @Test
-    void aClockThatIsSetABitEachNightIsRight() {
+    void smallNightlyCorrectionIsNotAJump() {
         for (int night = 0; night < 100; night++) {
             pass(24 * HOUR);
             wall += 2_000;

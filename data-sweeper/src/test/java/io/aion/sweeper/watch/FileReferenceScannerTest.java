@@ -13,19 +13,19 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FileReferenceScannerTest {
-    private final FileReferences pointers = new FileReferences(List.of(Path.of("/aion/Data")));
-    private final FileReferenceScanner mentions = new FileReferenceScanner(pointers);
+    private final FileReferences references = new FileReferences(List.of(Path.of("/aion/Data")));
+    private final FileReferenceScanner scanner = new FileReferenceScanner(references);
 
     @Test
-    void aReadingIsNotDecoded() {
+    void kanbanWithoutFilesNeedsNoDecoding() {
         for (String folder : List.of("", "/aion/Data/press_1")) {
             Kanban reading = Kanban.of(Map.of("圧力", 3, "note", "a \"b\"")).withFiles(folder, List.of());
-            assertThat(mentions.mayReferToFiles(KanbanCodec.toJson(reading))).isFalse();
+            assertThat(scanner.mayReferToFiles(KanbanCodec.toJson(reading))).isFalse();
         }
     }
 
     @Test
-    void noSpellingHidesAFile() {
+    void fileReferenceIsFoundInAnyJsonSpelling() {
         String kanban = """
                 {"fileList":["a.jpg"]}
                 {"fileList" : [ "a.jpg" ]}
@@ -37,11 +37,11 @@ class FileReferenceScannerTest {
                 {"metadata":{"aion-payloads":{"a":{"in":"file","of":"a_1","key":"0191e0a0-0000-7000-8000-000000000000","bytes":1}}}}
                 """;
         kanban.lines().forEach(json -> {
-            assertThat(pointers.pathsOf(KanbanCodec.fromJson(json.getBytes(UTF_8)), "press_1"))
+            assertThat(references.pathsOf(KanbanCodec.fromJson(json.getBytes(UTF_8)), "press_1"))
                     .as(json)
                     .isNotEmpty();
-            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_8))).as(json).isTrue();
-            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_16LE)))
+            assertThat(scanner.mayReferToFiles(json.getBytes(UTF_8))).as(json).isTrue();
+            assertThat(scanner.mayReferToFiles(json.getBytes(UTF_16LE)))
                     .as(json)
                     .isTrue();
         });
@@ -50,7 +50,7 @@ class FileReferenceScannerTest {
     @Test
     void aBodyThatIsCutOffIsLeftToTheDecoder() {
         for (String json : List.of("{\"dataPath", "{\"dataPath\":\"", "{\"fileList\":[")) {
-            assertThat(mentions.mayReferToFiles(json.getBytes(UTF_8))).isTrue();
+            assertThat(scanner.mayReferToFiles(json.getBytes(UTF_8))).isTrue();
         }
     }
 }

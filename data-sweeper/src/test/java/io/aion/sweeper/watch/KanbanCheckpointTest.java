@@ -29,18 +29,18 @@ class KanbanCheckpointTest {
 
     @Test
     void keepsWhenFilesWereLastUsed(@TempDir Path folder) throws IOException {
-        KanbanCheckpoint notebook = new KanbanCheckpoint(folder.resolve("waiting"));
+        KanbanCheckpoint checkpoint = new KanbanCheckpoint(folder.resolve("waiting"));
         LastUses uses = new LastUses();
         uses.recordUse(1, DATE);
-        notebook.writeTempFile(PAGE, waiting(), uses);
-        notebook.commit();
+        checkpoint.writeTempFile(PAGE, waiting(), uses);
+        checkpoint.commit();
         LastUses read = new LastUses();
-        assertThat(notebook.read(waiting(), read, 0, DATE)).isEqualTo(PAGE);
+        assertThat(checkpoint.read(waiting(), read, 0, DATE)).isEqualTo(PAGE);
         assertThat(read.lastUse(1)).isEqualTo(uses.lastUse(1)).isGreaterThanOrEqualTo(DATE);
         assertThat(read.lastUse(2)).isZero();
     }
 
-    /** As AION wrote it before it knew last uses: any file may have been used until now. */
+    /** The first format has no last-use times, so any file may have been used until now. */
     @Test
     void readsTheFirstVersion(@TempDir Path folder) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

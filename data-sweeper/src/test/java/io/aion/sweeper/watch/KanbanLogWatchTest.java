@@ -21,11 +21,11 @@ class KanbanLogWatchTest {
     @TempDir
     Path home;
 
-    /** Plain RabbitMQ clients do not say when they sent a kanban. */
+    /** Plain RabbitMQ clients do not set a send time on a kanban. */
     @Test
-    void theEndOfTheLogIsSeenAlsoWhileUndatedKanbanCome() {
+    void watchCatchesUpWhileKanbanWithoutASendTimeArrive() {
         Clock clock = Clock.systemUTC();
-        // It is told what comes, and never connects.
+        // The test passes the entries to the watch, which never connects.
         try (KanbanLogWatch watch = new KanbanLogWatch(
                 LogReaderFactory.unshared(new BrokerAddress("amqp://guest:guest@127.0.0.1:1/none")),
                 new QueuedKanbanState(WatchSettings.DEFAULT, clock),

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class KanbanWatchTest extends WatchScene {
 
     @Test
-    void aFileIsNeededUntilItsKanbanHasSurelyGone() throws Exception {
+    void fileIsInUseUntilItsKanbanHasCertainlyLeftTheQueue() throws Exception {
         assertThat(watch.uncertaintyReason(0)).isNotEmpty();
         await().atMost(SOON)
                 .until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty()
@@ -57,13 +57,13 @@ class KanbanWatchTest extends WatchScene {
             awaitWhy("Data/camera_1/busy", "");
             assertThat(why("Data/camera_1/other")).isEqualTo("a kanban for busy-001 needs it");
         }
-        // By now all queues but one were empty, and none was parked.
+        // By now, all queues but one have been empty, and no kanban was moved to the dead-letter queue.
         assertThat(why("Data/camera_1/slow")).isEqualTo("a kanban for slow-001 needs it");
     }
 
-    /** Plain RabbitMQ clients do not say when they sent a kanban. */
+    /** Plain RabbitMQ clients do not set a send time on a kanban. */
     @Test
-    void theEndOfTheLogIsSeenAlsoWhileUndatedKanbanComeWithoutAPause() {
+    void watchCatchesUpWhileKanbanWithoutASendTimeArriveContinuously() {
         watch.close();
         byte[] body = new byte[10_000];
         others.scheduleAtFixedRate(
@@ -97,9 +97,9 @@ class KanbanWatchTest extends WatchScene {
     }
 
     @Test
-    void withoutRabbitMqNobodyKnows() {
+    void fileUseIsUncertainWhileRabbitMqIsUnreachable() {
         watch.close();
-        // An index that was never complete does not become so by a stop.
+        // A deliberate stop of RabbitMQ does not validate an index that was never complete.
         new Notices(new AionHome(home)).write("blocked.RabbitMQ", "The disk is almost full.");
         watch = start(new BrokerAddress("amqp://guest:guest@127.0.0.1:" + FreePorts.next() + "/none"));
         await().atMost(SOON).until(() -> watch.note().contains("did not respond"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ParkedKanbanTest extends WatchScene {
 
     @Test
-    void aParkedKanbanNeedsItsFilesUntilAPersonDropsIt() throws Exception {
+    void kanbanInTheDeadLetterQueueKeepsItsFilesUntilItIsDropped() throws Exception {
         await("all earlier kanban are handled")
                 .atMost(SOON)
                 .until(() -> watch.note().isEmpty());

@@ -44,14 +44,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A watch on real queues, with microservices of each kind. Classes run at the same time, and RabbitMQ counts every 5 s. */
+/**
+ * Runs a {@link KanbanWatch} on real queues, with one microservice of each kind. RabbitMQ updates its counts only every
+ * 5 s, so the tests are split into classes that run in parallel.
+ */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 abstract class WatchScene {
 
     static final Clock CLOCK = Clock.systemUTC();
     static final Duration SOON = Duration.ofSeconds(60);
-    /** RabbitMQ counts every 5 s here too. */
+    /** The margins allow for RabbitMQ's 5 s count interval, which also applies in tests. */
     private static final WatchSettings SETTINGS = new WatchSettings(
             Duration.ofMillis(500), new SafetyMargins(7_000, 1_000), Duration.ofSeconds(60), Duration.ofMinutes(5));
 
@@ -133,7 +136,7 @@ abstract class WatchScene {
                 .get(60, TimeUnit.SECONDS);
     }
 
-    /** Logs a batch of readings, in the middle of which one kanban names this file. */
+    /** Logs a batch of three kanban, of which the second refers to the file. */
     void logInBatch(String service, String file) throws Exception {
         byte[] body = LogBatch.write(Stream.of(
                         Kanban.empty(),
@@ -179,7 +182,7 @@ abstract class WatchScene {
                 Duration.ZERO);
     }
 
-    /** As the gateway for gRPC does: nothing in the log says that a kanban was handled. */
+    /** Consumes as the gRPC gateway does, without logging that a kanban was handled. */
     void handleSilently(String queue, int held) throws IOException {
         Channel silent = connection.createChannel();
         silent.basicQos(held + 1);
