@@ -34,7 +34,7 @@ class DesiredFileTest {
     @TempDir
     private Path folder;
 
-    private final List<ServicesFile> heard = new CopyOnWriteArrayList<>();
+    private final List<ServicesFile> notified = new CopyOnWriteArrayList<>();
     private final List<DesiredFile> open = new CopyOnWriteArrayList<>();
 
     @AfterEach
@@ -51,7 +51,7 @@ class DesiredFileTest {
                 services -> warnings,
                 () -> true,
                 Clock.systemUTC());
-        file.onChange(heard::add);
+        file.onChange(notified::add);
         open.add(file);
         return file;
     }
@@ -72,13 +72,13 @@ class DesiredFileTest {
 
         assertThat(back.changes().toString()).contains("a renamed from c");
         assertThat(back.endsEverything()).isFalse();
-        assertThat(heard.getLast().formerNames("a")).containsExactly("c", "b");
+        assertThat(notified.getLast().formerNames("a")).containsExactly("c", "b");
         assertThat(open(List.of()).current().formerNames("a")).containsExactly("c", "b");
     }
 
-    /** Before, a look that failed ended the watch without a word, and one that could not read said nothing. */
+    /** Regression test: a failed check used to stop the watch silently, and a read error was not reported. */
     @Test
-    void aFaultInOneLookDoesNotEndTheWatch() throws Exception {
+    void failingListenerDoesNotStopTheWatch() throws Exception {
         DesiredFile file = open(List.of());
         file.onChange(services -> {
             if (services.microservices().size() == 1) {
@@ -89,11 +89,11 @@ class DesiredFileTest {
         await().until(() -> file.current().microservices().containsKey("a"));
         write(B);
         await().until(() -> file.current().microservices().containsKey("b"));
-        // Written a moment after, into the folder that goes with this test.
+        // The revision is written slightly later. Wait for it before JUnit deletes the folder.
         await().until(() -> file.revisions().size() == 2);
     }
 
-    /** The other services follow the newest revision, so without it the file is only half in effect. */
+    /** The other services follow the newest revision, so without it the file is only partly in effect. */
     @Test
     void anApplyFailsUntilItsRevisionCanBeWritten() throws Exception {
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
@@ -108,7 +108,7 @@ class DesiredFileTest {
     }
 
     @Test
-    void aFileThatCanNotBeReadIsNamed() throws Exception {
+    void unreadableFileIsReported() throws Exception {
         write(A);
         DesiredFile file = open(List.of());
         Files.delete(folder.resolve("services.yml"));
@@ -124,13 +124,13 @@ class DesiredFileTest {
     }
 
     @Test
-    void aChangeByHandIsTakenAndAWrongOneChangesNothingAndSaysWhy() throws Exception {
+    void manualEditIsAppliedAndAnInvalidOneIsReportedAndIgnored() throws Exception {
         DesiredFile file = open(List.of());
         assertThat(file.current()).isEqualTo(ServicesFile.empty());
         write(A);
         await().until(() -> file.current().microservices().containsKey("a"));
         write(WRONG);
-        // A look in the middle of the writing finds an empty file, which is a fault too.
+        // A check during the write finds an empty file, which is also an error.
         await().untilAsserted(() -> assertThat(file.faults()).anySatisfy(fault -> {
             assertThat(fault.line()).isEqualTo(3);
             assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
@@ -140,14 +140,14 @@ class DesiredFileTest {
         write(B);
         await().until(() -> file.current().microservices().containsKey("b"));
         assertThat(file.faults()).isEmpty();
-        // Both come a moment after the file itself.
-        await().until(() -> heard.size() == 2);
+        // The listener call and the revision both follow shortly after the file takes effect.
+        await().until(() -> notified.size() == 2);
         await().until(() -> file.revisions().size() == 2);
     }
 
-    /** A copy that has only begun, or one on a full disk, leaves such a file. */
+    /** A copy that has just started, or a copy to a full disk, leaves an empty file. */
     @Test
-    void aFileWithoutAByteEndsNothing() throws Exception {
+    void emptyFileStopsNoMicroservice() throws Exception {
         DesiredFile file = open(List.of());
         write(A);
         await().until(() -> file.current().microservices().containsKey("a"));
@@ -163,7 +163,7 @@ class DesiredFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {WRONG, "microservices: [", ""})
-    void theLastGoodOneCountsOverARestart(String now) throws Exception {
+    void lastValidFileStaysInEffectAfterARestart(String now) throws Exception {
         DesiredFile before = open(List.of());
         assertThat(before.apply(bytes(A)).changed()).isTrue();
         before.close();
@@ -189,7 +189,7 @@ class DesiredFileTest {
                 .isEqualTo(bytes(A + "# 23\n"));
         assertThat(file.revisionText("../services.yml")).isEmpty();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A + "# 24\n");
-        assertThat(heard).hasSize(1); // comments change nothing
+        assertThat(notified).hasSize(1); // comments change nothing
         try (var files = Files.list(folder)) {
             assertThat(files.map(path -> path.getFileName().toString()))
                     .containsExactlyInAnyOrder("services.yml", "revisions");
@@ -197,7 +197,7 @@ class DesiredFileTest {
     }
 
     @Test
-    void aDryRunSaysWhatWouldChangeAndChangesNothing() throws Exception {
+    void dryRunReportsTheChangesWithoutApplyingThem() throws Exception {
         DesiredFile file = open(List.of(new Fault(Fault.Severity.WARNING, "services.yml", 1, 1, "too much", "")));
         file.apply(bytes(A));
         ApplyResult applied = file.preview(bytes(B));
@@ -210,7 +210,7 @@ class DesiredFileTest {
     }
 
     @Test
-    void aWrongOneIsNotApplied() throws Exception {
+    void invalidFileIsNotApplied() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
         ApplyResult applied = file.apply(bytes(WRONG));
@@ -223,22 +223,22 @@ class DesiredFileTest {
     }
 
     @Test
-    void aSecondPersonsChangeIsNotOverwrittenUnseen() throws Exception {
+    void concurrentChangeIsNotSilentlyOverwritten() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
         byte[] read = file.sourceText();
         write(WRONG);
-        // At once, before anybody has looked at it.
+        // The new text is returned immediately, before the watch has noticed it.
         assertThat(file.sourceText()).isEqualTo(bytes(WRONG));
-        assertThatThrownBy(() -> file.apply(bytes(B), there -> Arrays.equals(there, read), Author.UNKNOWN))
+        assertThatThrownBy(() -> file.apply(bytes(B), current -> Arrays.equals(current, read), Author.UNKNOWN))
                 .isInstanceOf(ConcurrentChangeException.class)
                 .hasMessageContaining("services.yml has changed since you read it");
         assertThat(folder.resolve("services.yml")).hasContent(WRONG);
-        assertThat(file.apply(bytes(B), there -> Arrays.equals(there, bytes(WRONG)), Author.UNKNOWN)
+        assertThat(file.apply(bytes(B), current -> Arrays.equals(current, bytes(WRONG)), Author.UNKNOWN)
                         .changed())
                 .isTrue();
 
-        // Nothing to go on from: the last good one.
+        // If the file is empty or too large, the last valid text is returned.
         write("");
         assertThat(file.sourceText()).isEqualTo(bytes(B));
         write("# " + "x".repeat(10_000));
@@ -246,7 +246,7 @@ class DesiredFileTest {
     }
 
     @Test
-    void aDifferenceHasBothPipelines() throws Exception {
+    void previewHasThePipelineBeforeAndAfter() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
         ApplyResult applied = file.preview(bytes(
@@ -259,9 +259,9 @@ class DesiredFileTest {
         assertThat(file.preview(bytes(A + "# more\n")).pipelineAfter()).isEmpty();
     }
 
-    /** Whoever saves a text without its secrets would lose them. */
+    /** Saving a masked text would overwrite the secrets. */
     @Test
-    void aMaskedTextIsWrong() throws Exception {
+    void maskedTextIsRejected() throws Exception {
         DesiredFile file = open(List.of());
         String secret = A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
         assertThat(file.apply(bytes(secret)).wasRejected()).isFalse();
@@ -271,7 +271,7 @@ class DesiredFileTest {
     }
 
     @Test
-    void theFileOnDiskIsMendedEvenIfTheGoodOneWasAppliedBefore() throws Exception {
+    void reapplyingTheValidTextRepairsTheFileOnDisk() throws Exception {
         DesiredFile file = open(List.of());
         file.apply(bytes(A));
         write(WRONG);
@@ -281,7 +281,7 @@ class DesiredFileTest {
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
     }
 
-    /** Otherwise its secrets would be shown: nothing looks for them in UTF-16, or behind a document's end. */
+    /** Masking must work here too: secrets in UTF-16 text or after a document marker would otherwise be shown. */
     @Test
     void aFileInUtf16IsKeptInUtf8AndItsSecretsStayHidden() throws Exception {
         String text = A + "    env: {DB_PASSWORD: hunter2}\n---\n";
@@ -297,14 +297,14 @@ class DesiredFileTest {
     }
 
     @Test
-    void theOriginalsOtherNameIsTaken() throws Exception {
+    void projectYmlIsAcceptedAsInTheOriginal() throws Exception {
         Files.writeString(folder.resolve("project.yml"), A);
         assertThat(open(List.of()).current().microservices()).containsOnlyKeys("a");
     }
 
-    /** They read what the broker keeps: their own look into the folder would miss a ConfigMap and project.yml. */
+    /** The other services read the broker's revisions. Reading the folder would miss a ConfigMap and project.yml. */
     @Test
-    void theOtherServicesFollowWhatCountsHere() throws Exception {
+    void otherServicesFollowTheFileThatIsInEffect() throws Exception {
         ServicesView view = new ServicesView(folder.resolve("services.yml"));
         Files.writeString(folder.resolve("project.yml"), A);
         view.reload();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file that is not ours to write. */
+/** Tests a services file that comes from a read-only source, such as a ConfigMap. */
 class DesiredFromElsewhereTest {
 
     private static final String A = "microservices:\n  a:\n    always: yes\n";
@@ -22,13 +22,13 @@ class DesiredFromElsewhereTest {
     @TempDir
     private Path folder;
 
-    private ServicesSource.SourceContent there = new ServicesSource.SourceContent.NotLoaded();
+    private ServicesSource.SourceContent sourceContent = new ServicesSource.SourceContent.NotLoaded();
     private boolean readable = true;
-    private boolean acts = true;
+    private boolean isLeader = true;
     private Runnable changed = () -> {};
 
-    /** Tells what the test says. */
-    private final class Told implements ServicesSource {
+    /** Returns the content that the test sets. */
+    private final class StubSource implements ServicesSource {
         @Override
         public String name() {
             return "project.yml";
@@ -44,7 +44,7 @@ class DesiredFromElsewhereTest {
             if (!readable) {
                 throw new IOException("it may not be asked for");
             }
-            return there;
+            return sourceContent;
         }
 
         @Override
@@ -64,16 +64,16 @@ class DesiredFromElsewhereTest {
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 100, 20, Duration.ofMinutes(10));
         return DesiredFile.open(
-                new Told(),
+                new StubSource(),
                 settings,
                 new FleetStore(settings.folder()),
                 services -> List.of(),
-                () -> acts,
+                () -> isLeader,
                 Clock.systemUTC());
     }
 
-    private void tell(ServicesSource.SourceContent now) {
-        there = now;
+    private void changeSource(ServicesSource.SourceContent now) {
+        sourceContent = now;
         changed.run();
     }
 
@@ -82,10 +82,10 @@ class DesiredFromElsewhereTest {
     }
 
     @Test
-    void isFollowedAndKeptAndNotWritten() throws Exception {
+    void sourceIsFollowedAndStoredAsARevisionButNeverWritten() throws Exception {
         DesiredFile file = open();
         assertThat(file.isLoaded()).isFalse();
-        tell(text(A));
+        changeSource(text(A));
         assertThat(file.current().microservices()).containsKey("a");
         assertThat(file.revisions()).hasSize(1);
         byte[] other = A.replace("a:", "b:").getBytes(StandardCharsets.UTF_8);
@@ -93,49 +93,49 @@ class DesiredFromElsewhereTest {
                 .isInstanceOf(ApplyException.class)
                 .hasMessage("change it there");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        // What it would change is told all the same.
+        // A preview still reports the changes.
         assertThat(file.preview(other).changes()).isNotEmpty();
     }
 
     @Test
-    void whatIsMissingWrongOrUnreadableChangesNothingAndSaysSo() throws Exception {
+    void missingInvalidOrUnreadableSourceIsReportedAndChangesNothing() throws Exception {
         DesiredFile file = open();
-        tell(text(A));
-        tell(new ServicesSource.SourceContent.Missing("make one"));
+        changeSource(text(A));
+        changeSource(new ServicesSource.SourceContent.Missing("make one"));
         assertThat(file.faults()).singleElement().satisfies(fault -> {
             assertThat(fault.message()).isEqualTo("the place does not exist");
             assertThat(fault.toString()).contains("make one");
         });
-        tell(text("microservices: [" + "x"));
+        changeSource(text("microservices: [" + "x"));
         assertThat(file.faults().getFirst().file()).isEqualTo("project.yml");
-        tell(text(A + " ".repeat(100)));
+        changeSource(text(A + " ".repeat(100)));
         assertThat(file.faults().getFirst().message()).contains("more than 100 bytes");
         readable = false;
         changed.run();
         assertThat(file.faults().getFirst().message()).contains("it may not be asked for");
         assertThat(file.current().microservices()).containsKey("a");
         readable = true;
-        tell(text(A));
+        changeSource(text(A));
         assertThat(file.faults()).isEmpty();
     }
 
     @Test
-    void aStartBeforeItIsToldGoesOnWithTheNewestRevision() throws Exception {
+    void startBeforeTheSourceIsLoadedUsesTheNewestRevision() throws Exception {
         open();
-        tell(text(A));
-        there = new ServicesSource.SourceContent.NotLoaded();
+        changeSource(text(A));
+        sourceContent = new ServicesSource.SourceContent.NotLoaded();
         DesiredFile next = open();
         assertThat(next.current().microservices()).containsKey("a");
-        tell(text(A.replace("a:", "b:")));
+        changeSource(text(A.replace("a:", "b:")));
         assertThat(next.current().microservices()).containsOnlyKeys("b");
     }
 
     /** AION's other services follow the newest revision. */
     @Test
-    void aRevisionThatCouldNotBeWrittenIsKeptAsSoonAsItCan() throws Exception {
+    void revisionThatCouldNotBeWrittenIsStoredAtTheNextCheck() throws Exception {
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
         DesiredFile file = open();
-        tell(text(A));
+        changeSource(text(A));
         assertThat(file.current().microservices()).containsKey("a");
         assertThat(file.revisions()).isEmpty();
         Files.delete(inTheWay);
@@ -143,15 +143,15 @@ class DesiredFromElsewhereTest {
         assertThat(file.revisions()).hasSize(1);
     }
 
-    /** Two processes that read the same would keep each one twice. */
+    /** Two processes that read the same source would otherwise store each revision twice. */
     @Test
-    void revisionsAreKeptByTheOneThatActs() throws Exception {
-        acts = false;
+    void onlyTheLeaderStoresRevisions() throws Exception {
+        isLeader = false;
         DesiredFile file = open();
-        tell(text(A));
+        changeSource(text(A));
         file.storeRevision();
         assertThat(file.revisions()).isEmpty();
-        acts = true;
+        isLeader = true;
         file.storeRevision();
         file.storeRevision();
         assertThat(file.revisions()).hasSize(1);

@@ -15,17 +15,17 @@ class FolderWatchTest {
     private Path folder;
 
     @Test
-    void whereTheSystemHasNoWatchLeftTheFolderIsLookedAt() throws Exception {
-        AtomicInteger looks = new AtomicInteger();
+    void folderIsPolledWhenNoInotifyInstanceIsLeft() throws Exception {
+        AtomicInteger checks = new AtomicInteger();
         try (FolderWatch watch = new FolderWatch(
                 () -> {
                     throw new IOException("User limit of inotify instances reached or too many open files");
                 },
                 folder,
                 Duration.ofMillis(20),
-                looks::incrementAndGet)) {
+                checks::incrementAndGet)) {
             watch.start();
-            await().until(() -> looks.get() >= 3);
+            await().until(() -> checks.get() >= 3);
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are valid YAML, and would end or change more than their author meant. */
+/** Tests files that are valid YAML, but would stop or change more than their author intended. */
 class HarmfulFileTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TWO = "microservices:\n  a:\n  b:\n";
     private static final String NOTHING = "microservices: {}\n";
 
@@ -27,7 +27,7 @@ class HarmfulFileTest {
     private Path folder;
 
     @Test
-    void theAnswerSaysWhetherEverythingEnds() throws Exception {
+    void resultTellsWhetherAllMicroservicesWouldStop() throws Exception {
         try (DesiredFile file = open()) {
             assertThat(file.apply(bytes(TWO)).endsEverything()).isFalse();
             assertThat(file.preview(bytes(NOTHING)).endsEverything()).isTrue();
@@ -45,27 +45,27 @@ class HarmfulFileTest {
     }
 
     @Test
-    void aWatchedFileThatEndsEverythingHasAWarningUntilTheNextChange() throws Exception {
+    void watchedFileThatStopsAllMicroservicesHasAWarningUntilTheNextChange() throws Exception {
         try (DesiredFile file = open()) {
             file.apply(bytes(TWO));
             write("microservices: {c: {}}");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(file.faults())
                             .singleElement()
                             .asString()
                             .contains("ENDS EVERY MICROSERVICE THAT RAN BEFORE: a, b", "aionctl rollback"));
             write("microservices: {c: {}, d: {}}");
-            await().atMost(PATIENCE).until(() -> file.faults().isEmpty());
+            await().atMost(TIMEOUT).until(() -> file.faults().isEmpty());
         }
     }
 
     @Test
-    void aForeignFileEndsNothing() throws Exception {
+    void unrelatedFileStopsNoMicroservice() throws Exception {
         try (DesiredFile file = open()) {
             file.apply(bytes(TWO));
             assertThat(file.apply(bytes("{\"celsius\": 212}")).wasRejected()).isTrue();
             write("# microservices:\n#   a:\n");
-            await().atMost(PATIENCE).until(() -> file.faults().toString().contains("only comments"));
+            await().atMost(TIMEOUT).until(() -> file.faults().toString().contains("only comments"));
             assertThat(file.current().microservices()).containsOnlyKeys("a", "b");
         }
     }
@@ -88,7 +88,7 @@ class HarmfulFileTest {
     }
 
     @Test
-    void whatAFileTakesFromTheServicesFolderIsListed() throws IOException {
+    void pathsThatAFileUsesInTheServicesFolderAreListed() throws IOException {
         Files.createFile(
                 Files.createDirectories(folder.resolve("Runtime/installed")).resolve("run"));
         Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));

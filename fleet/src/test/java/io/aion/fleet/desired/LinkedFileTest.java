@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A services.yml is often a link into a repository, and somebody else's file. */
+/** Tests a services.yml that is a symbolic link into a repository, or that belongs to another user. */
 class LinkedFileTest {
 
     private static final String A = "microservices:\n  a: {}\n";
@@ -51,7 +51,7 @@ class LinkedFileTest {
         return file;
     }
 
-    /** That file is to change, and in one piece. */
+    /** The target must be replaced atomically, and the link must stay. */
     @Test
     void applyReplacesTheFileThatALinkLeadsTo() throws Exception {
         Path target = repository.resolve("cell-7.yml");
@@ -76,7 +76,7 @@ class LinkedFileTest {
     }
 
     @Test
-    void aLinkToItselfIsNamed() throws Exception {
+    void linkLoopIsReported() throws Exception {
         Files.createSymbolicLink(folder.resolve("services.yml"), Path.of("services.yml"));
         DesiredFile file = open();
         assertThatThrownBy(() -> file.apply(bytes(A)))
@@ -86,7 +86,7 @@ class LinkedFileTest {
 
     @Test
     @Tag("more")
-    void applyLeavesAFileToItsOwner() throws Exception {
+    void applyPreservesTheOwnerOfTheFile() throws Exception {
         Path target = Files.writeString(repository.resolve("cell-7.yml"), A);
         Assumptions.assumeTrue(Files.getAttribute(target, "unix:uid").equals(0), "only root can give a file away");
         Files.setAttribute(target, "unix:uid", 10_010);

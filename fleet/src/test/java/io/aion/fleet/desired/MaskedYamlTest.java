@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MaskedYamlTest {
 
     @Test
-    void aSecretThatAnAliasRepeatsIsHiddenWhereItStands() {
+    void secretThatAnAliasRepeatsIsMaskedAtItsAnchor() {
         String text = "a:\n  env: &e\n    PASSWORD: a-long-password\n    MODE: fast\nb:\n  env: *e\n";
         assertThat(MaskedYaml.mask(text.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo("a:\n  env: &e\n    PASSWORD: ***\n    MODE: fast\nb:\n  env: *e\n");
@@ -39,7 +39,7 @@ class MaskedYamlTest {
                 .contains("password: ***}", "DB_PASSWORD: *** # keep", "PLAIN: yes\n    always: yes", "# über alles");
     }
 
-    /** SnakeYAML alone takes no more than 50. */
+    /** By default, SnakeYAML allows only 50 aliases. */
     @Test
     void secretsAreHiddenBesideAsManyAliasesAsTheParserAllows() {
         StringBuilder text = new StringBuilder("""
@@ -130,7 +130,7 @@ class MaskedYamlTest {
     }
 
     @Test
-    void aTextWhoseSecretsCanNotBeFoundIsNotShown() {
+    void unparsableTextIsNotShown() {
         assertThatThrownBy(() -> MaskedYaml.mask(bytes("DB_PASSWORD: hunter2\n  a: [")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageNotContaining("hunter2")

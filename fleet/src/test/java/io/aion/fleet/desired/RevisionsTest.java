@@ -17,9 +17,9 @@ class RevisionsTest {
     @TempDir
     private Path folder;
 
-    /** Else the next apply drops the new revision at once, and a rollback takes a wrong one. */
+    /** Otherwise the next apply would drop the new revision immediately, and a rollback would pick the wrong one. */
     @Test
-    void aRevisionIsTheNewestAlsoAfterTheClockWasAYearAhead() throws Exception {
+    void latestRevisionIsTheNewestEvenAfterTheClockWasAYearAhead() throws Exception {
         at(Duration.ofDays(365)).store(content(1), Optional.empty(), false);
         at(Duration.ofDays(365)).store(content(2), Optional.empty(), false);
         Revisions now = at(Duration.ZERO);

@@ -16,42 +16,42 @@ class DiskSpaceTroublesTest {
     private static final Instant NINE = Instant.parse("2026-03-02T09:00:00Z");
 
     @Test
-    void theSpillsOfAReceiverAreOneTroubleThatSaysHowLongTheRoomLasts() {
+    void spillsOfAReceiverGiveOneAlertWithTheTimeUntilFull() {
         List<SpillStatus> spills = List.of(
                 new SpillStatus("history", NINE, 200, 31.4, null, null),
                 new SpillStatus("history", EIGHT, 1_000, 31.4, null, null));
 
-        assertThat(said(new RemainingSpace(spills, Map.of(), "", List.of())))
+        assertThat(alerts(new RemainingSpace(spills, Map.of(), "", List.of())))
                 .containsExactly("spill " + EIGHT
                         + ": 1200 kanban are waiting on disk; the disk buffer will be full in about 31 hours");
     }
 
     @Test
-    void aFullQueueNamesTheBlindAlarms() {
-        assertThat(said(new RemainingSpace(List.of(), Map.of("history", List.of("hot", "silent")), "", List.of())))
+    void fullQueueAlertNamesTheAlarmsThatGetNoReadings() {
+        assertThat(alerts(new RemainingSpace(List.of(), Map.of("history", List.of("hot", "silent")), "", List.of())))
                 .containsExactly("full : its disk buffer is full. These alarms get no readings: hot, silent");
     }
 
     @Test
-    void droppedKanbanAreReportedWhileItLastsAndAtItsEnd() {
+    void droppedKanbanAreReportedDuringAndAfterTheLoss() {
         DroppedKanban dropped = new DroppedKanban(512, EIGHT, NINE);
         String text = "AION has dropped 512 kanban that were sent from " + EIGHT + " to " + NINE;
 
-        assertThat(said(new RemainingSpace(
+        assertThat(alerts(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "", List.of())))
                 .containsExactly(
                         "spill " + EIGHT + ": 9 kanban are waiting on disk; the disk buffer is full",
                         "drops : " + text);
-        assertThat(said(new RemainingSpace(
+        assertThat(alerts(new RemainingSpace(
                         List.of(new SpillStatus("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "", List.of())))
                 .containsExactly("dropped " + NINE + ": " + text);
     }
 
     @Test
-    void aFullNamedQueueSaysSinceWhenAndThatTheLossIsUnknown() {
+    void fullNamedQueueAlertGivesTheStartTimeAndWarnsOfLoss() {
         var overflows =
                 List.of(new Overflow("a", "v", "now", EIGHT, null), new Overflow("b", "v", "past", EIGHT, NINE));
-        assertThat(said(new RemainingSpace(List.of(), Map.of(), "", overflows)))
+        assertThat(alerts(new RemainingSpace(List.of(), Map.of(), "", overflows)))
                 .satisfiesExactly(
                         full -> assertThat(full)
                                 .startsWith("full " + EIGHT)
@@ -61,9 +61,9 @@ class DiskSpaceTroublesTest {
                                 .contains("past was full from " + EIGHT + " to " + NINE));
     }
 
-    private static List<String> said(RemainingSpace room) {
-        return DiskSpaceTroubles.of(room).stream()
-                .map(one -> one.code() + " " + one.since() + ": " + one.reason())
+    private static List<String> alerts(RemainingSpace space) {
+        return DiskSpaceTroubles.of(space).stream()
+                .map(alert -> alert.code() + " " + alert.since() + ": " + alert.reason())
                 .toList();
     }
 }

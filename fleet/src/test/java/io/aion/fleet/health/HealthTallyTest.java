@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
+/** Feeds rounds of health facts to the tally, and checks the health report and its alerts. */
 class HealthTallyTest {
 
     private static final Instance RUNNING = press(Condition.RUNNING, 0, 0);
@@ -31,7 +32,7 @@ class HealthTallyTest {
     private List<DeviceTrouble> troubles = List.of();
 
     @Test
-    void countersGrowOnWhenTheBoardBeginsAnew() {
+    void countersKeepGrowingWhenTheLiveStatusIsReset() {
         round(0, RUNNING, 100, 0);
         round(2_000, RUNNING, 130, 0);
         WorkerHealth health = round(4_000, RUNNING, 5, 0);
@@ -41,7 +42,7 @@ class HealthTallyTest {
     }
 
     @Test
-    void onlyNewlyParkedKanbanAreATroubleAndOnlyForAWhile() {
+    void onlyNewDeadKanbanRaiseAnAlertAndTheAlertExpires() {
         assertThat(round(0, RUNNING, 0, 40).severity()).isEqualTo("ok");
         round(2_000, RUNNING, 0, 43);
 
@@ -67,13 +68,13 @@ class HealthTallyTest {
         "STARTING, 200, 0, well",
         "STARTING, 300, 0, press is down"
     })
-    void theWorstInstanceMakesTheHeadline(Condition condition, long seconds, int failures, String headline) {
+    void worstInstanceDeterminesTheHeadline(Condition condition, long seconds, int failures, String headline) {
         assertThat(round(0, press(condition, seconds, failures), 0, 0).headline())
                 .isEqualTo(headline);
     }
 
     @Test
-    void aSilentServiceIsATroubleAndClearsNone() {
+    void unresponsiveServiceRaisesAnAlertAndClearsNoOther() {
         DeviceTrouble outage =
                 round(0, press(Condition.OUTAGE, 0, 0), 0, 0).troubles().getFirst();
         silent.put("status-kanban", "no connection");
@@ -89,7 +90,7 @@ class HealthTallyTest {
     }
 
     @Test
-    void notesAndTheTroublesOfWorkersLeaveThePipelineWell() {
+    void notesAndWorkerAlertsLeaveThePipelineHealthy() {
         WorkerHealth old = new WorkerHealth(0, true, "bad", "down", "plc", "", "", 0, 0, 0, 0, 0, List.of(), List.of());
         DeviceTrouble withoutStart = JsonMapper.shared().readValue("""
                 {"code":"wear","worker":"","subject":"","text":"wears","reason":"","at":""}""", DeviceTrouble.class);
@@ -106,7 +107,7 @@ class HealthTallyTest {
     }
 
     @Test
-    void aWarningIsListedAndLeavesThePipelineWell() {
+    void warningIsListedAndLeavesThePipelineHealthy() {
         warnings.put("total", "it mixes two machines");
 
         assertThat(round(0, RUNNING, 0, 0).trouble()).isEmpty();
@@ -114,7 +115,7 @@ class HealthTallyTest {
     }
 
     @Test
-    void aRenamedFieldIsNoGoodNews() {
+    void responseWithMissingFieldsMakesTheHealthUnknown() {
         WorkerHealth health =
                 new HealthWatch((_, _) -> new byte[] {'{', '}'}, _ -> List.of(), Clock.systemUTC()).current(true);
 
@@ -123,7 +124,7 @@ class HealthTallyTest {
     }
 
     @Test
-    void aDeadKanbanThatCameAndWentBetweenTwoCountsLeavesNoTrouble() {
+    void deadKanbanRemovedBetweenTwoCountsLeavesNoAlert() {
         Map<String, Object> answers = new ConcurrentHashMap<>();
         HealthWatch watch = new HealthWatch(
                 (path, _) -> JsonMapper.shared().writeValueAsBytes(answers.getOrDefault(path, Map.of())),

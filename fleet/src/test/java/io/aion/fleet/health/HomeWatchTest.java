@@ -53,7 +53,7 @@ class HomeWatchTest {
     private long sectors;
 
     @Test
-    void namesAMicroserviceThatWaitsForItsRoutes() throws IOException {
+    void reportsAMicroserviceThatWaitsForItsRoutes() throws IOException {
         AionHome home = new AionHome(folder);
         HomeWatch watch = new HomeWatch(home, () -> FILE, Optional.empty());
         new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"));
@@ -84,48 +84,48 @@ class HomeWatchTest {
     }
 
     @Test
-    void warnsOfACardThatIsWrittenSteadilyUntilThatEnds() throws IOException {
+    void warnsOfMemoryCardWearWhileSteadyWritesLast() throws IOException {
         HomeWatch watch = encryptedOn("mmcblk0");
 
-        assertThat(after(watch, 11, 64))
+        assertThat(alertsAfterWriting(watch, 11, 64))
                 .singleElement()
                 .asString()
                 .contains("92 GB a day", "mmcblk0", "press -> table", "Set 'inMemory: yes' on table");
-        assertThat(after(watch, 2, 1)).isEmpty();
+        assertThat(alertsAfterWriting(watch, 2, 1)).isEmpty();
     }
 
     @Test
-    void oneBurstIsNoWearButManyAre() throws IOException {
+    void repeatedBurstsCountAsWearButASingleBurstDoesNot() throws IOException {
         HomeWatch watch = encryptedOn("mmcblk0");
-        after(watch, 20, 1);
-        assertThat(after(watch, 3, 500)).isEmpty();
+        alertsAfterWriting(watch, 20, 1);
+        assertThat(alertsAfterWriting(watch, 3, 500)).isEmpty();
         for (int burst = 0; burst < 20; burst++) {
-            after(watch, 1, 500);
-            after(watch, 4, 0);
+            alertsAfterWriting(watch, 1, 500);
+            alertsAfterWriting(watch, 4, 0);
         }
-        assertThat(after(watch, 1, 0)).hasSize(1);
+        assertThat(alertsAfterWriting(watch, 1, 0)).hasSize(1);
     }
 
     @Test
-    void onlyMeasuresAnSsd() throws IOException {
+    void writesToAnSsdAreMeasuredWithoutAWarning() throws IOException {
         HomeWatch watch = encryptedOn("nvme0n1");
 
-        assertThat(after(watch, 30, 64)).isEmpty();
+        assertThat(alertsAfterWriting(watch, 30, 64)).isEmpty();
         assertThat(watch.diskWrites()).contains(new DiskWrites("nvme0n1", false, 92_160_000_000L));
     }
 
     @Test
-    void anEventGoesAfterAnHourAndAFailedBackupStays() throws IOException {
+    void restartAlertExpiresAfterAnHourButAFailedBackupStays() throws IOException {
         HomeWatch watch = encryptedOn("sda");
         Notices notices = new Notices(new AionHome(folder));
         notices.write("restarted.redis", "no answer");
         notices.write("backup-failed", "no room");
 
-        assertThat(after(watch, 59, 0)).containsExactly("no room", "no answer");
-        assertThat(after(watch, 2, 0)).containsExactly("no room");
+        assertThat(alertsAfterWriting(watch, 59, 0)).containsExactly("no room", "no answer");
+        assertThat(alertsAfterWriting(watch, 2, 0)).containsExactly("no room");
     }
 
-    /** As sysfs shows LUKS on a partition. */
+    /** Creates the sysfs entries of a LUKS volume on a partition of the disk. */
     private HomeWatch encryptedOn(String disk) throws IOException {
         Path partition = Files.createDirectories(folder.resolve(disk + "/p2"));
         Files.writeString(partition.resolve("partition"), "2\n");
@@ -135,7 +135,7 @@ class HomeWatchTest {
                 new AionHome(folder), () -> FILE, Optional.of(BlockDevice.underlyingDisk(folder.resolve("dm-0"))));
     }
 
-    private List<String> after(HomeWatch watch, int minutes, long megabytesEach) throws IOException {
+    private List<String> alertsAfterWriting(HomeWatch watch, int minutes, long megabytesEach) throws IOException {
         for (int minute = 0; minute < minutes; minute++) {
             sectors += megabytesEach * 1_000_000 / 512;
             Files.writeString(

@@ -37,7 +37,7 @@ class AlertNotifierTest {
     private final List<JsonNode> sent = new ArrayList<>();
 
     @Test
-    void aRestartRepeatsNoCallAndTheHeartbeatWaitsUntilAllIsWell() throws IOException {
+    void restartRepeatsNoNotificationAndTheHeartbeatWaitsUntilAllAlertsClear() throws IOException {
         AtomicInteger beats = new AtomicInteger();
         HttpServer monitor = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         monitor.createContext("/key-4711", call -> {
@@ -50,7 +50,7 @@ class AlertNotifierTest {
                 Files.createDirectories(folder.resolve("secrets")).resolve("ping"),
                 "http://127.0.0.1:" + monitor.getAddress().getPort() + "/key-4711\n");
         Notices notices = new Notices(new AionHome(folder));
-        AlertNotifier caller;
+        AlertNotifier notifier;
         try {
             notices.write("backup-failed", "no room");
             startAndRun(5);
@@ -59,19 +59,19 @@ class AlertNotifierTest {
             assertThat(beats).hasValue(0);
 
             notices.remove("backup-failed");
-            caller = startAndRun(60);
+            notifier = startAndRun(60);
         } finally {
             monitor.stop(0);
         }
 
         assertThat(sent)
-                .extracting(one -> one.at("/metadata/alarm/state").asString() + " "
-                        + one.at("/metadata/alarm/text").asString())
+                .extracting(notification -> notification.at("/metadata/alarm/state").asString() + " "
+                        + notification.at("/metadata/alarm/text").asString())
                 .containsExactly("raised hall: the backup has failed", "cleared hall: the backup has failed");
         assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
         assertThat(beats).hasValue(30);
-        caller.check(Duration.ofHours(2).toMillis());
-        assertThat(caller.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
+        notifier.check(Duration.ofHours(2).toMillis());
+        assertThat(notifier.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
     }
 
     @Test
@@ -87,7 +87,7 @@ class AlertNotifierTest {
         notices.remove("dead.erp");
         startAndRun(5, PERSONAL);
 
-        assertThat(sent).extracting(one -> one.toString().contains("B-4711")).containsExactly(true, false);
+        assertThat(sent).extracting(notification -> notification.toString().contains("B-4711")).containsExactly(true, false);
     }
 
     @Test
@@ -120,7 +120,7 @@ class AlertNotifierTest {
         AionHome home = new AionHome(folder);
         HomeWatch homeWatch = new HomeWatch(home, () -> file);
         HealthWatch health = new HealthWatch((path, _) -> idle(path), homeWatch::troubles, Clock.systemUTC());
-        AlertNotifier caller = new AlertNotifier(
+        AlertNotifier notifier = new AlertNotifier(
                 health,
                 homeWatch,
                 home,
@@ -129,9 +129,9 @@ class AlertNotifierTest {
                 (_, kanban) -> sent.add(JsonMapper.shared().readTree(KanbanCodec.toJson(kanban))),
                 Clock.systemUTC());
         for (long now = 0; now < Duration.ofMinutes(minutes).toMillis(); now += 10_000) {
-            caller.check(now);
+            notifier.check(now);
         }
-        return caller;
+        return notifier;
     }
 
     private static byte[] idle(String path) {

@@ -13,37 +13,37 @@ class EventPlannerTest {
 
     private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "no image");
 
-    private final EventPlanner plan = new EventPlanner();
+    private final EventPlanner planner = new EventPlanner();
 
     @Test
-    void aTroubleIsAnEventWhenItHasSettledBeforeThatExpiresAndWhenItEnds() {
-        assertThat(at(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", "")))
+    void alertCreatesAnEventOnceItPersistsBeforeTheEventExpiresAndWhenItClears() {
+        assertThat(eventsAt(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", "")))
                 .isEmpty();
         assertThatIllegalStateException()
-                .isThrownBy(() -> plan.update(List.of(DOWN), 20_000, _ -> {
+                .isThrownBy(() -> planner.update(List.of(DOWN), 20_000, _ -> {
                     throw new IllegalStateException("no API server");
                 }));
-        assertThat(at(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
-        assertThat(at(40, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
-        assertThat(at(3_500, DOWN)).hasSize(1);
-        assertThat(at(3_510)).containsExactly("Cleared: Over: press is down");
+        assertThat(eventsAt(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
+        assertThat(eventsAt(40, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
+        assertThat(eventsAt(3_500, DOWN)).hasSize(1);
+        assertThat(eventsAt(3_510)).containsExactly("Cleared: Over: press is down");
     }
 
     @Test
     void eachRefusedFileIsAnEventAtOnce() {
-        assertThat(at(0, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
+        assertThat(eventsAt(0, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
                 .singleElement()
                 .asString()
                 .startsWith("RefusedFile");
-        assertThat(at(30, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
+        assertThat(eventsAt(30, PipelineTrouble.REFUSED_FILE.createAlert("", "line 3")))
                 .isEmpty();
-        assertThat(at(40, PipelineTrouble.REFUSED_FILE.createAlert("", "line 7")))
+        assertThat(eventsAt(40, PipelineTrouble.REFUSED_FILE.createAlert("", "line 7")))
                 .hasSize(1);
     }
 
-    private List<String> at(long seconds, DeviceTrouble... troubles) {
+    private List<String> eventsAt(long seconds, DeviceTrouble... troubles) {
         List<String> events = new ArrayList<>();
-        plan.update(List.of(troubles), seconds * 1_000, one -> events.add(one.reason() + ": " + one.message()));
+        planner.update(List.of(troubles), seconds * 1_000, one -> events.add(one.reason() + ": " + one.message()));
         return events;
     }
 }

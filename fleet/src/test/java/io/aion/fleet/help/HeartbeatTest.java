@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HeartbeatTest {
 
     @Test
-    void itFailsOnlyIfNeitherTheProxyNorTheDeviceReachesTheMonitor(@TempDir Path secrets) throws IOException {
+    void heartbeatFailsOnlyIfNeitherTheProxyNorTheDeviceReachesTheMonitor(@TempDir Path secrets) throws IOException {
         HttpServer monitor = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         monitor.createContext("/near", call -> call.sendResponseHeaders(204, -1));
         monitor.start();

@@ -12,6 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests when health alerts are raised and cleared. {@code during} keeps the given alerts active for some seconds of
+ * virtual time, and returns the notifications that were sent.
+ */
 class OpenTroublesTest {
 
     private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "exit 1");
@@ -34,7 +38,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void anHourOfShortMishapsIsNoNews() {
+    void shortFailuresForAnHourRaiseNoAlert() {
         for (int minute = 0; minute < 60; minute++) {
             assertThat(during(20, DOWN, BLOCKED)).isEmpty();
             assertThat(during(40)).isEmpty();
@@ -42,7 +46,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aCrashLoopWithItsDeadKanbanIsOneTroubleAlsoOverARestart() {
+    void crashLoopAndItsDeadKanbanAreOneAlertEvenAcrossARestart() {
         assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", "")))
                 .containsExactly("raised down");
         assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", "")))
@@ -56,7 +60,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aWorkersTroubleDoesNotEndWhenItGoesAway() {
+    void workersAlertIsNotClearedWhenTheWorkerBecomesUnreachable() {
         during(60, DOWN.withWorker("w"));
 
         assertThat(during(600, PipelineTrouble.AWAY.createAlert("", "").withWorker("w")))
@@ -65,7 +69,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aCallThatCouldNotBeSentFollowsLater() {
+    void notificationThatCouldNotBeSentIsSentLater() {
         sendable = false;
         during(600, BLOCKED);
         sendable = true;
@@ -74,7 +78,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aHungServerIsOneCallForEachRestart() {
+    void hungServerCausesOneNotificationPerRestart() {
         sendable = false;
         during(200, BLOCKED, DOWN);
         sendable = true;
@@ -86,7 +90,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aHungReadyMadeIsOneCall() {
+    void hungConnectorCausesOneNotification() {
         DeviceTrouble stuck = PipelineTrouble.STUCK.createAlert("table", "");
 
         assertThat(during(70, stuck)).isEmpty();
@@ -95,7 +99,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void theRestartOfAMicroservicePutsOffNoCallAboutAnythingElse() {
+    void restartOfAMicroserviceDelaysNoUnrelatedNotification() {
         DeviceTrouble silent = PipelineTrouble.UNKNOWN.createAlert("status-kanban", "");
         assertThat(during(140, silent)).isEmpty();
         assertThat(during(20, silent, restarted("table-001.2", "08:00")))
@@ -108,7 +112,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void troubleOnTheWayOfTheCallsStopsTheHeartbeatInstead() {
+    void alertOnTheNotificationRouteStopsTheHeartbeatInstead() {
         NotificationRoute route = NotificationRoute.of(parse("""
                 trouble: {to: filter}
                 microservices:

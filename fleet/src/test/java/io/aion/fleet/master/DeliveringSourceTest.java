@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files that come with services.yml, as from a ConfigMap. */
+/** Tests the delivery of files that a source such as a ConfigMap bundles with services.yml. */
 class DeliveringSourceTest {
 
     private static final String FILE = """
@@ -37,7 +37,7 @@ class DeliveringSourceTest {
     @TempDir
     private Path home;
 
-    private final Map<String, byte[]> beside = new HashMap<>();
+    private final Map<String, byte[]> bundled = new HashMap<>();
     private String text = FILE;
     private Runnable changed = () -> {};
     private FleetStore fleet;
@@ -45,17 +45,17 @@ class DeliveringSourceTest {
 
     @BeforeEach
     void start() throws IOException {
-        beside.put("watch/run", "#!/bin/sh".getBytes(UTF_8));
-        beside.put("limits.csv", "one".getBytes(UTF_8));
-        beside.put("watchers.txt", "not named".getBytes(UTF_8));
+        bundled.put("watch/run", "#!/bin/sh".getBytes(UTF_8));
+        bundled.put("limits.csv", "one".getBytes(UTF_8));
+        bundled.put("watchers.txt", "not named".getBytes(UTF_8));
         open();
     }
 
     @Test
-    void namedFilesArriveAndAChangeOfOneIsARevision() throws IOException {
+    void referencedFilesAreDeliveredAndAChangedFileCreatesARevision() throws IOException {
         assertThat(home.resolve("config/watch/run")).isExecutable();
         assertThat(home.resolve("config/watchers.txt")).doesNotExist();
-        limitsBecome("two");
+        changeLimits("two");
         assertThat(home.resolve("config/limits.csv")).hasContent("two");
         assertThat(file.revisions()).hasSize(2);
 
@@ -65,17 +65,17 @@ class DeliveringSourceTest {
     }
 
     @Test
-    void aWrongFileChangesNothingBesideIt() {
+    void invalidServicesFileChangesNoBundledFile() {
         text = FILE + "  wrong: {scale: many}\n";
-        limitsBecome("two");
+        changeLimits("two");
         assertThat(home.resolve("config/limits.csv")).hasContent("one");
         assertThat(file.faults()).isNotEmpty();
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsAFaultUntilItCan() throws IOException {
+    void unwritableFileIsReportedUntilItCanBeWritten() throws IOException {
         Path obstacle = Files.createDirectories(home.resolve("config/.limits.csv.part/in-the-way"));
-        limitsBecome("two");
+        changeLimits("two");
         assertThat(file.faults()).isNotEmpty();
         Files.delete(obstacle);
         changed.run();
@@ -91,14 +91,14 @@ class DeliveringSourceTest {
         text = FILE.replace("limits: {", "limits: {targetNode: shop, ");
         changed.run();
         String before = pinOfLimits();
-        limitsBecome("two");
+        changeLimits("two");
         assertThat(pinOfLimits()).isNotEqualTo(before);
     }
 
     @Test
     void theLimitsOfAnAlarmReachAClusterAndAWorker() throws IOException {
         text = "microservices:\n  beyond: {readyMade: {alarm: {limits: limits.csv}}}\n";
-        limitsBecome("two");
+        changeLimits("two");
         assertThat(home.resolve("config/limits.csv")).hasContent("two");
 
         Worker shop =
@@ -107,7 +107,7 @@ class DeliveringSourceTest {
         text = text.replace("beyond: {", "beyond: {targetNode: shop, ");
         changed.run();
         String before = pinOfLimits();
-        limitsBecome("three");
+        changeLimits("three");
         assertThat(pinOfLimits()).isNotEqualTo(before);
     }
 
@@ -118,8 +118,8 @@ class DeliveringSourceTest {
                 .get("file limits.csv"));
     }
 
-    private void limitsBecome(String content) {
-        beside.put("limits.csv", content.getBytes(UTF_8));
+    private void changeLimits(String content) {
+        bundled.put("limits.csv", content.getBytes(UTF_8));
         changed.run();
     }
 
@@ -128,7 +128,7 @@ class DeliveringSourceTest {
         fleet = new FleetStore(config);
         file = DesiredFile.open(
                 new DeliveringSource(
-                        new Told(), new ServicesDir(config, home, false), new DeliveredFiles(home, config), fleet),
+                        new StubSource(), new ServicesDir(config, home, false), new DeliveredFiles(home, config), fleet),
                 new DesiredSettings(config, 1 << 20, 5, Duration.ofHours(1)),
                 fleet,
                 _ -> List.of(),
@@ -136,7 +136,7 @@ class DeliveringSourceTest {
                 Clock.systemUTC());
     }
 
-    private final class Told implements ServicesSource {
+    private final class StubSource implements ServicesSource {
         @Override
         public String name() {
             return "services.yml";
@@ -154,7 +154,7 @@ class DeliveringSourceTest {
 
         @Override
         public Map<String, byte[]> bundledFiles() {
-            return beside;
+            return bundled;
         }
 
         @Override

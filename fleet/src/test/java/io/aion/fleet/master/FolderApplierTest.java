@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
-/** The files beside services.yml, from a user's folder to a device and on to its worker. */
+/** Tests the upload of the files next to services.yml, from a user's folder to a device and on to its worker. */
 class FolderApplierTest {
 
     private static final String FILE = """
@@ -77,7 +77,7 @@ class FolderApplierTest {
     }
 
     @Test
-    void whatTheFileNamesArrivesAndNoData() throws Exception {
+    void referencedFilesAreUploadedButDataFilesAreNot() throws Exception {
         assertThat(files(master.upload(FILE)))
                 .containsExactly("limits.csv", "tags/press.csv", "watch/old.py", "watch/run");
         assertThat(root.resolve("master/config/tags/press.csv")).hasContent("one");
@@ -85,7 +85,7 @@ class FolderApplierTest {
     }
 
     @Test
-    void aChangeConcernsItsMicroserviceAloneAndARollbackUndoesIt() throws Exception {
+    void changedFileAffectsOnlyItsMicroserviceAndARollbackRestoresIt() throws Exception {
         master.upload(FILE);
         byte[] first = master.file.validText();
         Optional<String> watch = master.delivered.versionOf(List.of("watch"));
@@ -107,7 +107,7 @@ class FolderApplierTest {
     }
 
     @Test
-    void whatWasWrittenOnTheDeviceStays() throws Exception {
+    void filesWrittenOnTheDeviceAreKept() throws Exception {
         write("master/config/limits.csv", "by hand");
         Files.createSymbolicLink(root.resolve("master/config/tags"), Files.createDirectory(root.resolve("elsewhere")));
         master.upload(FILE);
@@ -148,7 +148,7 @@ class FolderApplierTest {
     }
 
     @Test
-    void aWrongFileChangesNothingBesideIt() throws Exception {
+    void invalidServicesFileChangesNoOtherFile() throws Exception {
         assertThat(master.upload(FILE + "  wrong: {scale: many}\n").wasRejected())
                 .isTrue();
         assertThat(root.resolve("master/config/limits.csv")).doesNotExist();

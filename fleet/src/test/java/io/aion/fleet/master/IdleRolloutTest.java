@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What no kanban has tried has not passed. Each test begins at night. */
+/**
+ * Checks that a change does not pass a rollout step until kanban have exercised it. Each test starts with no traffic,
+ * as at night.
+ */
 class IdleRolloutTest {
 
     private SimulatedFleet fleet;
@@ -30,7 +33,7 @@ class IdleRolloutTest {
     }
 
     @Test
-    void itWaitsAtTheFirstWorkerAndIsJudgedInTheMorning() throws Exception {
+    void rolloutWaitsAtTheFirstWorkerUntilKanbanArrive() throws Exception {
         fleet.apply(text("givesUp"));
         fleet.run(60);
         assertThat(fleet.rollout().untried()).isFalse();
@@ -46,7 +49,7 @@ class IdleRolloutTest {
     }
 
     @Test
-    void kanbanOfAnotherMicroserviceTryNothing() throws Exception {
+    void kanbanOfAnotherMicroserviceDoNotCountForTheEvaluation() throws Exception {
         kanbanEachSecond(10);
         fleet.run(310);
         fleet.apply(text("good") + "  alarm: {targetNode: press-*}\n");
@@ -71,7 +74,7 @@ class IdleRolloutTest {
     }
 
     @Test
-    void aPromotedChangeIsTakenBackWhenItsFirstKanbanFail() throws Exception {
+    void promotedChangeIsRolledBackWhenItsFirstKanbanFail() throws Exception {
         fleet.apply(text("failsAll"));
         fleet.run(400);
 
@@ -89,7 +92,7 @@ class IdleRolloutTest {
     }
 
     @Test
-    void afterTheLastStepItIsJudgedUntilEnoughKanbanHaveCome() throws Exception {
+    void evaluationContinuesAfterTheLastStepUntilEnoughKanbanHaveArrived() throws Exception {
         kanbanEachSecond(0.02);
         fleet.apply(text("better"));
         fleet.runToEnd();
@@ -104,7 +107,7 @@ class IdleRolloutTest {
     }
 
     @Test
-    void harmAfterALastStepWithFewKanbanStillTakesItBack() throws Exception {
+    void failuresAfterALastStepWithFewKanbanStillCauseARollback() throws Exception {
         kanbanEachSecond(0.02);
         fleet.apply(text("better"));
         fleet.runToEnd();

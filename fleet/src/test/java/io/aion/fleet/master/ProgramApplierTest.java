@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which version of a folder the master hands its workers, on real files. */
+/** Tests which version of a program folder the master gives to its workers, with real files. */
 class ProgramApplierTest {
 
     private static final String FILE = """
@@ -64,7 +64,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void changedCodeIsAChangeOfItsWorkersAlone() throws Exception {
+    void changedCodeAffectsOnlyTheWorkersThatRunIt() throws Exception {
         apply(FILE);
         String before = id("press-1");
         String other = part("pack-1").text();
@@ -76,7 +76,7 @@ class ProgramApplierTest {
         write("config/press/run", "two");
         ApplyResult plan = programApply().preview(bytes(FILE), false);
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
-        // The text in effect has the old pins, as that of `aionctl get file` has.
+        // The text in effect still pins the old versions, like the output of `aionctl get file`.
         ApplyResult applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
 
         assertThat(applied.workers()).isEqualTo(plan.workers()).hasSize(1);
@@ -124,7 +124,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void theFirstWorkerOfAGroupGetsTheFolderAsItIsThen() throws Exception {
+    void firstWorkerOfAGroupGetsTheFolderAsItIsWhenTheWorkerJoins() throws Exception {
         join("pack-1");
         apply(FILE);
         join("pack-1", "press-7");
@@ -132,7 +132,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void environmentsAndIgnoredFilesStay() throws Exception {
+    void virtualEnvironmentsAndIgnoredFilesAreNotSent() throws Exception {
         for (String path : List.of(
                 ".venv/x",
                 "env/pyvenv.cfg",
@@ -154,7 +154,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void aFolderWithLinksThatLeaveItChangesNothing() throws Exception {
+    void folderWithEscapingOrBrokenLinksIsRejected() throws Exception {
         Files.createSymbolicLink(home.resolve("config/press/out"), home.resolve("Runtime/orders"));
         Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
         Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
@@ -178,7 +178,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void aSingleFileBesideTheFileTravelsAlone() throws Exception {
+    void singleFileNextToServicesYmlIsSentWithoutItsFolder() throws Exception {
         write("config/press.py", "x");
 
         apply(FILE.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"));
@@ -188,7 +188,7 @@ class ProgramApplierTest {
     }
 
     @Test
-    void whatNoRevisionNamesIsSwept() throws Exception {
+    void programsThatNoRevisionUsesAreDeleted() throws Exception {
         apply(FILE);
         ProgramStore store = new ProgramStore(home);
         String oldest = id("press-1");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RolloutPlanTest {
 
     @Test
-    void aChangeThatNeverHasKanbanIsJudgedForAWeek() {
+    void changeWithoutKanbanIsEvaluatedForAWeek() {
         List<AffectedWorker> idle = List.of(new AffectedWorker(
                 "press-1", true, false, false, true, true, false, true, Set.of("web"), Map.of("web", Activity.NONE)));
         Rollout promoted =

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class RolloutStateTest {
 
-    /** Else the file on the disk would take effect again after each stop, and harm the next worker. */
+    /** Otherwise the file on disk would take effect again after each stopped rollout, and harm the next worker. */
     @Test
-    void aFileThatWasTakenBackIsKnownWithAnyOfItsPins() {
+    void rolledBackFileIsRecognizedWithAnySubsetOfItsPins() {
         byte[] written = "microservices: {a: {}, b: {}}".getBytes(StandardCharsets.UTF_8);
         String one = "1".repeat(64);
         byte[] pinned = ProgramPins.replace(written, Map.of("./a", one, "./b", one));

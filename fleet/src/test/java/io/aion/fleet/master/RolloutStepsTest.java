@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which worker has which part, whatever happens during a roll-out. */
+/**
+ * Tests which version of the file each worker runs during a rollout, including stops, restarts and unreachable workers.
+ */
 class RolloutStepsTest {
 
     private static final int WORKERS = 20;
@@ -39,7 +41,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void oneThenATenthThenAllAndARollbackAtOnce() throws Exception {
+    void changeReachesOneWorkerThenATenthThenAllButARollbackIsImmediate() throws Exception {
         assertThat(fleet.rollout().state()).as("of the first parts").isEqualTo("none");
         fleet.away.add("press-01");
         fleet.apply(text("better"));
@@ -60,7 +62,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aStopKeepsTheFileAndTakesEveryDeviceBack() throws Exception {
+    void stoppedRolloutKeepsTheFileAndRollsBackEveryDevice() throws Exception {
         fleet.apply(text("givesUp"));
         fleet.runUntil(() -> !fleet.rollout().givenUp().isEmpty());
         fleet.away.add("press-20");
@@ -74,7 +76,7 @@ class RolloutStepsTest {
         assertThat(fleet.file().faults().getFirst().message()).contains("rolled back: press failed on");
         assertThat(fleet.file().revisions().getFirst().author().via()).isEqualTo("rollout");
 
-        // Its baseline is still that from before the first try.
+        // The baseline is still the one measured before the first attempt.
         fleet.apply(text("halves"));
         assertThat(fleet.runToEnd()).isLessThan(60);
         fleet.apply(text("halves"));
@@ -86,7 +88,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aPersonPausesUndoesAndBeginsAgain() throws Exception {
+    void operatorCanPauseUndoAndRestartARollout() throws Exception {
         assertThatThrownBy(() -> fleet.workers().changeRollout(State.PAUSED))
                 .hasMessageContaining("there is no roll-out");
         fleet.apply(text("better"));
@@ -110,7 +112,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aSecondChangeBeginsAnewUnlessItIsOnlyTheMasters() throws Exception {
+    void secondChangeRestartsTheRolloutUnlessItAffectsOnlyTheMaster() throws Exception {
         fleet.apply(text("better"));
         fleet.run(80);
         fleet.apply("# moves each line\n" + text("better") + "  more: {}\n");
@@ -141,7 +143,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aLastStepWhoseWorkersFallSilentHasNotPassed() throws Exception {
+    void lastStepFailsIfItsWorkersBecomeUnreachable() throws Exception {
         fleet.apply(text("better"));
         fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
         fleet.run(4);
@@ -153,7 +155,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aDeviceThatRefusesIsReplacedAndOneThatVanishesStopsIt() throws Exception {
+    void refusingDeviceIsReplacedAndAVanishingDeviceStopsTheRollout() throws Exception {
         fleet.refusing.add("press-01");
         fleet.apply(text("better"));
         fleet.runUntil(() -> fleet.running("better").equals(List.of("press-02")));
@@ -168,7 +170,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void harmThatShowsOnlyAfterTheFirstStepStillStopsIt() throws Exception {
+    void failuresThatAppearAfterTheFirstStepStillStopTheRollout() throws Exception {
         fleet.apply(text("givesUpLate"));
 
         fleet.runToEnd();
@@ -178,7 +180,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aDeviceWhoseFiguresCeaseStopsIt() throws Exception {
+    void deviceThatStopsReportingMetricsStopsTheRollout() throws Exception {
         fleet.apply(text("endsRabbitMq"));
 
         fleet.runToEnd();
@@ -188,7 +190,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aDeviceThatHasStoodStillForMinutesIsNotTheFirst() throws Exception {
+    void deviceThatHasBeenIdleForMinutesIsNotChosenFirst() throws Exception {
         fleet.idle.add("press-01");
         fleet.run(320);
         fleet.apply(text("better"));
@@ -199,7 +201,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aNewEdgeFromTheMasterReachesAllAtOnce() throws Exception {
+    void newEdgeFromTheMasterReachesAllWorkersAtOnce() throws Exception {
         fleet.apply(text("givesUp") + "  orders: {nextService: {default: [{name: press}]}}\n");
         assertAllRun("givesUp");
 
@@ -209,10 +211,12 @@ class RolloutStepsTest {
         assertThat(fleet.file().current().microservices()).containsOnlyKeys("office");
     }
 
-    /** An apply writes services.yml, its revision and the roll-out. A stop writes the roll-out and a revision. */
+    /**
+     * An apply writes services.yml, its revision and the rollout state. A stop writes the rollout state and a revision.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void aKillAfterAnyWriteLeavesAWholeState(int writes) throws Exception {
+    void killAfterAnyWriteLeavesAConsistentState(int writes) throws Exception {
         List<Path> revisions = revisions();
         if (writes == 1) {
             fleet.close();
@@ -245,7 +249,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aRestartKeepsTheRateFromBefore() throws Exception {
+    void restartKeepsTheBaselineRate() throws Exception {
         fleet.apply(text("halves"));
         fleet.run(4);
         fleet.close();

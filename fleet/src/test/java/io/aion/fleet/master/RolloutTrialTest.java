@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a trial on a worker's log decides at night. {@code WorkerTrialTest} in system-tests runs a real one. */
+/**
+ * Tests how a dry run (trial) on a worker's kanban log decides a rollout step when there is no traffic. The tests
+ * supply the results; {@code WorkerTrialTest} in system-tests performs a real dry run.
+ */
 class RolloutTrialTest {
 
     private static final String RULE = "  zfilter: {targetNode: press-*, readyMade: {compute: {where: raw > %d}}}\n";
@@ -41,7 +44,7 @@ class RolloutTrialTest {
     }
 
     @Test
-    void theSameOutputsPassEachStepAndAionGoesOnJudging() throws Exception {
+    void identicalOutputsPassEachStepAndTheEvaluationContinues() throws Exception {
         change("good").complete(result(false, 864_000, 3, 3));
         fleet.runUntil(() -> fleet.trials.containsKey("press-02"));
         trial("press-02").complete(result(false, 864_000, 0, 0));
@@ -56,7 +59,7 @@ class RolloutTrialTest {
     }
 
     @Test
-    void kanbanThatWouldBeGivenUpStopIt() throws Exception {
+    void moreFailuresInTheDryRunStopTheRollout() throws Exception {
         change("good").complete(result(true, 864_000, 1, 40));
         fleet.runToEnd();
 
@@ -66,27 +69,27 @@ class RolloutTrialTest {
     }
 
     @Test
-    void otherOutputsWaitForKanbanOrAPerson() throws Exception {
+    void differentOutputsWaitForKanbanOrAnOperator() throws Exception {
         CompletableFuture<TrialResult> trial = change("good");
         fleet.run(400);
         assertThat(fleet.rollout().untried()).as("while the trial runs").isFalse();
         trial.complete(result(true, 864_000, 0, 0));
 
-        stillWaits("the outputs differ (zfilter finished 4, would finish 14)");
+        assertStillWaiting("the outputs differ (zfilter finished 4, would finish 14)");
     }
 
     @Test
-    void aFewKanbanProveNothing() throws Exception {
+    void dryRunOnTooFewKanbanPassesNoStep() throws Exception {
         change("good").complete(result(false, 99, 0, 0));
 
-        stillWaits("not enough to verify zfilter");
+        assertStillWaiting("not enough to verify zfilter");
     }
 
     @Test
-    void aProgramThatChangedTooIsNotProven() throws Exception {
+    void dryRunPassesNoStepIfAProgramChangedToo() throws Exception {
         change("better").complete(result(false, 864_000, 0, 0));
 
-        stillWaits("not enough to verify press");
+        assertStillWaiting("not enough to verify press");
     }
 
     @Test
@@ -96,11 +99,11 @@ class RolloutTrialTest {
                 .complete(new TrialResult(
                         864_000, false, result(false, 864_000, 0, 0).ran(), List.of(), untried));
 
-        stillWaits("zfilter was not tested: the span is too short");
+        assertStillWaiting("zfilter was not tested: the span is too short");
     }
 
     @Test
-    void aPlaceholderWithoutAFieldStopsIt() throws Exception {
+    void placeholderWithoutAFieldStopsTheRollout() throws Exception {
         TrialResult.Receiver history = new TrialResult.Receiver("history", List.of(new Group("no field 'bar'", 40)), 0);
         change("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
         fleet.runToEnd();
@@ -109,14 +112,14 @@ class RolloutTrialTest {
     }
 
     @Test
-    void aFailedTrialSaysWhy() throws Exception {
+    void failedDryRunReportsItsReason() throws Exception {
         change("good").completeExceptionally(new IOException("there is no kanban in this span"));
 
-        stillWaits("could not do a dry run on the logged kanban of press-01: there is no kanban");
+        assertStillWaiting("could not do a dry run on the logged kanban of press-01: there is no kanban");
     }
 
     @Test
-    void aPausedRollOutDoesNotPassAndAnUndoneOneEndsItsTrial() throws Exception {
+    void pausedRolloutDoesNotAdvanceAndAnUndoneOneCancelsItsDryRun() throws Exception {
         CompletableFuture<TrialResult> first = change("good");
         fleet.workers().changeRollout(State.UNDONE);
         assertThat(first).isCancelled();
@@ -140,7 +143,7 @@ class RolloutTrialTest {
         return Objects.requireNonNull(fleet.trials.get(worker));
     }
 
-    private void stillWaits(String finding) {
+    private void assertStillWaiting(String finding) {
         fleet.run(400);
         assertThat(fleet.rollout().summary()).contains("step 1 of 2: waiting for enough kanban", finding);
         assertThat(fleet.rollout().untried()).isTrue();

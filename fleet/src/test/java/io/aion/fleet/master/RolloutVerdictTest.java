@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Harm stops a roll-out, and noise does not. */
+/** Checks that a regression stops a rollout, and that random noise does not. */
 class RolloutVerdictTest {
 
     @TempDir
@@ -35,7 +35,7 @@ class RolloutVerdictTest {
         "crashes, restarts, 60",
         "hangs, rate, 180"
     })
-    void harmStopsAtTheFirstDevice(String mode, String figure, long within) {
+    void regressionStopsTheRolloutAtTheFirstDevice(String mode, String figure, long within) {
         withFleet(4, (fleet, _) -> {
             fleet.apply(text(mode));
 
@@ -51,7 +51,7 @@ class RolloutVerdictTest {
     }
 
     @Test
-    void whatWasThereBeforeIsNoHarm() {
+    void failuresThatExistedBeforeTheChangeAreNotARegression() {
         withFleet(3, (fleet, random) -> {
             double perSecond = 0.02 * Math.pow(2_000, random.nextDouble());
             double share = 0.2 * random.nextDouble() * random.nextInt(2);
@@ -68,7 +68,7 @@ class RolloutVerdictTest {
     }
 
     @Test
-    void burstsAreNoFallingRate() {
+    void burstyTrafficIsNotMistakenForAFallingRate() {
         withFleet(1, (fleet, random) -> {
             AtomicInteger reports = new AtomicInteger();
             int period = 10 + random.nextInt(50);
@@ -79,19 +79,19 @@ class RolloutVerdictTest {
     }
 
     @Test
-    void whatHitsAllDevicesIsNoHarm() {
+    void problemOnAllDevicesIsNotARegression() {
         withFleet(3, (fleet, random) -> {
             fleet.apply(text("better"));
             fleet.run(random.nextInt(50));
-            boolean stands = random.nextBoolean();
+            boolean stalled = random.nextBoolean();
             fleet.surroundings = load -> {
-                load.perSecond = stands ? 0 : 3;
+                load.perSecond = stalled ? 0 : 3;
                 load.shareGivenUp = 0.5;
                 load.micros *= 5;
                 load.errorsPerSecond = 3;
             };
             fleet.run(400);
-            if (stands) {
+            if (stalled) {
                 assertThat(fleet.rollout().state())
                         .as(fleet.rollout().summary())
                         .isEqualTo("running");
@@ -118,7 +118,9 @@ class RolloutVerdictTest {
         assertThat(fleet.rollout().state()).as(fleet.rollout().summary()).isEqualTo("done");
     }
 
-    /** A verdict from samples errs now and then, so the build has fixed seeds. {@code -Daion.seeds=N} tries others. */
+    /**
+     * A statistical verdict is occasionally wrong, so the build uses fixed seeds. {@code -Daion.seeds=N} tries others.
+     */
     private void withFleet(int workers, Scenario scenario) {
         Seeds.Property property = random -> {
             try (SimulatedFleet fleet = new SimulatedFleet(Files.createTempDirectory(folder, ""), workers, random)) {

@@ -37,12 +37,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
-/** A master's broker on real files, with a clock that the test moves. Its workers report what the {@code MODE} in their part would cause. */
+/**
+ * Simulates a master and its workers, with real files and a virtual clock. Each worker reports the behavior that the
+ * {@code MODE} variable in its part of services.yml selects.
+ */
 final class SimulatedFleet implements AutoCloseable {
 
     private static final int REPORT_SECONDS = 2;
 
-    /** What the microservice {@code press} does. */
+    /** Describes the behavior of the microservice {@code press}. */
     static final class Load {
         double perSecond = 10;
         double shareGivenUp;
@@ -69,13 +72,16 @@ final class SimulatedFleet implements AutoCloseable {
     final Set<String> away = new HashSet<>();
     final Set<String> refusing = new HashSet<>();
     final Set<String> idle = new HashSet<>();
-    /** The trials that the master has started, by worker. A test gives their results. */
+    /** The dry runs that the master has started, by worker. The test completes them. */
     final Map<String, CompletableFuture<TrialResult>> trials = new TreeMap<>();
-    /** What all workers have in common. */
+    /** Adjusts the load of all workers. */
     Consumer<Load> surroundings = _ -> {};
-    /** Seconds from a new part to its first kanban. */
+    /** The seconds that a worker needs from a new part to its first kanban. */
     int startsIn = 3;
-    /** Whether a worker stays at its AION when a part asks for another, and what it reports as the reason. */
+    /**
+     * If true, workers keep their AION version when a part requests another. They report {@code upgradeFault} as the
+     * reason.
+     */
     boolean upgradeHangs;
 
     String upgradeFault = "";
@@ -88,7 +94,10 @@ final class SimulatedFleet implements AutoCloseable {
     private Workers workers;
     private long seconds;
 
-    /** The workers are {@code press-01} and so on. They have run the mode {@code good} for two minutes. */
+    /**
+     * Creates the workers {@code press-01}, {@code press-02} and so on, and runs them in the mode {@code good} for two
+     * minutes.
+     */
     SimulatedFleet(Path folder, int count, Random random) throws Exception {
         this.folder = folder;
         this.random = random;
@@ -120,7 +129,7 @@ final class SimulatedFleet implements AutoCloseable {
         file.close();
     }
 
-    /** Puts a copy of the master's folder back, and starts the master. */
+    /** Restores the master's folder from a backup, and restarts the master. */
     void restore(Path backup) throws IOException {
         close();
         FileSystemUtils.deleteRecursively(folder);
@@ -144,7 +153,7 @@ final class SimulatedFleet implements AutoCloseable {
         assertThat(file.apply(text.getBytes(StandardCharsets.UTF_8)).faults()).isEmpty();
     }
 
-    /** The mode of the master's own microservice. */
+    /** Returns the mode of the master's own microservice. */
     String ownMode() {
         return file.current().microservice("office").orElseThrow().env().getOrDefault("MODE", "");
     }
@@ -159,7 +168,7 @@ final class SimulatedFleet implements AutoCloseable {
         return everRan.getOrDefault(mode, Set.of());
     }
 
-    /** Goes on until the roll-out has ended and the workers know it. @return the seconds that it took */
+    /** Runs until the rollout has ended and the workers know the result. Returns the elapsed seconds. */
     long runToEnd() {
         return runUntil(() -> !rollout().state().equals("running")) + run(REPORT_SECONDS);
     }
@@ -213,7 +222,7 @@ final class SimulatedFleet implements AutoCloseable {
         return at < 0 ? "" : press.text.substring(at + 6).replaceFirst("(?s)\\W.*", "");
     }
 
-    private WorkerReport report(Press press, boolean stands) {
+    private WorkerReport report(Press press, boolean isIdle) {
         Load load = new Load();
         surroundings.accept(load);
         switch (mode(press)) {
@@ -230,7 +239,7 @@ final class SimulatedFleet implements AutoCloseable {
             case "endsRabbitMq" -> load.hasFigures = false;
             default -> {}
         }
-        boolean works = !stands && !load.down && seconds - press.changedAt > startsIn;
+        boolean works = !isIdle && !load.down && seconds - press.changedAt > startsIn;
         for (int i = works ? events(load.perSecond) : 0; i > 0; i--) {
             if (random.nextDouble() < load.shareGivenUp) {
                 press.givenUp++;
@@ -240,9 +249,9 @@ final class SimulatedFleet implements AutoCloseable {
                 press.micros += (long) (load.micros * random.nextExponential());
             }
         }
-        // A program that is ended prints a stack trace.
+        // A program that is stopped prints a stack trace.
         press.errors += events(load.errorsPerSecond) + (seconds - press.changedAt == REPORT_SECONDS ? 50 : 0);
-        // A filter, where the part has one, sees what press sees.
+        // If the part has a filter, the filter reports the same counts as press.
         List<WorkerHealth.Service> services = Stream.of("press", "zfilter")
                 .filter(name -> name.equals("press") || press.text.contains(name))
                 .map(name -> new WorkerHealth.Service(
@@ -292,7 +301,7 @@ final class SimulatedFleet implements AutoCloseable {
                         List.of()));
     }
 
-    /** In the time of one report, if they come at random times. */
+    /** Returns the number of events in one report interval, for a Poisson process with this rate. */
     private int events(double perSecond) {
         int count = 0;
         for (double at = random.nextExponential(); at < perSecond * REPORT_SECONDS; at += random.nextExponential()) {

@@ -16,10 +16,10 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The master's side of an upgrade. {@code testing/system-tests/upgrade} has real workers. */
+/** Tests the master's side of an AION upgrade. {@code testing/system-tests/upgrade} tests it with real workers. */
 class UpgradeRolloutTest {
 
-    /** That of services.yml. AION stores programs beside it. */
+    /** The folder of services.yml. AION stores programs next to this folder. */
     private final Path folder;
 
     UpgradeRolloutTest(@TempDir Path home) {
@@ -27,7 +27,7 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void aWorkerThatIsAwayForItsRestartIsNotReplaced() throws Exception {
+    void workerThatIsUnreachableDuringItsRestartIsNotReplaced() throws Exception {
         try (SimulatedFleet fleet = upgrading()) {
             fleet.away.add("press-01");
             fleet.run(200);
@@ -41,7 +41,7 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void aRuleThatNowReportsMixedMachinesDoesNotStopIt() throws Exception {
+    void ruleThatNowReportsMixedMachinesDoesNotStopTheUpgrade() throws Exception {
         try (SimulatedFleet fleet = upgrading("mixes")) {
             fleet.upgradeHangs = false;
             fleet.runToEnd();
@@ -52,7 +52,7 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void aWorkerThatNeverComesBackStopsIt() throws Exception {
+    void workerThatNeverReconnectsStopsTheUpgrade() throws Exception {
         try (SimulatedFleet fleet = upgrading()) {
             fleet.away.add("press-01");
             fleet.runToEnd();
@@ -62,7 +62,7 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void aWorkerThatGivesUpStopsItWithItsReason() throws Exception {
+    void workerThatFailsToUpgradeStopsTheUpgradeWithItsReason() throws Exception {
         try (SimulatedFleet fleet = upgrading()) {
             fleet.upgradeFault = "its Java does not run here";
             assertThat(fleet.runToEnd()).isLessThan(10);
@@ -72,7 +72,7 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void theAuditLogHasTheOrderAndItsTakingBack() throws Exception {
+    void auditLogRecordsTheUpgradeAndItsRollback() throws Exception {
         try (SimulatedFleet fleet = upgrading()) {
             fleet.upgradeFault = "its Java does not run here";
             fleet.runToEnd();

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** Workers that keep their part: because a person says so, or because the master has forgotten that part. */
+/**
+ * Tests held workers, which keep their part of services.yml. A worker is held by an operator, or because the master
+ * does not know the part that it runs.
+ */
 class WorkerHoldsTest {
 
     @TempDir
@@ -60,7 +63,7 @@ class WorkerHoldsTest {
     }
 
     @Test
-    void aChangeForHeldWorkersAloneWaitsAndIsJudgedLater() throws Exception {
+    void changeForOnlyHeldWorkersWaitsAndIsEvaluatedAfterTheirRelease() throws Exception {
         fleet.running("good").forEach(name -> fleet.workers().setHeld(name, true));
         fleet.apply(text("givesUp"));
         fleet.run(400);
@@ -73,7 +76,7 @@ class WorkerHoldsTest {
     }
 
     @Test
-    void theChosenWorkerIsTheFirst() throws Exception {
+    void chosenWorkerGetsTheChangeFirst() throws Exception {
         fleet.workers().setFirstWorker("press-03");
         fleet.apply(text("better"));
         fleet.run(4);
@@ -95,7 +98,7 @@ class WorkerHoldsTest {
     }
 
     @Test
-    void aNewFileOfARestoredMasterGoesInStepsAndTheOthersKeepWhatTheyRun() throws Exception {
+    void restoredMasterRollsOutANewFileInStepsWhileOtherWorkersKeepTheirs() throws Exception {
         restoreAfterAChange();
 
         fleet.apply(text("givesUp"));
@@ -108,7 +111,7 @@ class WorkerHoldsTest {
     }
 
     @Test
-    void theFileThatTheWorkersRunEndsTheHold() throws Exception {
+    void applyingTheFileThatTheWorkersRunReleasesThem() throws Exception {
         restoreAfterAChange();
 
         fleet.apply(text("better"));
@@ -120,7 +123,7 @@ class WorkerHoldsTest {
     }
 
     @Test
-    void aMasterFromBeforeTheLedgerKnowsThePartsOfItsRevisions() throws Exception {
+    void masterWithoutAPartsFileRecognizesThePartsOfItsRevisions() throws Exception {
         fleet.away.add("press-03");
         fleet.apply(text("better"));
         fleet.runToEnd();

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The master's broker, on real files. The test reports for the workers. */
+/**
+ * Tests how the master splits services.yml into a part for each worker. It uses real files, and simulates the workers'
+ * reports.
+ */
 class WorkerPartsTest {
 
     private static final String FILE = """
@@ -71,7 +74,7 @@ class WorkerPartsTest {
     }
 
     @Test
-    void aWorkerThatJoinsLaterGetsItsPartOrIsHeldWhileTheOthersGoOn() throws Exception {
+    void workerThatJoinsLaterGetsItsPartOrIsHeldWithoutBlockingOthers() throws Exception {
         connect("press-1");
         apply(FILE);
         connect("press-3");
@@ -94,7 +97,7 @@ class WorkerPartsTest {
     }
 
     @Test
-    void aRevisionSaysOnceWhatItChangedOnAllWorkers() throws Exception {
+    void revisionListsAChangeOnceForAllWorkers() throws Exception {
         connect("press-1");
         connect("press-2");
         apply(FILE);
@@ -105,12 +108,12 @@ class WorkerPartsTest {
                 .containsExactly("press env.MODEL", "press-1 part", "press-2 part");
     }
 
-    /** As after a kill between the file and its revision. */
+    /** Simulates a kill between writing the file and writing its revision. */
     @Test
-    void aBrokerThatStartsKnowsItsWorkersAndFinishesAnApply() throws Exception {
+    void restartedBrokerKnowsItsWorkersAndCompletesAnInterruptedApply() throws Exception {
         connect("press-1");
         apply(FILE);
-        take("press-1");
+        acceptPart("press-1");
         close();
         Files.writeString(folder.resolve("services.yml"), FILE.replace("plc: a", "plc: c"));
 
@@ -121,10 +124,13 @@ class WorkerPartsTest {
         assertThat(part("press-1").text()).contains("PLC: c");
     }
 
-    /** An apply writes the file, and then three more. Each appears in one step, so a kill leaves the first few. */
+    /**
+     * An apply writes services.yml and then three more files. Each write is atomic, so a kill leaves only the first
+     * few.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void afterAKillAtAnyWriteAllServicesRunOneWholeFile(int written) throws Exception {
+    void allServicesRunOneConsistentFileAfterAKillAtAnyWrite(int written) throws Exception {
         connect("press-1");
         apply(FILE);
         apply(FILE + "  more: {}\n");
@@ -148,7 +154,7 @@ class WorkerPartsTest {
     }
 
     @Test
-    void aRefusalIsShownUntilThePartChangesOrIsTaken() throws Exception {
+    void refusalIsShownUntilThePartChangesOrIsAccepted() throws Exception {
         connect("press-1");
         apply(FILE);
         report("press-1", "own", part("press-1").version());
@@ -158,7 +164,7 @@ class WorkerPartsTest {
                 .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null, "", "", false));
         apply(FILE.replace("plc: a", "plc: c"));
         assertThat(states()).containsExactly("press-1 pending");
-        take("press-1");
+        acceptPart("press-1");
         assertThat(update()).isEmpty();
         assertThat(states()).containsExactly("press-1 current");
     }
@@ -180,13 +186,13 @@ class WorkerPartsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pres-*", "Press-*", "press_*", "pres-1", "pres-*, renamedFrom: press"})
-    void aSlipInTargetNodeEndsNoMicroservice(String slip) throws Exception {
+    void typoInTargetNodeStopsNoMicroservice(String typo) throws Exception {
         connect("press-1");
         connect("press-2");
         String text = "microservices:\n  recorder: {}\n  check: {targetNode: press-*}\n  %s: {targetNode: %s}\n";
         apply(text.formatted("press", "press-*"));
 
-        ApplyResult applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
+        ApplyResult applied = file.apply(bytes(text.formatted(typo.contains("renamed") ? "stamp" : "press", typo)));
 
         assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.faults())
@@ -196,7 +202,7 @@ class WorkerPartsTest {
     }
 
     @Test
-    void thePlanNamesEachWorkerThatIsLeftWithNothing() throws Exception {
+    void planNamesEachWorkerThatLosesAllMicroservices() throws Exception {
         connect("press-1");
         connect("press-2");
         apply("microservices: {press: {targetNode: press-*}}");
@@ -209,14 +215,14 @@ class WorkerPartsTest {
     }
 
     @Test
-    void movingEverythingToAWorkerEndsNothing() throws Exception {
+    void movingAllMicroservicesToAWorkerStopsNothing() throws Exception {
         connect("press-1");
         apply("microservices: {a: {}}");
 
         assertThat(update()).isEmpty();
         assertThat(apply("microservices: {a: {targetNode: press-1}}").endsEverything())
                 .isFalse();
-        take("press-1");
+        acceptPart("press-1");
         assertThat(apply("microservices: {}").endsEverything()).isTrue();
         assertThat(part("press-1").text()).endsWith("microservices: {}\n");
     }
@@ -227,7 +233,7 @@ class WorkerPartsTest {
         return update();
     }
 
-    private void take(String worker) {
+    private void acceptPart(String worker) {
         report(worker, part(worker).version(), "");
         update();
     }

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.NullNode;
 class FlowAcrossDevicesTest {
 
     @Test
-    void eachHopComesOnceAndAfterItsParentThoughAClockIsBehind() {
+    void eachHopAppearsOnceAndAfterItsParentEvenIfAClockIsBehind() {
         String copy = KanbanId.derive("order", "press-1", 0, 0);
         DeviceAnswer office = trace("office", """
                 {"id":"order","sent":"5"},
@@ -23,13 +23,13 @@ class FlowAcrossDevicesTest {
                 {"id":"pressed","parents":["%1$s"],"sent":"2"}""".formatted(copy));
         DeviceAnswer away = new DeviceAnswer("press-2", 503, NullNode.instance, "away", null, NullNode.instance);
 
-        FlowAcrossDevices way = FlowAcrossDevices.of("order", List.of(office, press, away), List.of(away));
+        FlowAcrossDevices flow = FlowAcrossDevices.of("order", List.of(office, press, away), List.of(away));
 
-        assertThat(way.hops())
+        assertThat(flow.hops())
                 .extracting(hop ->
                         hop.path("id").asString() + " " + hop.path("device").asString() + " " + hop.path("parents"))
                 .containsExactly("order office []", "pressed press-1 [\"order\"]", "stored office [\"pressed\"]");
-        assertThat(way.missing()).containsExactly(away);
+        assertThat(flow.missing()).containsExactly(away);
     }
 
     private static DeviceAnswer trace(String device, String hops) {

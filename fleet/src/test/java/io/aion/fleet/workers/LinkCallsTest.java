@@ -15,28 +15,28 @@ import org.junit.jupiter.api.Test;
 
 class LinkCallsTest {
 
-    private static final Duration LONG = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private final CompletableFuture<Boolean> entered = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
     @Test
-    void aSlowCallHoldsUpNoOtherAndEndsWithTheConnection() throws Exception {
+    void slowCallBlocksNoOtherCallAndFailsWhenTheConnectionCloses() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket one = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket other = server.accept()) {
-            LinkCalls master = side(one, "press-1");
-            LinkCalls worker = side(other, "office");
-            FutureTask<LinkAnswer> slow = new FutureTask<>(() -> master.call(LinkCall.get("/slow"), LONG));
+            LinkCalls master = linkOver(one, "press-1");
+            LinkCalls worker = linkOver(other, "office");
+            FutureTask<LinkAnswer> slow = new FutureTask<>(() -> master.call(LinkCall.get("/slow"), TIMEOUT));
             Thread.ofVirtual().start(slow);
             entered.get();
             byte[] largest = new byte[LinkCall.MAX_BODY_BYTES];
             new Random(1).nextBytes(largest);
 
-            assertThat(master.call(new LinkCall("PUT", "/echo", Map.of(), largest, true, LinkCall.MAX_BODY_BYTES), LONG)
+            assertThat(master.call(new LinkCall("PUT", "/echo", Map.of(), largest, true, LinkCall.MAX_BODY_BYTES), TIMEOUT)
                             .body())
                     .isEqualTo(largest);
-            assertThat(worker.call(LinkCall.get("/echo"), LONG).status()).isEqualTo(200);
+            assertThat(worker.call(LinkCall.get("/echo"), TIMEOUT).status()).isEqualTo(200);
             assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).errorMessage())
                     .startsWith("press-1 did not respond");
 
@@ -48,8 +48,8 @@ class LinkCallsTest {
         }
     }
 
-    private LinkCalls side(Socket socket, String other) throws IOException {
-        LinkCalls calls = new LinkCalls(new JsonSocket(socket, LONG), other, call -> {
+    private LinkCalls linkOver(Socket socket, String other) throws IOException {
+        LinkCalls calls = new LinkCalls(new JsonSocket(socket, TIMEOUT), other, call -> {
             if (call.path().equals("/slow")) {
                 entered.complete(true);
                 released.join();

@@ -27,7 +27,7 @@ class ProgramUnpackerTest {
     private Path home;
 
     @Test
-    void aNewVersionHasTheEnvironmentOfTheEarlierOneAndOnlyChangedFilesAreNew() throws IOException {
+    void newVersionReusesTheEarlierEnvironmentAndUnchangedFiles() throws IOException {
         Path one = unpack(Map.of("requirements.txt", "numpy", "app/main.py", "one", "model", MODEL), "");
         Files.setLastModifiedTime(one.resolve("requirements.txt"), LONG_AGO);
         Files.setLastModifiedTime(one.resolve("app/main.py"), LONG_AGO);
@@ -56,7 +56,7 @@ class ProgramUnpackerTest {
     }
 
     @Test
-    void whatAKillHasLeftHalfUnpackedIsNoPartOfTheVersion() throws IOException {
+    void partiallyUnpackedVersionIsDiscardedAfterAKill() throws IOException {
         Map<String, String> program = Map.of("main.py", "whole");
         Path version = unpack(program, "");
         Path partial = Files.move(version, ProgramStore.partialPath(version));
@@ -67,7 +67,7 @@ class ProgramUnpackerTest {
     }
 
     @Test
-    void aListOfFilesCannotLeaveItsFolder() {
+    void manifestRejectsPathsOutsideItsFolder() {
         for (String path : List.of("../token", "a/../../token", "/token", "a//b", ".")) {
             byte[] text = new ProgramManifest(List.of(new ProgramFile(path, "0".repeat(64), 1, false))).toBytes();
             assertThatIOException().as(path).isThrownBy(() -> ProgramManifest.parse(text));
