@@ -1,7 +1,7 @@
 """A device that behaves as the original AION does (aion-core, cmd/send-anything/app: client.go and server.go).
 
-device.py send PORT HOME   sends kanban, good ones and broken ones; prints for each a line of JSON with the answer
-device.py take PORT HOME   takes kanban until it is killed; prints a line of JSON for each that it hands on
+device.py send PORT HOME   sends valid and invalid kanban, and prints the answer to each as a line of JSON
+device.py take PORT HOME   receives kanban until it is killed, and prints a line of JSON for each one that it forwards
 
 The first line that it prints is "ready". HOME is its AION_HOME.
 """
@@ -25,7 +25,7 @@ CHUNK = 128 * 1024
 
 
 def definitions() -> tuple[Any, Any]:
-    """The modules that are generated from original.proto."""
+    """Generates the modules from original.proto and returns them."""
     with tempfile.TemporaryDirectory() as made:
         known = Path(grpc_tools.__file__).parent / "_proto"
         code = protoc.main(["", f"-I{HERE}", f"-I{known}", f"--python_out={made}", f"--grpc_python_out={made}", "original.proto"])
@@ -91,7 +91,7 @@ class Sender:
 
 
 def changed(stream: Iterator[Any], code: str, kind: Any, change: Callable[[Any], None]) -> Iterator[Any]:
-    """The same stream with something else in the messages of one code."""
+    """Yields the stream, with the change applied to each message that has this code."""
     for sent in stream:
         if sent.code == pb.UploadRequestCode.Value(code):
             context = kind()
@@ -102,7 +102,7 @@ def changed(stream: Iterator[Any], code: str, kind: Any, change: Callable[[Any],
 
 
 def broken(stream: Iterator[Any], code: str, *, raises: bool) -> Iterator[Any]:
-    """The same stream up to a code: then it ends, or the sender breaks off."""
+    """Yields the stream up to the first message with this code, and then ends or raises an error."""
     for sent in stream:
         if sent.code == pb.UploadRequestCode.Value(code):
             if raises:
@@ -143,11 +143,11 @@ def send(port: int, home: Path) -> None:
 
 
 class UploadError(Exception):
-    """The original's server answers Failed."""
+    """Signals a failure for which the original's server answers Failed."""
 
 
 def expect(stream: Iterator[Any], **kinds: Any) -> tuple[str, Any]:
-    """The code and content of the next message, which must have one of these codes."""
+    """Returns the code and content of the next message, which must have one of these codes."""
     sent = next(stream)
     code = pb.UploadRequestCode.Name(sent.code)
     if code not in kinds:
@@ -168,7 +168,8 @@ def take_file(stream: Iterator[Any], first: Any, folder: Path) -> Path:
         if (last.refNum, last.name) != (len(parts), relative.name):
             raise UploadError(f"wrong chunk of {relative}")
         parts.append(last.context)
-    # It makes only the last message's relDir, writes below the first one's in there, and checks the file without the latter.
+    # The original creates only the last message's relDir, writes to the first message's relDir below it, and verifies the file without
+    # that second part.
     made = folder / last.relDir
     made.mkdir(parents=True, exist_ok=True)
     (made / relative).write_bytes(b"".join(parts))
@@ -178,7 +179,7 @@ def take_file(stream: Iterator[Any], first: Any, folder: Path) -> Path:
 
 
 def take_files(stream: Iterator[Any], data: Path) -> list[str]:
-    """Takes all files of a kanban. Returns its new fileList, in which the original puts the folders first."""
+    """Receives all files of a kanban. Returns its new fileList, in which the original puts the folders first."""
     folders: list[Path] = []
     files: list[Path] = []
     in_folders = 0
@@ -198,7 +199,7 @@ def take_files(stream: Iterator[Any], data: Path) -> list[str]:
 
 
 class Taker(calls.SendAnythingServicer):  # type: ignore[misc, name-defined]
-    """Takes kanban. As the original, it hands on each kanban whose first message has come, also after a failure."""
+    """Receives kanban. Like the original, it forwards each kanban whose first message has arrived, even after a failure."""
 
     def __init__(self, home: Path) -> None:
         self.home = home

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What others send to the port is refused with a reason, while kanban go on crossing. */
+/** Checks that invalid input on the device port is refused with a reason, while kanban continue to flow. */
 @OnRabbitMq
 class BrokenInputTest {
 
@@ -36,7 +36,7 @@ class BrokenInputTest {
         return bytes.toByteArray();
     }
 
-    /** All that comes back, as text. */
+    /** Sends the bytes and returns the whole response as text. */
     private static String answer(int port, byte[]... sent) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             for (byte[] each : sent) {
@@ -47,7 +47,7 @@ class BrokenInputTest {
     }
 
     @Test
-    void brokenInputEndsItsOwnConnectionOnly() throws Exception {
+    void invalidInputClosesOnlyItsOwnConnection() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive();
@@ -62,7 +62,7 @@ class BrokenInputTest {
             assertThat(answer(port, new byte[] {0, 0, 0, 1, 'A'})).contains("must begin with a greeting");
             assertThat(answer(port, hello(1), new byte[] {0, 0, 0, 2, 'K', 1})).contains("too short for its fields");
             assertThat(answer(port, hello(1), new byte[] {0, 0, 0, 1, '?'})).contains("unknown kind");
-            // Slow ones are sent away after some seconds, and those beyond the limit at once.
+            // Slow clients are disconnected after a few seconds, and clients beyond the limit immediately.
             List<Socket> silent = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
                 Socket socket = new Socket("127.0.0.1", port);

@@ -19,14 +19,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Files on their way to another device when something breaks: the connection, a device, a disk, or the files themselves. */
+/** Tests file transfers between two devices when a connection, a device, a disk or a file fails. */
 @Tag("more")
 class BrokenTransfersTest extends FileTransferFixture {
 
     private static final int CHUNK = 256 * 1024;
 
     @Test
-    void afterEachBreakATransferGoesOnWhereItStopped() throws Exception {
+    void transferResumesAfterEachDisconnect() throws Exception {
         int large = 24 << 20;
         int cuts = 6;
         Path file = files.write("large", large);
@@ -43,7 +43,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             Kanban read = arrived.getFirst().kanban();
             assertThat(Path.of(read.fileList().get(0))).hasSameBinaryContentAs(file);
             assertThat(files.below(read.fileList().get(1))).hasSize(1_000);
-            // Names and hashes take some.
+            // File names and hashes add some overhead.
             assertThat(proxy.passed.get()).isBetween((long) large, large + 7_000_000L + (cuts + 1) * CHUNK);
             assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.stats().repeated()).isZero();
@@ -51,7 +51,7 @@ class BrokenTransfersTest extends FileTransferFixture {
     }
 
     @Test
-    void kanbanDoNotOvertakeALargeFileWhenRabbitMqBreaksOff() throws Exception {
+    void kanbanDoNotOvertakeALargeFileWhenRabbitMqDisconnects() throws Exception {
         devices.put(DevicePair.RECORDER, "k0", files.kanban(files.write("large", 32 << 20)));
         devices.fill(DevicePair.RECORDER, 1, 3);
         try (DeviceProxy proxy = new DeviceProxy(devices.port);
@@ -72,9 +72,9 @@ class BrokenTransfersTest extends FileTransferFixture {
         }
     }
 
-    /** From a foreign sender. Two that are equal are two kanban. */
+    /** Third-party senders may omit the ID. Two identical messages then count as two kanban. */
     @Test
-    void filesOfKanbanWithoutAnIdGoOnWhereTheyStoppedToo() throws Exception {
+    void transferOfKanbanWithoutAnIdAlsoResumes() throws Exception {
         int large = 12 << 20;
         byte[] body = KanbanCodec.toJson(files.kanban(files.write("large", large)));
         try (Connection connection = devices.sender.connect();
@@ -89,9 +89,8 @@ class BrokenTransfersTest extends FileTransferFixture {
             proxy.cutAtEach(LongStream.rangeClosed(1, 6).map(i -> i * large / 3 - CHUNK));
             devices.send(proxy.port);
             soon().until(() -> arrived.size() == 2);
-            // If they began anew after the last break, it would be four times the size. A break may hit both of them,
-            // and
-            // what lies in buffers.
+            // Restarting both transfers after the last disconnect would send four times the size. The margin covers a
+            // disconnect that hits both transfers, and buffered data.
             assertThat(proxy.passed.get()).isLessThan(3L * large);
             assertThat(arrived)
                     .allSatisfy(
@@ -105,7 +104,7 @@ class BrokenTransfersTest extends FileTransferFixture {
     }
 
     @Test
-    void eitherSideMayBeKilled() throws Exception {
+    void transferResumesAfterBothSidesAreKilled() throws Exception {
         Path file = files.write("large", 64 << 20);
         devices.put(DevicePair.RECORDER, "k0", files.kanban(file));
         Process receiver = devices.receiveInOwnProcess();
@@ -114,8 +113,8 @@ class BrokenTransfersTest extends FileTransferFixture {
                 KanbanReader recorder = devices.record(arrived)) {
             proxy.holdAfter = 16 << 20;
             sender = devices.sendInOwnProcess(proxy.port);
-            // All whole chunks that have passed, which are a little smaller than their frames: what a slow receiver has
-            // not read is sent again.
+            // Wait until the receiver has written all complete chunks, which are slightly smaller than their frames.
+            // Data that a slow receiver has not read would be sent again.
             soon().until(() -> files.below("recorder_1").stream()
                     .anyMatch(part -> part.toFile().length() >= (16 << 20) - CHUNK - 20_000));
             receiver.destroyForcibly().waitFor();
@@ -139,29 +138,29 @@ class BrokenTransfersTest extends FileTransferFixture {
     }
 
     @Test
-    void aFileThatIsWrittenToOrDeletedMeanwhileIsNotMixed() throws Exception {
+    void fileModifiedOrDeletedDuringTheTransferMovesItsKanbanToTheDeadLetterQueue() throws Exception {
         try (DeviceReceiver receiving = devices.receive();
                 KanbanReader recorder = devices.record(arrived)) {
-            for (String what : List.of("grows", "vanishes")) {
+            for (String scenario : List.of("grows", "vanishes")) {
                 try (DeviceProxy proxy = new DeviceProxy(devices.port)) {
                     proxy.holdAfter = 8 << 20;
                     Path first = files.write("first", 40 << 20);
                     Path second = files.write("second", 1_000);
-                    devices.put(DevicePair.RECORDER, what, files.kanban(first, second));
-                    devices.put(DevicePair.RECORDER, "next " + what, Kanban.of(Map.of("i", 1)));
+                    devices.put(DevicePair.RECORDER, scenario, files.kanban(first, second));
+                    devices.put(DevicePair.RECORDER, "next " + scenario, Kanban.of(Map.of("i", 1)));
                     devices.use(CacheSettings.NONE);
                     devices.send(proxy.port);
                     soon().until(() -> proxy.passed.get() > 7 << 20);
-                    if (what.equals("grows")) {
+                    if (scenario.equals("grows")) {
                         Files.writeString(second, "more");
                     } else {
                         Files.delete(second);
                     }
                     proxy.released.countDown();
                     assertThat(devices.dead().reason())
-                            .contains(what.equals("grows") ? "was modified while it was being sent" : "does not exist");
+                            .contains(scenario.equals("grows") ? "was modified while it was being sent" : "does not exist");
                     soon().until(() -> !arrived.isEmpty());
-                    assertThat(arrived.removeFirst().trail().id()).isEqualTo("next " + what);
+                    assertThat(arrived.removeFirst().trail().id()).isEqualTo("next " + scenario);
                     soon().until(() -> files.below("recorder_1").isEmpty());
                 }
             }
@@ -171,7 +170,7 @@ class BrokenTransfersTest extends FileTransferFixture {
     }
 
     @Test
-    void kanbanWaitWhileTheOtherDiskIsFullAndThoseWithoutFilesDoNot() throws Exception {
+    void fullReceivingDiskBlocksOnlyKanbanWithFiles() throws Exception {
         Path file = files.write("file", 10);
         Path large = files.write("large", 5 << 20);
         try (KanbanReader recorder = devices.record(arrived)) {

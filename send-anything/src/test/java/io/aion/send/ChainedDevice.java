@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import org.springframework.util.FileSystemUtils;
 
-/** One of several devices in a row: its home, and a virtual host with what its service broker would make for one microservice. */
+/**
+ * A device in a chain of devices. It has an AION_HOME, and a virtual host with the queues that the service broker would
+ * declare for one microservice.
+ */
 final class ChainedDevice implements AutoCloseable {
 
     final TestVirtualHost rabbit = TestBroker.get().newVirtualHost();
@@ -20,7 +23,7 @@ final class ChainedDevice implements AutoCloseable {
 
     private final String name;
 
-    /** @param next queue in which the microservice's kanban wait for the next device; empty on the last one */
+    /** @param next the queue in which kanban wait for the next device, or empty on the last device */
     ChainedDevice(String name, String service, String next) throws IOException {
         this.name = name;
         home = Files.createTempDirectory(name + "-");
@@ -34,7 +37,7 @@ final class ChainedDevice implements AutoCloseable {
             channel.exchangeDeclare(Names.afterExchange(service), "topic", true);
             channel.queueBind(Names.LOG_STREAM, Names.afterExchange(service), "#");
             if (!next.isEmpty()) {
-                // Nothing comes by it, but it is read.
+                // No kanban use this queue, but the sender consumes from it.
                 DevicePair.quorum(channel, Names.deviceQueue(Names.deviceOf(next)));
                 DevicePair.quorum(channel, next);
                 channel.queueBind(next, Names.afterExchange(service), "#");
@@ -44,18 +47,18 @@ final class ChainedDevice implements AutoCloseable {
         }
     }
 
-    /** Both let each other send to all microservices. */
+    /** Makes both devices trust each other for all microservices. */
     void join(ChainedDevice other) throws IOException {
         DeviceParts.trust(home, name, other.home, other.name);
         DeviceParts.trust(other.home, other.name, home, name);
     }
 
-    /** @param port where it takes kanban; 0 if nobody can reach it */
+    /** @param port the port on which the device accepts kanban, or 0 if it does not listen */
     DuplexDevice start(String services, int port) {
         return new DuplexDevice(name, rabbit.amqp(), home, services, port);
     }
 
-    /** The same in a process of its own, which a test can kill. */
+    /** Starts the device in a separate process, which a test can kill. */
     Process startInOwnProcess(String services, int port) throws IOException {
         return DevicePair.inOwnProcess(
                 DuplexDevice.class, name, rabbit.amqp(), home.toString(), services, Integer.toString(port));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Kanban from one RabbitMQ to another. */
+/** Tests the delivery of kanban from one device's RabbitMQ to another's. */
 @OnRabbitMq
 class DeviceDeliveryTest {
 
@@ -44,11 +44,11 @@ class DeviceDeliveryTest {
     }
 
     @Test
-    void aDeviceThatIsAwayCostsDiskOnlyAndGetsAllInOrderWhenItIsBack() throws Exception {
+    void kanbanForAnUnreachableDeviceWaitOnDiskAndArriveInOrderLater() throws Exception {
         devices.fill(DevicePair.RECORDER, 0, 300);
         devices.send();
         soon().until(() -> devices.fault().contains("no server answers"));
-        // All of them ready: none is held in memory.
+        // All kanban are ready in the queue, so the sender holds none in memory.
         assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isEqualTo(300);
         List<Delivery> arrived = arrivals();
         try (KanbanReader recorder = devices.record(arrived)) {
@@ -76,7 +76,7 @@ class DeviceDeliveryTest {
     }
 
     @Test
-    void aKilledReceiverLosesAndDoublesNothing() throws Exception {
+    void killedReceiverLosesAndDuplicatesNoKanban() throws Exception {
         devices.fill(DevicePair.RECORDER, 0, 1_900);
         List<Delivery> arrived = arrivals();
         Process process = devices.receiveInOwnProcess();
@@ -98,9 +98,12 @@ class DeviceDeliveryTest {
         }
     }
 
-    /** What it has taken is answered before it ends: otherwise it would be in the log and in the queue twice. */
+    /**
+     * The receiver confirms every accepted kanban before it stops. Otherwise the kanban would be logged and queued
+     * twice.
+     */
     @Test
-    void aReceiverThatStopsInOrderDoublesNothing() throws Exception {
+    void gracefullyStoppedReceiverDuplicatesNoKanban() throws Exception {
         devices.fill(DevicePair.RECORDER, 0, 600);
         List<Delivery> arrived = arrivals();
         try (KanbanReader recorder = devices.record(arrived)) {
@@ -122,9 +125,9 @@ class DeviceDeliveryTest {
         assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(600);
     }
 
-    /** Room comes back for a few at a time: of several on their way, a later one could find it first. */
+    /** The queue frees only a few slots at a time, so a later kanban in flight could take a slot first. */
     @Test
-    void withStrictOrderAQueueThatIsFullAgainAndAgainChangesNone() throws Exception {
+    void strictOrderIsKeptWhenTheQueueIsRepeatedlyFull() throws Exception {
         devices.receiver.policy(
                 "small", "^" + RECORDER_THERE + "$", Map.of("max-length", 8, "overflow", "reject-publish"));
         devices.fill(DevicePair.RECORDER, 0, 200);
@@ -144,9 +147,9 @@ class DeviceDeliveryTest {
         assertThat(numbers(arrived)).isEqualTo(numbers(0, 200));
     }
 
-    /** Else kanban of ended connections would take the whole budget, and none of any queue could come. */
+    /** Otherwise kanban from closed connections would use up the memory budget, and block all queues. */
     @Test
-    void aFullQueueTakesNoMoreBudgetWithEachConnection() throws Exception {
+    void reconnectingToAFullQueueDoesNotExhaustTheBudget() throws Exception {
         devices.receiver.policy(
                 "small", "^" + RECORDER_THERE + "$", Map.of("max-length", 1, "overflow", "reject-publish"));
         List<String> ids = IntStream.range(0, 60).mapToObj(i -> "k" + i).toList();
@@ -200,7 +203,7 @@ class DeviceDeliveryTest {
     }
 
     @Test
-    void whatTheOtherDeviceDoesNotKnowIsParkedWithTheReasonAndHoldsUpNothing() throws Exception {
+    void kanbanForAnUnknownMicroserviceMovesToTheDeadLetterQueueAndBlocksNothing() throws Exception {
         devices.fill(DevicePair.MISSPELT, 0, 1);
         devices.fill(DevicePair.RECORDER, 1, 3);
         devices.fill(DevicePair.BY_NAME, 3, 5);

@@ -38,14 +38,17 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.springframework.util.FileSystemUtils;
 
-/** Device edge-1, which sends, and edge-2, which receives: a virtual host each, with what its service broker would make. */
+/**
+ * Sets up two devices: edge-1 sends and edge-2 receives. Each has a virtual host with the queues that its service
+ * broker would declare.
+ */
 final class DevicePair implements AutoCloseable {
 
     static final Clock CLOCK = Clock.systemUTC();
     static final String RECORDER = Names.deviceQueue("edge-2", "recorder", 1);
     static final String URGENT = Names.deviceQueue("edge-2", "recorder", 1, true);
     static final String MISSPELT = Names.deviceQueue("edge-2", "recoder", 1);
-    /** On edge-2, for edge-1. */
+    /** The queue on edge-2 that holds kanban for edge-1. */
     static final String BACK = Names.deviceQueue("edge-1", "recorder", 1);
 
     static final String BY_NAME = Names.deviceQueue("edge-2");
@@ -55,24 +58,24 @@ final class DevicePair implements AutoCloseable {
     final int port = FreePorts.next();
     /** {@code AION_HOME} of the sending device. */
     final Path here = Files.createTempDirectory("edge-1-");
-    /** That of the receiving one. */
+    /** {@code AION_HOME} of the receiving device. */
     final Path there = Files.createTempDirectory("edge-2-");
 
     private final Connection connection = receiver.connect();
     private final Connection sending = sender.connect();
     private final KanbanSender filling =
             KanbanSender.open(new BrokerAddress(sender.amqp()), SenderSettings.DEFAULT, CLOCK);
-    /** What edge-1 sends. */
+    /** The outgoing transfers of edge-1. */
     final Transfers transfers = new Transfers();
 
     private DeviceSenders senders;
 
-    /** Both have joined: they speak TLS. */
+    /** Creates two joined devices, which use TLS. */
     DevicePair() throws IOException {
         this(true);
     }
 
-    /** @param joined else they know nothing of one another, and plain text is allowed */
+    /** @param joined if false, the devices do not know each other, and plain text is allowed */
     DevicePair(boolean joined) throws IOException {
         if (joined) {
             DeviceParts.trust(here, "edge-1", there, "edge-2");
@@ -95,7 +98,7 @@ final class DevicePair implements AutoCloseable {
     }
 
     private static void recorder(Channel channel) throws IOException {
-        // Not a stream, as the real one: its kanban can be counted.
+        // Unlike the real log, this is not a stream, so that tests can count its kanban.
         quorum(channel, Names.LOG_STREAM);
         quorum(channel, Names.beforeQueue("recorder", 1));
         channel.exchangeDeclare(Names.beforeExchange("recorder"), "direct", true);
@@ -105,28 +108,28 @@ final class DevicePair implements AutoCloseable {
         channel.queueBind(Names.beforeQueue("recorder", 1), Names.afterExchange("sensor"), "alert.1");
     }
 
-    /** edge-1 has this cache from now on. */
+    /** Recreates the senders of edge-1 with this cache. */
     void use(CacheSettings cache) {
         senders.close();
         senders = DeviceParts.senders(sender.amqp(), here, cache, transfers);
     }
 
-    /** What sends on edge-1. */
+    /** Returns the senders of edge-1. */
     DeviceSenders senders() {
         return senders;
     }
 
-    /** edge-1 sends at most so much a second, from now on. */
+    /** Makes edge-1 send with this limit in bytes per second. */
     void sendAtMost(String rate) {
         DeviceParts.follow(senders, "{addr: 127.0.0.1, aionPort: " + port + ", maxRate: " + rate + "}");
     }
 
-    /** edge-1 sends in a process of its own, which a test can kill. */
+    /** Starts the sender of edge-1 in a separate process, which a test can kill. */
     Process sendInOwnProcess(int to) throws IOException {
         return inOwnProcess(DeviceSenderProcess.class, sender.amqp(), Integer.toString(to), here.toString());
     }
 
-    /** edge-2 receives in a process of its own, which a test can kill. */
+    /** Starts the receiver of edge-2 in a separate process, which a test can kill. */
     Process receiveInOwnProcess() throws IOException {
         return inOwnProcess(DeviceReceiverProcess.class, receiver.amqp(), Integer.toString(port), there.toString());
     }
@@ -156,33 +159,36 @@ final class DevicePair implements AutoCloseable {
         channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
     }
 
-    /** edge-1 begins to send. */
+    /** Starts sending from edge-1 to edge-2. */
     void send() {
         send(port);
     }
 
-    /** The same through something that stands in between. */
+    /** Starts sending to another port, such as that of a proxy. */
     void send(int to) {
         DeviceParts.follow(senders, to);
     }
 
-    /** edge-1 sends over connections that edge-2 has opened, or to what else its services.yml says of edge-2. */
+    /**
+     * Starts sending over the connections that edge-2 has opened. {@code edge2} is its entry under {@code devices} in
+     * edge-1's services.yml.
+     */
     void send(ReverseConnections reverseConnections, String edge2) {
         senders.useReverseConnections(reverseConnections);
         DeviceParts.follow(senders, edge2);
     }
 
-    /** Why kanban wait at edge-1; empty while they cross. */
+    /** Returns the reason why kanban wait at edge-1, or an empty string while they flow. */
     String fault() {
         return Objects.requireNonNullElse(senders.waitReasons().get("edge-2"), "not begun");
     }
 
-    /** edge-2 takes kanban in this process. */
+    /** Starts the receiver of edge-2 in this process. */
     DeviceReceiver receive() {
         return receive(0);
     }
 
-    /** The same, where so much of the disk is to stay free. */
+    /** Starts a receiver that keeps this many bytes free on its disk. */
     DeviceReceiver receive(long keepFree) {
         return DeviceParts.receive(receiver.amqp(), port, "edge-2", there, keepFree);
     }
@@ -192,7 +198,7 @@ final class DevicePair implements AutoCloseable {
         fill(filling, queue, from, to);
     }
 
-    /** The same on edge-2, for edge-1. */
+    /** Puts numbered kanban into the queue on edge-2 that leads to edge-1. */
     void fillBack(int from, int to) throws Exception {
         try (KanbanSender there =
                 KanbanSender.open(new BrokerAddress(receiver.amqp()), SenderSettings.DEFAULT, CLOCK)) {
@@ -215,7 +221,7 @@ final class DevicePair implements AutoCloseable {
         putAll(queue, List.of(id), kanban);
     }
 
-    /** The same under several ids. */
+    /** Puts the same kanban into a queue of edge-1, once for each ID. */
     void putAll(String queue, List<String> ids, Kanban kanban) throws Exception {
         CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
         for (String id : ids) {
@@ -225,7 +231,7 @@ final class DevicePair implements AutoCloseable {
         last.get();
     }
 
-    /** The next kanban that edge-1 has given up, and why. */
+    /** Waits for the next kanban in edge-1's dead-letter queue, and returns its failure details. */
     DeadHeaders.FailureInfo dead() throws Exception {
         soon().until(() -> sender.countMessages(Names.DEAD) > 0);
         try (Channel channel = sending.createChannel()) {
@@ -234,7 +240,7 @@ final class DevicePair implements AutoCloseable {
         }
     }
 
-    /** What a microservice at the end of it all is handed, as long as the returned reader is open. */
+    /** Collects the kanban that reach {@code recorder} on edge-2, until the returned reader is closed. */
     KanbanReader record(List<Delivery> arrived) {
         return record(receiver, arrived);
     }
@@ -274,7 +280,7 @@ final class DevicePair implements AutoCloseable {
     public void close() throws IOException {
         senders.close();
         filling.close();
-        // A test may have closed it from the other side.
+        // A test may already have closed this connection from the server side.
         sending.abort();
         connection.close();
         sender.close();

@@ -22,10 +22,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a device of the tests consists of: what sends, what receives, and whom it trusts. */
+/** Creates the parts of a test device: its senders, its receiver and its list of trusted devices. */
 final class DeviceParts {
 
-    /** Short, because some tests wait for it to pass. */
+    /** The idle timeout of connections. It is short, because some tests wait for it to expire. */
     static final Duration SILENCE = Duration.ofSeconds(6);
 
     private static final Clock CLOCK = Clock.systemUTC();
@@ -39,7 +39,7 @@ final class DeviceParts {
 
     private DeviceParts() {}
 
-    /** A device trusts another one, and lets it send to all microservices. */
+    /** Makes a device trust another one, and lets the other device send to all microservices. */
     static void trust(Path home, String name, Path other, String otherName) throws IOException {
         try (TrustedSockets sockets = sockets(home, name)) {
             String key = DeviceKey.loadOrCreate(other.resolve("devices")).encodedPublicKey();
@@ -79,7 +79,7 @@ final class DeviceParts {
                 .orElseThrow();
     }
 
-    /** edge-1 sends as long as it is open. */
+    /** Starts the senders of edge-1, which run until they are closed. */
     static DeviceSenders sending(String amqp, Path home, int to) {
         DeviceSenders senders = senders(amqp, home, CacheSettings.NONE);
         follow(senders, to);
@@ -109,7 +109,7 @@ final class DeviceParts {
         return receiver;
     }
 
-    /** One that does not listen yet. */
+    /** Creates a receiver that does not listen yet. */
     static DeviceReceiver receiver(String amqp, int port, LocalDevice here, Path home, long keepFree) {
         return new DeviceReceiver(
                 new BrokerAddress(amqp),

@@ -26,14 +26,14 @@ final class DeviceProxy implements AutoCloseable {
     private static final int SLICE = 32 * 1024;
 
     final int port = FreePorts.next();
-    /** Bytes that the receiving device was given. */
+    /** The number of bytes forwarded to the receiving device. */
     final AtomicLong passed = new AtomicLong();
-    /** When so many have passed, all connections end, once. */
+    /** Closes all connections once, when this many bytes have been forwarded. */
     volatile long cutAt = Long.MAX_VALUE;
-    /** A connection that brings more waits for {@link #released}. */
+    /** A connection that exceeds this many bytes waits for {@link #released}. */
     volatile long holdAfter = Long.MAX_VALUE;
 
-    /** Connections that were refused; null while none are. */
+    /** If set, the proxy refuses new connections and counts them here. */
     volatile @Nullable AtomicInteger refused;
 
     final CountDownLatch released = new CountDownLatch(1);
@@ -53,7 +53,11 @@ final class DeviceProxy implements AutoCloseable {
         this(InetAddress.getLoopbackAddress(), to, back);
     }
 
-    /** Between a device and its RabbitMQ. @param back whether it counts and holds what RabbitMQ sends */
+    /**
+     * Creates a proxy between a device and its RabbitMQ.
+     *
+     * @param back whether the proxy counts and holds the data that RabbitMQ sends
+     */
     DeviceProxy(URI amqp, boolean back) throws IOException {
         this(InetAddress.getByName(amqp.getHost()), amqp.getPort(), back);
     }
@@ -66,7 +70,7 @@ final class DeviceProxy implements AutoCloseable {
         Thread.ofVirtual().start(this::accept);
     }
 
-    /** The address of that RabbitMQ through this proxy. */
+    /** Returns the URI that reaches this RabbitMQ through the proxy. */
     String through(URI amqp) {
         return amqp.toString().replace(amqp.getHost() + ":" + amqp.getPort(), "127.0.0.1:" + port);
     }
@@ -94,20 +98,20 @@ final class DeviceProxy implements AutoCloseable {
                 Thread.ofVirtual().start(() -> copy(out, in, back));
             }
         } catch (IOException e) {
-            // Closed.
+            // The proxy was closed.
         }
     }
 
     private void copy(Socket from, Socket into, boolean counted) {
         byte[] slice = new byte[SLICE];
-        long own = 0;
+        long connectionBytes = 0;
         try (from;
                 into;
                 InputStream in = from.getInputStream();
                 OutputStream out = into.getOutputStream()) {
             for (int read = in.read(slice); read >= 0; read = in.read(slice)) {
-                own += read;
-                if (counted && own > holdAfter) {
+                connectionBytes += read;
+                if (counted && connectionBytes > holdAfter) {
                     released.await();
                 }
                 out.write(slice, 0, read);
@@ -116,10 +120,10 @@ final class DeviceProxy implements AutoCloseable {
                     cut();
                 }
             }
-            // What has passed is read, as it would be after a real cut.
+            // The receiver can still read the forwarded bytes, as after a real disconnect.
             into.shutdownOutput();
         } catch (IOException e) {
-            // Cut, or closed by one of both.
+            // The connection was cut, or one side closed it.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -128,19 +132,19 @@ final class DeviceProxy implements AutoCloseable {
         }
     }
 
-    /** Cuts at each of these counts in turn. A test that set the next one after a cut could come too late. */
+    /** Cuts the connections at each of these byte counts. Setting the next count only after a cut would be a race. */
     void cutAtEach(LongStream counts) {
         counts.forEach(laterCuts::add);
         cutAt = laterCuts.remove();
     }
 
-    /** Holds up nothing any more. */
+    /** Stops holding data back. */
     void release() {
         holdAfter = Long.MAX_VALUE;
         released.countDown();
     }
 
-    /** Ends all connections. */
+    /** Closes all connections. */
     void cut() {
         for (Socket socket : open) {
             try {

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 
-/** What sends and receives on one device. */
+/** Runs both the senders and the receiver of one device. */
 public final class DuplexDevice implements AutoCloseable {
 
     private final DeviceReceiver receiver;
     private final DeviceSenders senders;
 
-    /** @param port where it takes kanban; 0 if nobody can reach it */
+    /** @param port the port on which the device accepts kanban, or 0 if it does not listen */
     DuplexDevice(String name, String amqp, Path home, String services, int port) {
         LocalDevice here = new LocalDevice(name, DeviceParts.file(services));
         receiver = DeviceParts.receiver(amqp, port, here, home, 0);
@@ -28,12 +28,12 @@ public final class DuplexDevice implements AutoCloseable {
         senders.update(here.servicesFile(), name);
     }
 
-    /** Why kanban for that device wait; empty while they cross. */
+    /** Returns the reason why kanban for the device wait, or an empty string while they flow. */
     String fault(String device) {
         return Objects.requireNonNull(senders.waitReasons().get(device));
     }
 
-    /** Where it can be reached; 0 if nowhere. */
+    /** Returns the listening port, or 0 if the device does not listen. */
     int port() {
         return receiver.port();
     }
@@ -44,7 +44,7 @@ public final class DuplexDevice implements AutoCloseable {
         receiver.close();
     }
 
-    /** In a process of its own, which a test can kill. Its arguments are those of the constructor. */
+    /** Runs the device in a separate process, which a test can kill. Takes the constructor's arguments. */
     public static void main(String[] args) throws InterruptedException {
         try (DuplexDevice device =
                 new DuplexDevice(args[0], args[1], Path.of(args[2]), args[3], Integer.parseInt(args[4]))) {

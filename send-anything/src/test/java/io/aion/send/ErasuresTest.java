@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What the data-sweeper of one device tells that of the other takes the way of kanban. */
+/** Checks that an erasure notice from one data-sweeper to another travels the same way as kanban. */
 @OnRabbitMq
 class ErasuresTest {
 
-    /** As the data-sweeper does on edge-1. */
+    /** Sends an erasure notice, as the data-sweeper on edge-1 does. */
     static void tell(DevicePair devices) throws Exception {
         try (KanbanSender sender =
                 KanbanSender.open(new BrokerAddress(devices.sender.amqp()), SenderSettings.DEFAULT, DevicePair.CLOCK)) {

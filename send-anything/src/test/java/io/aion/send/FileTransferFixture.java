@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Two devices, and files of the microservice that sends on the first one. */
+/** Sets up two devices, and a folder for the files of the sending microservice. */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 abstract class FileTransferFixture {

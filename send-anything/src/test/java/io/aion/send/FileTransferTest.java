@@ -27,16 +27,16 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
-/** Kanban whose files are on one device, and are needed on the other. */
+/** Tests the transfer of a kanban's files from one device to another. */
 class FileTransferTest extends FileTransferFixture {
 
     @Test
-    void filesFoldersAndPayloadsAreThereBeforeTheirKanban() throws Exception {
+    void filesFoldersAndPayloadsArriveBeforeTheirKanban() throws Exception {
         Path picture = files.write("2026/12/ü 1.jpg", 800_000);
         files.write("video/a/b/part", 10);
         Files.createDirectories(files.own.resolve("video/empty"));
         files.write("video/nothing", 0);
-        // Two names each: in capital letters, and as one character or as two.
+        // These pairs of names differ only in case or in Unicode normalization.
         for (String name : List.of("x", "X", "\u00FC", "u\u0308")) {
             files.write("names/" + name, 10);
         }
@@ -82,7 +82,7 @@ class FileTransferTest extends FileTransferFixture {
                     .containsExactlyInAnyOrder("x", "X", "\u00FC", "u\u0308");
             assertThat(there.read(read, "small")).containsExactly(1, 2);
             assertThat(there.read(read, "large")).hasSize(5_000);
-            // The next microservice here would have deleted them.
+            // The sender deletes the payload files, as a local receiver would have done.
             soon().until(() -> !Files.exists(files.own.resolve("payload"))
                     || files.below(files.own.resolve("payload").toString()).isEmpty());
             assertThat(picture).exists();
@@ -111,7 +111,7 @@ class FileTransferTest extends FileTransferFixture {
                     .endsWith("/small");
             proxy.released.countDown();
             soon().until(() -> arrived.size() == 5);
-            // Those of one queue stay in order.
+            // Kanban of the same queue stay in order.
             assertThat(arrived.get(3).trail().id()).isEqualTo("k0");
             assertThat(arrived.get(4).trail().id()).isEqualTo("behind");
             assertThat(receiver.portError()).isEmpty();
@@ -119,9 +119,12 @@ class FileTransferTest extends FileTransferFixture {
         }
     }
 
-    /** The data-sweeper does not know kanban that wait here for room in their queue, and may delete their files. */
+    /**
+     * The data-sweeper does not know about received kanban that wait for space in their queue, and may delete their
+     * files.
+     */
     @Test
-    void filesThatAreDeletedBeforeTheirKanbanIsInItsQueueComeAgain() throws Exception {
+    void filesDeletedBeforeTheirKanbanIsQueuedAreTransferredAgain() throws Exception {
         List<String> ids = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
         devices.receiver.policy(
                 "small",
@@ -152,7 +155,7 @@ class FileTransferTest extends FileTransferFixture {
     }
 
     @Test
-    void whatCannotCrossIsParkedWithTheReasonAndTheNextGoOn() throws Exception {
+    void unsendableKanbanMoveToTheDeadLetterQueueAndLaterOnesArrive() throws Exception {
         Path good = files.write("good", 10);
         files.write("folder/present", 10);
         Path deep = files.own.resolve("deep");
@@ -199,7 +202,7 @@ class FileTransferTest extends FileTransferFixture {
     }
 
     @Test
-    void fileListFindsNamesThatAMacHasSpelled() throws Exception {
+    void fileListMatchesNamesThatMacOsStoredInDecomposedForm() throws Exception {
         files.write("Pru\u0308fung/gru\u0308n.jpg", 10);
         Path folder = files.own.resolve("Pr\u00FCfung");
         Path file = folder.resolve("gr\u00FCn.jpg");
@@ -216,9 +219,9 @@ class FileTransferTest extends FileTransferFixture {
                         .hasSize(10));
     }
 
-    /** 200 kanban with a file each cross without an answer for each. */
+    /** Sends 200 kanban with one file each. The sender does not wait for a reply to each. */
     @Test
-    void manyKanbanWithFilesCrossInOrder() throws Exception {
+    void manyKanbanWithFilesArriveInOrder() throws Exception {
         Path file = files.write("file", 20_000);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

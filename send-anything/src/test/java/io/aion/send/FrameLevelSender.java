@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A sending device whose frames a test writes one by one. */
+/** Acts as a sending device whose frames the test writes one by one. */
 final class FrameLevelSender implements AutoCloseable {
-    /** After so many no answer will come. */
-    private static final int MOST_HEARTBEATS = 20;
+    /** The test stops waiting for an answer after this many heartbeats. */
+    private static final int MAX_HEARTBEATS = 20;
 
     private final FrameSocket socket;
     private final ChunkFrame chunk = new ChunkFrame();
@@ -57,7 +57,7 @@ final class FrameLevelSender implements AutoCloseable {
         return this;
     }
 
-    /** The same, and a bit of it changes on the way. */
+    /** Sends the chunk with one bit flipped after its checksum was computed. */
     FrameLevelSender sendDamaged() throws IOException {
         chunk.seal(transfer, number++);
         ByteBuffer segments = chunk.segments();
@@ -68,7 +68,7 @@ final class FrameLevelSender implements AutoCloseable {
         return this;
     }
 
-    /** What the device says of it. */
+    /** Ends the transfer and returns the receiver's answer. */
     Frame end(long chunks) throws IOException {
         socket.send(new Frame.Sent(transfer, chunks));
         return answer();
@@ -85,10 +85,10 @@ final class FrameLevelSender implements AutoCloseable {
                 sequence, service, service, 1, false, "default", properties, new byte[bytes], false, ""));
     }
 
-    /** The next one that says something. */
+    /** Returns the next frame that is not a heartbeat. */
     Frame answer() throws IOException {
         Frame answer = socket.receive();
-        for (int heartbeats = 0; answer instanceof Frame.Heartbeat && heartbeats < MOST_HEARTBEATS; heartbeats++) {
+        for (int heartbeats = 0; answer instanceof Frame.Heartbeat && heartbeats < MAX_HEARTBEATS; heartbeats++) {
             answer = socket.receive();
         }
         return answer;

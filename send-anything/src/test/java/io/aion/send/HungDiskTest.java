@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HungDiskTest extends FileTransferFixture {
 
     @Test
-    void onlyItsOwnQueueWaitsAndResumesWhenTheDiskResponds(@TempDir Path folder) throws Exception {
+    void hungDiskBlocksOnlyItsOwnQueueUntilItResponds(@TempDir Path folder) throws Exception {
         String image = folder.resolve("image").toString();
         String disk = Files.createDirectories(devices.there.resolve("Data/recorder_1"))
                 .toString();

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two devices as users have them, from the first code to the end of the trust. */
+/** Runs two complete send-anything services through the whole life cycle of their trust, from joining to removal. */
 @OnRabbitMq
 @Tag("more")
 class JoinedDevicesTest {
@@ -42,16 +42,16 @@ class JoinedDevicesTest {
     }
 
     @Test
-    void kanbanCrossFromTheTimeWhenTheDevicesJoinUntilOneIsRemoved() throws Exception {
+    void kanbanFlowOnlyFromJoiningUntilADeviceIsRemoved() throws Exception {
         List<Delivery> arrived = arrivals();
-        try (DevicePair world = new DevicePair(false);
-                RunningDevice two = new RunningDevice(world.there, world.receiver.amqp(), RECEIVING);
-                RunningDevice one = new RunningDevice(world.here, world.sender.amqp(), sending(two.port));
-                KanbanReader recorder = world.record(arrived)) {
+        try (DevicePair devices = new DevicePair(false);
+                RunningDevice two = new RunningDevice(devices.there, devices.receiver.amqp(), RECEIVING);
+                RunningDevice one = new RunningDevice(devices.here, devices.sender.amqp(), sending(two.port));
+                KanbanReader recorder = devices.record(arrived)) {
             Path file =
-                    Files.createDirectories(world.here.resolve("Data/sensor_1")).resolve("note");
+                    Files.createDirectories(devices.here.resolve("Data/sensor_1")).resolve("note");
             Files.writeString(file, "hello");
-            world.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
+            devices.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() ->
                     one.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
 
@@ -62,11 +62,11 @@ class JoinedDevicesTest {
             assertThat(one.call(200, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"allow\":[\"siren\"]}"))
                     .contains("\"name\":\"edge-2\"", "\"allowed\":[\"siren\"]");
 
-            assertThat(world.dead().reason())
+            assertThat(devices.dead().reason())
                     .contains("does not let 'edge-1' send to 'recorder'", "aionctl device allow edge-1 recorder");
             assertThat(two.call(200, "PUT", "/api/trust/edge-1", "{\"allow\":[\"recorder\"]}"))
                     .contains("\"connected\":true");
-            world.put(DevicePair.RECORDER, "k1", Kanban.empty().withFiles("", List.of(file.toString())));
+            devices.put(DevicePair.RECORDER, "k1", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() -> arrived.size() == 1);
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasContent("hello");
@@ -82,32 +82,36 @@ class JoinedDevicesTest {
             one.call(400, "PUT", "/api/transfers/edge-2", "{}");
             one.call(404, "DELETE", "/api/transfers/edge-2/k9", "");
 
-            // Renamed and started again, it is still the same device.
+            // After a rename and a restart, it is still the same device.
             two.close();
             String renamed = RECEIVING.replace("deviceName: edge-2", "deviceName: kitchen");
-            try (RunningDevice kitchen = new RunningDevice(world.there, world.receiver.amqp(), renamed, two.port)) {
-                world.put(DevicePair.RECORDER, "k2", Kanban.empty());
-                // Without its answer, it would be back in its queue when the connection ends.
+            try (RunningDevice kitchen = new RunningDevice(devices.there, devices.receiver.amqp(), renamed, two.port)) {
+                devices.put(DevicePair.RECORDER, "k2", Kanban.empty());
+                // Wait for the confirmation. Without it, the kanban would return to its queue when the connection
+                // closes.
                 soon().until(() -> arrived.size() == 2 && !one.isSending());
 
                 kitchen.call(200, "DELETE", "/api/trust/edge-1", "");
                 kitchen.call(404, "DELETE", "/api/trust/edge-1", "");
                 soon().until(() -> one.health().contains("one has removed the other"));
-                world.fill(DevicePair.RECORDER, 3, 4);
-                assertThat(world.sender.countMessages(DevicePair.RECORDER)).isEqualTo(1);
+                devices.fill(DevicePair.RECORDER, 3, 4);
+                assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isEqualTo(1);
             }
             assertThat(recorder.isReading()).isTrue();
         }
     }
 
-    /** Even where others may: whoever says its name would get its kanban while it is away. */
+    /**
+     * This holds even if plain text is allowed. Otherwise any client could claim the name of a disconnected device and
+     * receive its kanban.
+     */
     @Test
-    void aDeviceThatHasJoinedCanNotComeInPlainText() throws Exception {
-        try (DevicePair world = new DevicePair(false)) {
-            DeviceParts.trust(world.there, "edge-2", world.here, "edge-1");
+    void joinedDeviceCannotConnectInPlainText() throws Exception {
+        try (DevicePair devices = new DevicePair(false)) {
+            DeviceParts.trust(devices.there, "edge-2", devices.here, "edge-1");
             try (RunningDevice two = new RunningDevice(
-                    world.there,
-                    world.receiver.amqp(),
+                    devices.there,
+                    devices.receiver.amqp(),
                     RECEIVING,
                     FreePorts.next(),
                     "--aion.send-anything.plain-text=true")) {
@@ -120,7 +124,7 @@ class JoinedDevicesTest {
         }
     }
 
-    /** As a device that wants to be sent kanban. */
+    /** Sends the greeting of a device that wants to receive kanban, and returns the answer. */
     private static Frame greet(String name, int port) throws IOException {
         try (FrameSocket socket = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
             socket.send(new Frame.Hello(Frame.MIN_VERSION, name, "edge-2", Frame.MAX_VERSION, 7));

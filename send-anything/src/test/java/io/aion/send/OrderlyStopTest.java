@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A receiver that stops in order and starts again doubles no kanban, although it has forgotten their ids. */
+/** Checks that a graceful restart of the receiver duplicates no kanban, although the receiver forgets their IDs. */
 @OnRabbitMq
 class OrderlyStopTest {
 

@@ -23,13 +23,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kanban from and to a device that runs the original AION; a program in Python, written from its source, is that device. */
+/**
+ * Tests kanban from and to a device that runs the original AION. A Python program, written from the original's source,
+ * plays that device.
+ */
 @OnRabbitMq
 @Tag("more")
 class OriginalDevicesTest {
 
     @Test
-    void itsKanbanArriveWithTheirFilesAndBrokenOnesAreRefused() throws Exception {
+    void kanbanFromTheOriginalArriveWithTheirFilesAndInvalidOnesAreRefused() throws Exception {
         List<Delivery> arrived = arrivals();
         Path home = Files.createTempDirectory("original-");
         try (DevicePair devices = new DevicePair(false);
@@ -71,7 +74,7 @@ class OriginalDevicesTest {
             assertThat(Stream.of(same.get(0), same.get(1), same.get(2) + "/one", same.get(3) + "/one"))
                     .map(file -> Files.readString(Path.of(file)))
                     .containsExactly("deep", "another deep", "one", "another one");
-            // Of the broken ones nothing is left; the sender that breaks off may be noticed last.
+            // No files of the invalid kanban remain. The receiver may notice the aborted upload last.
             soon().until(() -> files(devices.there).size() == 4 + 5);
             assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(3);
             assertThat(recorder.isReading()).isTrue();
@@ -85,7 +88,7 @@ class OriginalDevicesTest {
     }
 
     @Test
-    void itGetsKanbanInItsProtocolUntilItIsUpdated() throws Exception {
+    void originalDeviceGetsKanbanInItsOwnProtocolUntilItIsUpgraded() throws Exception {
         List<Delivery> arrived = arrivals();
         Path home = Files.createTempDirectory("original-");
         try (DevicePair devices = new DevicePair(false);
@@ -141,7 +144,7 @@ class OriginalDevicesTest {
                 assertThat(there.resolve("left_shot")).hasContent("left");
                 assertThat(there.resolve("right_shot")).hasContent("right");
 
-                // One that names its device itself goes on as this device's file says.
+                // A kanban that names its target device itself is routed by the sending device's services.yml.
                 ErasuresTest.tell(devices);
                 devices.fill(DevicePair.BY_NAME, 30, 31);
                 soon().until(() -> original.lines.size() == 20);
@@ -155,7 +158,7 @@ class OriginalDevicesTest {
             devices.fill(DevicePair.RECORDER, 40, 42);
             try (DeviceReceiver updated = devices.receive()) {
                 soon().until(() -> arrived.size() == 2);
-                // Only an AION like this one is told the id.
+                // Only the new protocol carries the kanban's ID.
                 assertThat(arrived.getFirst().trail().id()).isEqualTo("k40");
                 assertThat(updated.portError()).isEmpty();
             }
@@ -201,7 +204,7 @@ class OriginalDevicesTest {
     }
 
     @Test
-    void anUploadThatBreaksOffIsParkedAndKanbanForADeviceThatHasVanishedWait() throws Exception {
+    void abortedUploadMovesToTheDeadLetterQueueButKanbanForAVanishedDeviceWait() throws Exception {
         try (DevicePair devices = new DevicePair(false);
                 PythonDevice original = new PythonDevice("take", devices.port, devices.there);
                 DeviceProxy proxy = new DeviceProxy(devices.port)) {
@@ -218,7 +221,7 @@ class OriginalDevicesTest {
                             line -> assertThat(line).contains("OK", "3.0"));
             soon().until(() -> devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::isBusy));
 
-            // The connection stays open, and nothing arrives any more.
+            // The connection stays open, but no more data arrives.
             proxy.holdAfter = 0;
             devices.fill(DevicePair.RECORDER, 4, 5);
             soon().until(() -> !devices.fault().isEmpty());

@@ -33,12 +33,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Devices with an older AION, and such as send files that are wrong. */
+/** Tests the device protocol against peers that run an older AION or send invalid files. */
 @OnRabbitMq
 class PeerProtocolTest {
 
     @Test
-    void wrongFilesAreRefusedOneByOneAndNothingIsWrittenElsewhere() throws Exception {
+    void invalidFilesAreRefusedIndividuallyAndNothingIsWrittenElsewhere() throws Exception {
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive()) {
             soon().until(() -> receiver.port() > 0);
@@ -131,9 +131,9 @@ class PeerProtocolTest {
         }
     }
 
-    /** A device that has lost its connection may be back before this one has read all that came on the old one. */
+    /** A device may reconnect before the receiver has read everything from its old connection. */
     @Test
-    void whatIsLeftOfALostConnectionDoesNoHarmToTheNextOne() throws Exception {
+    void leftoverFramesOfALostConnectionDoNotAffectTheNextOne() throws Exception {
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive()) {
             soon().until(() -> receiver.port() > 0);
@@ -144,7 +144,7 @@ class PeerProtocolTest {
                             .segment('f', "files/a", 1, 0, "a")
                             .send()
                             .transfer;
-                    // Each answer says that all before it was read.
+                    // The answer proves that the receiver has read all earlier frames.
                     assertThat(lost.offer("read", 0).end(0)).isInstanceOf(Frame.Stored.class);
                     next.offer(kanban, 2).segment('f', "files/a", 1, 0, "a").send();
                     long second = next.transfer;
@@ -170,9 +170,11 @@ class PeerProtocolTest {
         }
     }
 
-    /** The kanban of the first one wait for a microservice that nobody runs, until there is no more room for them. */
+    /**
+     * The first device sends to a microservice that is not running, until the receiver accepts no more of its kanban.
+     */
     @Test
-    void aFullQueueHoldsUpNoOtherDevice() throws Exception {
+    void fullQueueBlocksNoOtherDevice() throws Exception {
         try (DevicePair devices = new DevicePair(false);
                 Connection connection = devices.receiver.connect();
                 Channel channel = connection.createChannel();
@@ -195,7 +197,7 @@ class PeerProtocolTest {
                             first.kanban("recorder", sent.incrementAndGet(), 1 << 20);
                         }
                     } catch (IOException e) {
-                        // The end of the test.
+                        // The test has ended.
                     }
                 });
                 soon().until(() -> sent.get() > 16 && before.getAndSet(sent.get()) == sent.get());
@@ -211,11 +213,11 @@ class PeerProtocolTest {
     }
 
     @Test
-    void aDeviceOfVersion1GetsKanbanAndThoseWithFilesAreParked() throws Exception {
-        List<String> got = new CopyOnWriteArrayList<>();
+    void version1DeviceGetsPlainKanbanAndThoseWithFilesMoveToTheDeadLetterQueue() throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
         try (DevicePair devices = new DevicePair(false);
                 ServerSocket old = new ServerSocket(devices.port, 5, InetAddress.getLoopbackAddress())) {
-            Thread.ofVirtual().start(() -> beVersion1(old, got));
+            Thread.ofVirtual().start(() -> serveVersion1(old, received));
             Path file = Files.createDirectories(devices.here.resolve("Data/sensor_1"))
                     .resolve("f");
             Files.writeString(file, "f");
@@ -223,14 +225,14 @@ class PeerProtocolTest {
             devices.fill(DevicePair.RECORDER, 0, 3);
             devices.send();
             assertThat(devices.dead().reason()).contains("cannot receive files; update it");
-            soon().until(() -> got.size() == 3);
+            soon().until(() -> received.size() == 3);
             soon().until(() -> devices.sender.countMessages(DevicePair.RECORDER) == 0);
             assertThat(devices.fault()).isEmpty();
         }
     }
 
-    /** Answers as an AION of that version does: to all kanban, and only if it is greeted in that version. */
-    private static void beVersion1(ServerSocket server, List<String> got) {
+    /** Acts as a receiver of protocol version 1, which requires a greeting in that version and accepts every kanban. */
+    private static void serveVersion1(ServerSocket server, List<String> received) {
         try (Socket accepted = server.accept()) {
             DataInputStream in = new DataInputStream(accepted.getInputStream());
             DataOutputStream out = new DataOutputStream(accepted.getOutputStream());
@@ -248,7 +250,7 @@ class PeerProtocolTest {
                     }
                     case 'K' -> {
                         long number = fields.getLong();
-                        got.add("kanban " + number);
+                        received.add("kanban " + number);
                         out.writeInt(9);
                         out.writeByte('T');
                         out.writeLong(number);
@@ -257,12 +259,12 @@ class PeerProtocolTest {
                 }
             }
         } catch (IOException e) {
-            // The end of the test.
+            // The test has ended.
         }
     }
 
     @Test
-    void kanbanOfADeviceOfVersion1AreTaken() throws Exception {
+    void kanbanFromAVersion1DeviceAreAccepted() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive();

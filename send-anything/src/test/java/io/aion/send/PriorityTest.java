@@ -12,12 +12,12 @@ import io.aion.testing.OnRabbitMq;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Kanban of high priority on their way to another device. */
+/** Tests the forwarding of high-priority kanban to another device. */
 @OnRabbitMq
 class PriorityTest {
 
     @Test
-    void urgentKanbanOvertakeThoseThatWaitAndEachKindKeepsItsOrder() throws Exception {
+    void urgentKanbanOvertakeWaitingOnesAndEachPriorityKeepsItsOrder() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DevicePair devices = new DevicePair()) {
             devices.fill(DevicePair.RECORDER, 0, 1_000);

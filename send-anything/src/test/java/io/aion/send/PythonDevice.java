@@ -9,17 +9,20 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Assumptions;
 
-/** A device of the original, in Python: {@code src/test/python/device.py}. A machine that can't run it leaves the test out. */
+/**
+ * Runs {@code src/test/python/device.py}, which imitates a device of the original AION. Skips the test if this machine
+ * cannot run the script.
+ */
 final class PythonDevice implements AutoCloseable {
 
-    /** What it has printed, a line of JSON for each kanban. */
+    /** The script's output, one line of JSON for each kanban. */
     final List<String> lines = new CopyOnWriteArrayList<>();
 
     private final Process process;
     private final Thread reading;
 
-    PythonDevice(String what, int port, Path home) throws IOException {
-        process = new ProcessBuilder("src/test/python/run", what, Integer.toString(port), home.toString())
+    PythonDevice(String mode, int port, Path home) throws IOException {
+        process = new ProcessBuilder("src/test/python/run", mode, Integer.toString(port), home.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         BufferedReader out = process.inputReader();
@@ -29,7 +32,7 @@ final class PythonDevice implements AutoCloseable {
         reading = Thread.ofVirtual().start(() -> out.lines().forEach(lines::add));
     }
 
-    /** All that it has printed when it has ended. */
+    /** Waits for the script to exit, and returns its output. */
     List<String> awaitEnd() throws InterruptedException {
         reading.join();
         return lines;

@@ -37,7 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** edge-2 stands behind a router that lets nobody in: it listens nowhere, and opens all connections itself. */
+/**
+ * Tests reverse connections. edge-2 is behind a router that blocks incoming connections, so it opens all connections
+ * itself.
+ */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
@@ -46,7 +49,7 @@ class ReverseConnectionTest {
     private static final String NO_ADDRESS = "{}";
 
     private DevicePair devices;
-    /** Of edge-1. */
+    /** The receiver of edge-1. */
     private DeviceReceiver office;
 
     private int port;
@@ -69,13 +72,13 @@ class ReverseConnectionTest {
         devices.close();
     }
 
-    /** For a test that speaks the protocol itself. */
+    /** Recreates the devices without TLS, for a test that speaks the protocol itself. */
     private void withoutEncryption() throws IOException {
         close();
         open(false);
     }
 
-    /** edge-2, or another device that says so. */
+    /** Starts a receiver named edge-2 that does not listen, but connects to the given port. */
     private DeviceReceiver behindRouter(int to) {
         LocalDevice here = new LocalDevice("edge-2", file("""
                 devices: {edge-1: {addr: 127.0.0.1, aionPort: %d}}
@@ -98,7 +101,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void itGetsKanbanAndFilesWithoutAnAddress() throws Exception {
+    void deviceWithoutAnAddressReceivesKanbanAndFiles() throws Exception {
         devices.fill(DevicePair.RECORDER, 0, 100);
         devices.put(DevicePair.RECORDER, "small", withFile(1_000));
         devices.put(DevicePair.RECORDER, "large", withFile(20 << 20));
@@ -124,7 +127,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void bothSendAtOnceOverConnectionsOfOneSide() throws Exception {
+    void bothDevicesSendAtOnceOverConnectionsThatOneOfThemOpened() throws Exception {
         List<Delivery> there = arrivals();
         List<Delivery> here = arrivals();
         try (DeviceReceiver edge2 = behindRouter(port);
@@ -147,7 +150,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void afterABreakAFileGoesOnWhereItStopped() throws Exception {
+    void fileTransferResumesAfterADisconnect() throws Exception {
         int bytes = 24 << 20;
         devices.put(DevicePair.RECORDER, "k0", withFile(bytes));
         List<Delivery> arrived = arrivals();
@@ -165,7 +168,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void aConnectionInUseLastsWhenTheNextOneCannotBeOpened() throws Exception {
+    void activeConnectionSurvivesWhenTheNextOneCannotBeOpened() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DeviceProxy proxy = new DeviceProxy(port, true);
                 DeviceReceiver edge2 = behindRouter(proxy.port);
@@ -181,9 +184,9 @@ class ReverseConnectionTest {
         }
     }
 
-    /** What it was connected over gives no sign any more, and nobody has closed it. */
+    /** The connection goes silent, but neither side closes it. */
     @Test
-    void oneThatVanishesWithoutAWordIsMissedAndGetsTheRestWhenItIsBack() throws Exception {
+    void silentDeviceIsDetectedAndGetsTheRemainingKanbanWhenItReconnects() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DeviceProxy proxy = new DeviceProxy(port, true);
                 DeviceReceiver edge2 = behindRouter(proxy.port);
@@ -203,7 +206,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void whereBothWaysWorkTheAddressComesFirstAndTheOtherStandsIn() throws Exception {
+    void directConnectionIsPreferredAndTheReverseConnectionIsTheFallback() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DeviceReceiver edge2 = behindRouter(port);
                 KanbanReader recorder = devices.record(arrived)) {
@@ -225,7 +228,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void kanbanWaitWhileTheAddressIsWrongAndCrossAfterItsChange() throws Exception {
+    void kanbanWaitWhileTheAddressIsWrongAndFlowOnceItIsCorrected() throws Exception {
         List<Delivery> arrived = arrivals();
         devices.fill(DevicePair.RECORDER, 0, 10);
         devices.send(office.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + FreePorts.next() + "}");
@@ -241,7 +244,7 @@ class ReverseConnectionTest {
     }
 
     @Test
-    void ofTwoDevicesWithOneNameTheSecondWaitsUntilTheFirstIsGone() throws Exception {
+    void secondDeviceWithTheSameNameIsRefusedUntilTheFirstDisconnects() throws Exception {
         withoutEncryption();
         List<Delivery> arrived = arrivals();
         try (KanbanReader recorder = devices.record(arrived)) {
@@ -272,9 +275,9 @@ class ReverseConnectionTest {
         }
     }
 
-    /** The settings of the test allow eight. */
+    /** The test's settings allow eight connections. */
     @Test
-    void connectionsThatNobodyTakesStayFew() throws Exception {
+    void idleReverseConnectionsAreLimited() throws Exception {
         withoutEncryption();
         List<FrameSocket> open = new ArrayList<>();
         try {
@@ -290,7 +293,7 @@ class ReverseConnectionTest {
                             Frame.Bye.class,
                             bye -> assertThat(bye.reason()).contains("8 devices already keep a connection open"));
             assertThat(office.reverseConnections().connectionCount()).isEqualTo(8);
-            // They take the place of no kanban.
+            // Idle reverse connections do not block a device that sends kanban.
             try (FrameSocket sending = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
                 sending.send(new Frame.Hello(1, "edge-3", "edge-1", 3));
                 assertThat(sending.receive()).isInstanceOf(Frame.Welcome.class);
@@ -307,7 +310,7 @@ class ReverseConnectionTest {
         return socket;
     }
 
-    /** What comes, but for heartbeats. */
+    /** Returns the next frame that is not a heartbeat. */
     private static Frame answer(FrameSocket socket) throws IOException {
         Frame answer = socket.receive();
         while (answer instanceof Frame.Heartbeat) {
@@ -329,7 +332,7 @@ class ReverseConnectionTest {
                 accepted.send(new Frame.Welcome(2, 0));
                 assertThat(answer(accepted)).isInstanceOf(Frame.Bye.class);
             }
-            // Longer than any pause between two attempts.
+            // This is longer than any delay between two connection attempts.
             old.setSoTimeout(1_000);
             assertThatThrownBy(old::accept).isInstanceOf(SocketTimeoutException.class);
             assertThat(edge2.isRabbitMqConnected()).isTrue();

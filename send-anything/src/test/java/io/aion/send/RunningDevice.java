@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** send-anything of one device as it runs, and how aionctl reaches it. */
+/** Runs the complete send-anything service of one device, and calls its API as aionctl does. */
 final class RunningDevice implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -54,7 +54,7 @@ final class RunningDevice implements AutoCloseable {
         context = ServiceProgram.of(SendAnything.class, "send-anything").run(all.toArray(String[]::new));
     }
 
-    /** A call with the token. @return the answer's body */
+    /** Calls the API with the token, checks the status, and returns the response body. */
     String call(int status, String method, String path, String json) throws Exception {
         String http = Objects.requireNonNull(context.getEnvironment().getProperty("local.server.port"));
         HttpResponse<String> answer = HTTP.send(
@@ -72,7 +72,7 @@ final class RunningDevice implements AutoCloseable {
         return answer.body();
     }
 
-    /** Why kanban for the other device wait, and more. */
+    /** Returns the health details, which include the reason why kanban for the other device wait. */
     String health() throws Exception {
         String management = Objects.requireNonNull(context.getEnvironment().getProperty("local.management.port"));
         return HTTP.send(
@@ -82,7 +82,7 @@ final class RunningDevice implements AutoCloseable {
                 .body();
     }
 
-    /** Whether kanban are on their way that the other device has not answered. */
+    /** Returns whether the other device has yet to confirm any sent kanban. */
     boolean isSending() {
         return context.getBean(DeviceSenders.class).statuses().values().stream().anyMatch(DeviceSenderStatus::isBusy);
     }

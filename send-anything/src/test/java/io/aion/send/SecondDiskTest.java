@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
-/** Folders of the receiving instance lie on another file system, here the one in memory. */
+/** Tests transfers to an instance whose folders are on another file system, here {@code /dev/shm}. */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class SecondDiskTest extends FileTransferFixture {
@@ -54,7 +54,7 @@ class SecondDiskTest extends FileTransferFixture {
     }
 
     @Test
-    void filesGoStraightToTheDiskOfReceivedAndPayloadsToTheirOwn() throws Exception {
+    void filesAreWrittenDirectlyToTheLinkedDiskAndPayloadsToTheFirstDisk() throws Exception {
         Files.createSymbolicLink(owner.resolve("received"), disk);
         Path picture = files.write("picture.jpg", 3_000_000);
         try (Payloads here = payloads("sensor_1", devices.here);
@@ -83,7 +83,7 @@ class SecondDiskTest extends FileTransferFixture {
             assertThat(Path.of(read.fileList().getFirst())).startsWith(disk).hasSameBinaryContentAs(picture);
             assertThat(there.read(read, "p")).containsExactly(1, 2, 3);
 
-            // The microservice hands the file on to a third device.
+            // The microservice can forward the file to a third device.
             try (OutgoingFiles onward = OutgoingFiles.list(
                     devices.there.resolve("Data"),
                     Kanban.empty().withFiles(read.dataPath(), read.fileList()),
@@ -94,7 +94,7 @@ class SecondDiskTest extends FileTransferFixture {
     }
 
     @Test
-    void filesAreCopiedWithTheirHolesIfTheDiskComesWhileTheyArrive() throws Exception {
+    void filesAreCopiedWithTheirHolesIfTheDiskIsLinkedDuringTheTransfer() throws Exception {
         Path picture = files.write("shots/day/picture.jpg", 3_000_000);
         Path image = files.sparse("disk.img", 20 << 20, 5 << 20);
         devices.put(RECORDER, "k0", files.kanban(files.own.resolve("shots"), image));
@@ -130,7 +130,7 @@ class SecondDiskTest extends FileTransferFixture {
     }
 
     @Test
-    void aLinkNamedReceivedOpensNoOtherFilesToOtherDevices() throws Exception {
+    void linkNamedReceivedExposesNoOtherFilesToOtherDevices() throws Exception {
         Files.writeString(disk.resolve("token"), "secret");
         Files.createSymbolicLink(files.own.resolve("received"), disk);
         devices.put(RECORDER, "k0", files.kanban(files.own.resolve("received/token")));

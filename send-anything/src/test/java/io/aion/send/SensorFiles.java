@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Files of the microservice that sends on edge-1, and what there is of them on edge-2. */
+/** Writes files for the sending microservice on edge-1, and lists the files that have arrived on edge-2. */
 final class SensorFiles {
 
-    /** Of the microservice. */
+    /** The folder of the sending microservice. */
     final Path own;
 
     private final Path there;
@@ -34,7 +34,7 @@ final class SensorFiles {
         return Files.write(file, content);
     }
 
-    /** A sparse file with 100,000 random bytes at each offset. */
+    /** Writes a sparse file with 100,000 random bytes at each offset. */
     Path sparse(String name, long length, long... offsets) throws IOException {
         Path path = own.resolve(name);
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -49,7 +49,7 @@ final class SensorFiles {
         return path;
     }
 
-    /** The bytes that a file takes on its disk. */
+    /** Returns the disk space that the file occupies, in bytes. */
     static long allocated(Path file) throws IOException {
         try (BufferedReader du =
                 new ProcessBuilder("du", "-k", file.toString()).start().inputReader()) {
@@ -62,7 +62,7 @@ final class SensorFiles {
                 .withFiles(own.toString(), Stream.of(files).map(Path::toString).toList());
     }
 
-    /** All files in a folder of edge-2's data, or below it. */
+    /** Recursively lists the files in a folder under edge-2's {@code Data}. */
     List<Path> below(String folder) throws IOException {
         Path all = there.resolve(folder);
         if (!Files.exists(all)) {

@@ -21,7 +21,7 @@ class SparseFilesTest extends FileTransferFixture {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void holesAnywhereInAFileStayHolesAcrossBreaks() throws Exception {
+    void holesAnywhereInAFileArePreservedAcrossDisconnects() throws Exception {
         long[] offsets = LongStream.range(0, 30).map(i -> i * MB).toArray();
         List<Path> sent = List.of(
                 files.sparse("hole-first", 20 * MB, 20 * MB),
@@ -59,7 +59,7 @@ class SparseFilesTest extends FileTransferFixture {
         assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst())).hasSize(length);
     }
 
-    /** As an older AION sends a sparse file. */
+    /** An older AION sends the holes of a sparse file as zeros. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void longRunsOfZerosBecomeHoles() throws Exception {

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A pipeline over three devices as users have them. */
+/** Tests a pipeline that spans three devices. */
 // On loopback, not in network namespaces: those need root, and a RabbitMQ in each.
 @OnRabbitMq
 class ThreeDevicesTest {
@@ -51,8 +51,8 @@ class ThreeDevicesTest {
 
     private final List<Path> files = new ArrayList<>();
 
-    /** Kanban {@code k<i>} with a file each, up to this number. */
-    private void measure(ChainedDevice edge1, int until) throws Exception {
+    /** Sends kanban {@code k<i>} with one file each, until this many have been sent in total. */
+    private void sendKanban(ChainedDevice edge1, int until) throws Exception {
         Path own = Files.createDirectories(edge1.home.resolve("Data/sensor_1"));
         try (KanbanSender sensor =
                 KanbanSender.open(new BrokerAddress(edge1.rabbit.amqp()), SenderSettings.DEFAULT, DevicePair.CLOCK)) {
@@ -70,7 +70,7 @@ class ThreeDevicesTest {
         }
     }
 
-    /** The microservice on edge-2: it passes on what it gets. */
+    /** Starts the microservice on edge-2, which forwards every kanban. */
     private static MicroserviceClient relay(ChainedDevice edge2) {
         MicroserviceClient relay = MicroserviceClient.connect(
                 InstanceEnvironment.of(Map.of(
@@ -83,9 +83,9 @@ class ThreeDevicesTest {
         return relay;
     }
 
-    /** edge-3 listens nowhere: it connects by itself, and is sent kanban over that. */
+    /** edge-3 does not listen. It receives kanban over a connection that it opens itself. */
     @Test
-    void kanbanAndFilesGetThroughOnceAndInOrderThoughTheMiddleOneIsKilledAndThenCutOff() throws Exception {
+    void kanbanAndFilesArriveOnceAndInOrderAlthoughTheMiddleDeviceIsKilledAndDisconnected() throws Exception {
         int port = FreePorts.next();
         List<Delivery> arrived = arrivals();
         try (ChainedDevice edge1 = new ChainedDevice("edge-1", "sensor", Names.deviceQueue("edge-2", "relay", 1));
@@ -97,20 +97,20 @@ class ThreeDevicesTest {
             edge2.join(edge3);
             in.holdAfter = 8 * MB;
             out.holdAfter = 4 * MB;
-            measure(edge1, 12);
+            sendKanban(edge1, 12);
             Process killed = edge2.startInOwnProcess(EDGE_2, port);
             try (DuplexDevice first = edge1.start(EDGE_1.formatted(in.port), 0);
                     DuplexDevice last = edge3.start(EDGE_3.formatted(out.port), 0);
                     MicroserviceClient relay = relay(edge2);
                     KanbanReader recorder = DevicePair.record(edge3.rabbit, arrived)) {
-                // A file is on its way on either side of edge-2, and more wait there and on edge-1.
+                // One file is in transit on each side of edge-2, and more files wait on edge-2 and edge-1.
                 soon().until(() -> in.passed.get() > 7.9 * MB && out.passed.get() > 3.9 * MB && !arrived.isEmpty());
                 killed.destroyForcibly().waitFor();
                 assertThat(arrived).hasSizeLessThan(files.size());
                 in.release();
                 out.release();
                 soon().until(() -> !first.fault("edge-2").isEmpty());
-                measure(edge1, 16);
+                sendKanban(edge1, 16);
 
                 // At least the last four files are still to come.
                 in.cutAt = in.passed.get() + 2 * MB;

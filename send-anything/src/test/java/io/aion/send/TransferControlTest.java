@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a person sees of kanban on their way to another device, and does about them. */
+/** Tests how an operator monitors, limits, pauses and cancels transfers to another device. */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 class TransferControlTest {
@@ -48,7 +48,7 @@ class TransferControlTest {
         devices.close();
     }
 
-    private Kanban with(String name, int bytes) throws IOException {
+    private Kanban kanbanWithFile(String name, int bytes) throws IOException {
         Path own = Files.createDirectories(devices.here.resolve("Data/sensor_1"));
         return Kanban.empty()
                 .withFiles(
@@ -64,7 +64,7 @@ class TransferControlTest {
         return devices.transfers.traffic("edge-2").transfers();
     }
 
-    private long come() throws IOException {
+    private long partialFileCount() throws IOException {
         Path data = devices.there.resolve("Data/recorder_1/.in-hand/arriving");
         if (!Files.exists(data)) {
             return 0;
@@ -72,19 +72,19 @@ class TransferControlTest {
         try (Stream<Path> files = Files.walk(data)) {
             return files.filter(file -> file.endsWith("large")).count();
         } catch (UncheckedIOException e) {
-            // It is being deleted.
+            // The folder is being deleted.
             return 1;
         }
     }
 
     @Test
     void smallKanbanOfAnotherQueueOvertakeALargeFileThatTheLimitSlowsDown() throws Exception {
-        devices.put(DevicePair.RECORDER, "large", with("large", 6 * MB));
+        devices.put(DevicePair.RECORDER, "large", kanbanWithFile("large", 6 * MB));
         devices.put(DevicePair.RECORDER, "behind", Kanban.empty());
         long begin = System.nanoTime();
         devices.sendAtMost("300K");
         soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferredBytes() > 0);
-        devices.put(DevicePair.URGENT, "small", with("small", 10_000));
+        devices.put(DevicePair.URGENT, "small", kanbanWithFile("small", 10_000));
         devices.put(DevicePair.URGENT, "plain", Kanban.empty());
         Transfer large = transfers().getFirst();
         assertThat(large.identity().kanbanId()).isEqualTo("large");
@@ -101,22 +101,22 @@ class TransferControlTest {
     }
 
     @Test
-    void aCancelledTransferIsParkedAndThoseBehindItGoOn() throws Exception {
-        devices.put(DevicePair.RECORDER, "large", with("large", 20 * MB));
+    void cancelledTransferMovesToTheDeadLetterQueueAndLaterKanbanArrive() throws Exception {
+        devices.put(DevicePair.RECORDER, "large", kanbanWithFile("large", 20 * MB));
         devices.fill(DevicePair.RECORDER, 1, 4);
         devices.sendAtMost("1M");
-        soon().until(() -> come() == 1);
+        soon().until(() -> partialFileCount() == 1);
         assertThat(devices.senders().cancel("edge-2", "k1")).isEqualTo(CancelResult.UNKNOWN);
         assertThat(devices.senders().cancel("edge-2", "large")).isEqualTo(CancelResult.DONE);
         assertThat(devices.dead().reason()).contains("not forwarded to device 'edge-2': cancelled by an operator");
         soon().until(() -> arrived.size() == 3);
         assertThat(ids()).containsExactly("k1", "k2", "k3");
-        soon().until(() -> come() == 0);
+        soon().until(() -> partialFileCount() == 0);
     }
 
     @Test
-    void aPauseOutlivesARestartAndFilesGoOnWhereTheyStopped() throws Exception {
-        devices.put(DevicePair.RECORDER, "large", with("large", 4 * MB));
+    void pauseSurvivesARestartAndFilesResumeWhereTheyStopped() throws Exception {
+        devices.put(DevicePair.RECORDER, "large", kanbanWithFile("large", 4 * MB));
         devices.fill(DevicePair.RECORDER, 1, 4);
         devices.sendAtMost("1M");
         soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferredBytes() > MB);
@@ -130,7 +130,7 @@ class TransferControlTest {
         devices.use(CacheSettings.NONE);
         devices.sendAtMost("1000M");
         assertThat(devices.fault()).startsWith("paused");
-        // One that waits can be cancelled all the same.
+        // A waiting kanban can be cancelled during the pause.
         assertThat(devices.senders().cancel("edge-2", "k2")).isEqualTo(CancelResult.DONE);
         assertThat(devices.dead().reason()).contains("cancelled by an operator");
         assertThat(arrived).isEmpty();

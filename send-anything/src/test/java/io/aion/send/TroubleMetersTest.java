@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TroubleMetersTest {
 
     @Test
-    void eachOpenTroubleHasAGaugeUpToTheLimit() {
+    void eachOpenAlertHasAGaugeUpToTheLimit() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         List<DeviceTrouble> troubles = new ArrayList<>(List.of(
                 PipelineTrouble.RESTARTED.createAlert("", ""),

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files in chunks, from one folder into another, without a network. */
+/** Copies files in chunks from one folder to another, without a network. */
 @SuppressWarnings("NullAway.Init") // set before each test
 class ChunkPackerTest {
 
@@ -35,7 +35,7 @@ class ChunkPackerTest {
     private Path own;
     private Kanban kanban;
 
-    /** Two large files and 400 small ones, many of which fit into a chunk. */
+    /** Writes two large files and 400 small ones, many of which fit into one chunk. */
     @BeforeEach
     void write() throws IOException {
         own = Files.createDirectories(home.resolve("here/Data/sensor_1"));
@@ -60,7 +60,10 @@ class ChunkPackerTest {
         return new Payloads("x", home, Cache.at(CacheSettings.NONE), CacheSettings.NONE, Clock.systemUTC());
     }
 
-    /** Sends chunks from the first that is missing to this one. @return whether that was all */
+    /**
+     * Checks that the transfer resumes at chunk {@code expected}, and sends the chunks before {@code until}. Returns
+     * whether the transfer is complete.
+     */
     private boolean send(IncomingFileStore fileStore, Frame.Offer offer, long expected, long until) throws Exception {
         IncomingFiles incoming = fileStore.begin("c_1", "key", offer);
         assertThat(incoming.nextChunk()).isEqualTo(expected);
@@ -93,11 +96,11 @@ class ChunkPackerTest {
     }
 
     @Test
-    void whatTheOtherSideHasIsNeitherReadNorSentAgain() throws Exception {
+    void chunksThatTheReceiverHasAreNeitherReadNorSentAgain() throws Exception {
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 4)).isFalse();
-            // Same name, size and date: only who reads it would notice.
+            // Keep the name, size and date, so that only reading the file again would reveal the change.
             var date = Files.getLastModifiedTime(own.resolve("a"));
             byte[] before = Files.readAllBytes(own.resolve("a"));
             Files.write(own.resolve("a"), new byte[before.length]);
@@ -115,7 +118,7 @@ class ChunkPackerTest {
     }
 
     @Test
-    void allBeginsAnewWhereAFileHasChangedAndAfterAPowerCutWhatWasNotOnTheDisk() throws Exception {
+    void transferRestartsAfterAFileChangesOrAPowerCutLosesUnsyncedChunks() throws Exception {
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
@@ -124,7 +127,7 @@ class ChunkPackerTest {
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
             Path progress = home.resolve("there/c_1/.in-hand/arriving/key/progress");
             byte[] bytes = Files.readAllBytes(progress);
-            // The time at which the machine was started.
+            // Changing the boot ID simulates a reboot.
             ByteBuffer.wrap(bytes).putLong(8, 1);
             Files.write(progress, bytes);
             assertThat(send(fileStore, offer, 0, Long.MAX_VALUE)).isTrue();
@@ -142,7 +145,7 @@ class ChunkPackerTest {
                 file.recordSynced(1);
             }
             byte[] bytes = Files.readAllBytes(progress);
-            // The id of the boot.
+            // Changing the boot ID simulates a reboot.
             ByteBuffer.wrap(bytes).putLong(8, 1);
             Files.write(progress, bytes);
 
@@ -178,9 +181,9 @@ class ChunkPackerTest {
         }
     }
 
-    /** The names of several would fill the memory. */
+    /** The file lists of several such kanban would exhaust the memory. */
     @Test
-    void ofTwoKanbanWithVeryManyFilesTheSecondFollows() throws Exception {
+    void secondKanbanWithVeryManyFilesWaitsForTheFirst() throws Exception {
         for (int i = 0; i < 10_000; i++) {
             Files.createFile(own.resolve("many/empty-" + i));
         }

@@ -31,7 +31,7 @@ class DiskSyncerTest {
     }
 
     @Test
-    void afterABatchItsFilesAreClosedHoweverManyAndWhateverTheDisk(@TempDir Path folder) throws Exception {
+    void batchClosesAllItsFilesBelowAndAboveTheSyncfsThreshold(@TempDir Path folder) throws Exception {
         try (DiskSyncer disk = new DiskSyncer()) {
             for (int files : List.of(1, DiskSyncer.SYNCFS_THRESHOLD + 50)) {
                 List<FileChannel> open = new ArrayList<>();
@@ -45,9 +45,9 @@ class DiskSyncerTest {
         }
     }
 
-    /** One that breaks off in the middle leaves nothing open, either. */
+    /** A batch that is aborted midway must not leave anything open either. */
     @Test
-    void aDiscardedBatchIsNotWaitedFor(@TempDir Path folder) throws Exception {
+    void discardedBatchReleasesItsFileSystemHandle(@TempDir Path folder) throws Exception {
         try (DiskSyncer disk = new DiskSyncer()) {
             DiskSyncer.SyncBatch batch = write(disk, folder, DiskSyncer.SYNCFS_THRESHOLD + 50, new ArrayList<>());
             boolean whole = batch.syncsFileSystem();
@@ -63,7 +63,7 @@ class DiskSyncerTest {
         return true;
     }
 
-    /** There the call would not wait for a disk. */
+    /** On such a file system, {@code syncfs} would not wait for a disk. */
     @Test
     void aFileSystemWithoutADiskIsNotTrusted() throws IOException {
         assertThat(FileSystemSync.open(Path.of("/proc"))).isEmpty();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IncomingFileStoreTest {
 
     @Test
-    void leftoversAreClearedAwayWhenNobodyGoesOnWithThem(@TempDir Path data) throws Exception {
+    void abandonedTransfersAreDeletedWhenTheyExpire(@TempDir Path data) throws Exception {
         try (IncomingFileStore fileStore = new IncomingFileStore(data, 0)) {
             Frame.Offer offer = new Frame.Offer(1, "q", "c", 1, false, "", "k", 5, 10, false, "f", 1);
             fileStore.release(fileStore.begin("c_1", "broken", offer));
@@ -50,15 +50,15 @@ class IncomingFileStoreTest {
         }
     }
 
-    /** Its disk has the new place of the files, but not the note that they are there. */
+    /** The move of the files reached the disk, but the progress record of the move did not. */
     @Test
-    void afterAPowerCutFilesThatWereMovedAlreadyComeAgain(@TempDir Path data) throws Exception {
+    void filesThatWereAlreadyMovedAreTransferredAgainAfterAPowerCut(@TempDir Path data) throws Exception {
         Frame.Offer offer = new Frame.Offer(1, "q", "c", 1, false, "", "k", 5, 10, false, "f", 1);
         Path folder = Files.createDirectories(data.resolve("c_1/.in-hand/arriving/k"));
         Files.createDirectory(folder.resolve("files"));
         Files.writeString(folder.resolve("files/a"), "a");
-        Path note = folder.resolve("progress");
-        try (ProgressFile begun = ProgressFile.open(note, 5)) {
+        Path progressFile = folder.resolve("progress");
+        try (ProgressFile begun = ProgressFile.open(progressFile, 5)) {
             begun.recordWritten(2);
             begun.recordSynced(2);
         }
@@ -70,14 +70,14 @@ class IncomingFileStoreTest {
             assertThat(end.get()).isEqualTo("null");
             fileStore.release(first);
             assertThat(data.resolve("c_1/received/k/a")).hasContent("a");
-            ByteBuffer fields = ByteBuffer.wrap(Files.readAllBytes(note));
+            ByteBuffer fields = ByteBuffer.wrap(Files.readAllBytes(progressFile));
             int stored = fields.capacity() - Long.BYTES;
-            Files.write(note, fields.putLong(stored, 0).array());
+            Files.write(progressFile, fields.putLong(stored, 0).array());
             IncomingFiles killed = fileStore.begin("c_1", "k", offer);
             assertThat(killed.nextChunk()).as("after a mere kill").isEqualTo(2);
             fileStore.release(killed);
             int boot = Long.BYTES;
-            Files.write(note, fields.putLong(boot, 0).array());
+            Files.write(progressFile, fields.putLong(boot, 0).array());
             assertThat(fileStore.begin("c_1", "k", offer).nextChunk()).isZero();
         }
     }

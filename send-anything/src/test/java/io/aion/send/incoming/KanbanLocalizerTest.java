@@ -10,9 +10,12 @@ class KanbanLocalizerTest {
 
     private static final long HOUR = 3_600_000_000L;
 
-    /** Else a flow that comes back from a device with another clock has hops that are hours long, or end before they begin. */
+    /**
+     * Otherwise a flow that returns from a device with a different clock has hops that last hours, or end before they
+     * start.
+     */
     @Test
-    void anotherClockChangesNoLengthOfTime() {
+    void clockOffsetOfTheSenderChangesNoDuration() {
         long now = 100 * HOUR;
         for (long ahead : new long[] {-9 * HOUR, 0, 9 * HOUR}) {
             Map<String, Object> there = Map.of(

@@ -9,31 +9,36 @@ class BacklogPacerTest {
 
     private static final int KANBAN = 1_000;
 
-    /** How long it takes until all may go. @param since the first was sent @param apart one and the next */
-    private static Duration timeOf(Duration since, Duration apart) {
+    /**
+     * Returns how long the pacer takes to release all kanban.
+     *
+     * @param age how long ago the first kanban was sent
+     * @param interval the time between two kanban
+     */
+    private static Duration drainTime(Duration age, Duration interval) {
         BacklogPacer pacer = new BacklogPacer();
         long nanos = 0;
         for (int i = 0; i < KANBAN; i++) {
-            nanos += pacer.nextDelayNanos(i * apart.toNanos() / 1_000, (since.toNanos() + nanos) / 1_000, nanos);
+            nanos += pacer.nextDelayNanos(i * interval.toNanos() / 1_000, (age.toNanos() + nanos) / 1_000, nanos);
         }
         return Duration.ofNanos(nanos);
     }
 
     @Test
-    void whatHasWaitedForLongGoesSlowly() {
-        assertThat(timeOf(Duration.ofHours(1), Duration.ofMillis(100)))
+    void oldBacklogIsSentSlowly() {
+        assertThat(drainTime(Duration.ofHours(1), Duration.ofMillis(100)))
                 .isBetween(Duration.ofMillis(1_900), Duration.ofSeconds(2));
     }
 
     @Test
     void aQueueThatFillsFastIsEmptiedFaster() {
-        // 1,000 a second came in: a third of their second.
-        assertThat(timeOf(Duration.ofHours(1), Duration.ofMillis(1)))
+        // The kanban arrived within one second, and are sent in a third of that time.
+        assertThat(drainTime(Duration.ofHours(1), Duration.ofMillis(1)))
                 .isBetween(Duration.ofMillis(233), Duration.ofMillis(333));
     }
 
     @Test
-    void whatHasJustComeGoesAtOnce() {
-        assertThat(timeOf(Duration.ZERO, Duration.ofMillis(10))).isZero();
+    void freshKanbanAreSentImmediately() {
+        assertThat(drainTime(Duration.ZERO, Duration.ofMillis(10))).isZero();
     }
 }

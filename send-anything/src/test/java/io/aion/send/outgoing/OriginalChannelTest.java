@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class OriginalChannelTest {
 
     @Test
-    void looksAtTheNodePortsOfAllNamespacesOfTheOriginal() {
+    void defaultPortAlsoTriesTheNodePortsOfAllOriginalNamespaces() {
         assertThat(OriginalChannel.candidatePorts(new Peer("old", "192.0.2.1", Device.DEFAULT_AION_PORT, Set.of())))
                 .containsExactly(11_011, 30_100, 31_100, 32_100);
     }
 
     @Test
-    void looksOnlyAtThePortThatTheFileNames() {
+    void explicitPortIsTheOnlyCandidate() {
         assertThat(OriginalChannel.candidatePorts(new Peer("old", "192.0.2.1", 31_100, Set.of())))
                 .containsExactly(31_100);
     }

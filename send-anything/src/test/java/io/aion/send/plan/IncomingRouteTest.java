@@ -29,7 +29,7 @@ class IncomingRouteTest {
     }
 
     @Test
-    void anEntryLeadsToTheInstanceOfThatNumberOrToOneThatIsThere() {
+    void kanbanGoesToTheInstanceWithItsNumberOrToAnExistingOne() {
         assertThat(of("recorder", 2, false))
                 .isEqualTo(new IncomingRoute.Direct(PublishTarget.forInstance("recorder", 2), "recorder_2"));
         assertThat(of("recorder", 3, false))
@@ -37,7 +37,7 @@ class IncomingRouteTest {
     }
 
     @Test
-    void aNamedDeviceTakesItAsIfItsSenderHadFinishedItThere() {
+    void kanbanSentByDeviceNameIsRoutedAsALocalOutputOfItsSender() {
         assertThat(of("sensor", 5, true))
                 .isEqualTo(new IncomingRoute.AsOutput(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1"));
     }
@@ -50,7 +50,7 @@ class IncomingRouteTest {
     }
 
     @Test
-    void whatCannotGoOnSaysWhichDeviceAndWhatToDo() {
+    void refusalNamesTheDeviceAndTheFix() {
         assertThat(refusal(of("recoder", 1, false))).contains("'edge-2'", "'recoder'", "add it");
         assertThat(refusal(of("clock", 1, false))).contains("'edge-2'", "'clock'", "withoutKanban");
         assertThat(refusal(of("camera", 1, true))).contains("'edge-2'", "'camera'", "nextService");
@@ -62,7 +62,7 @@ class IncomingRouteTest {
     }
 
     @Test
-    void aDeviceReachesOnlyWhatItMaySendTo() {
+    void deviceReachesOnlyItsAllowedMicroservices() {
         assertThat(from("edge-1", "recorder", false)).isInstanceOf(IncomingRoute.Direct.class);
         assertThat(refusal(from("edge-1", "sensor", false)))
                 .contains("'edge-2' does not let 'edge-1' send to 'sensor'", "aionctl device allow edge-1 sensor");

@@ -19,7 +19,7 @@ class PeerTest {
     }
 
     @Test
-    void eachQueueThatTheFileLeadsToAnotherDevice() {
+    void peersHaveEachQueueThatLeadsToTheirDevice() {
         Map<String, Peer> peers = Peer.of(file("""
                 deviceName: edge-1
                 devices:
@@ -52,7 +52,7 @@ class PeerTest {
     }
 
     @Test
-    void noneWhereNobodySendsAnything() {
+    void thereAreNoPeersIfNoMicroserviceSends() {
         assertThat(Peer.of(file("{devices: {edge-2: {addr: 127.0.0.1}}, microservices: {recorder: {}}}")))
                 .isEmpty();
     }

@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Addresses are judged here, never connected to. */
+/** Only evaluates addresses, and never connects to them. */
 class PlainTextPolicyTest {
 
     @Test
-    void onlyThisMachineUnlessOthersAreAllowed() {
+    void plainTextIsLimitedToLoopbackUnlessExplicitlyAllowed() {
         for (String here : List.of("127.0.0.1", "127.1.2.3", "::1")) {
             InetAddress address = InetAddress.ofLiteral(here);
             assertThat(PlainTextPolicy.refusalToSend(address, false)).isEmpty();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TransferPathsTest {
 
     @Test
-    void filesLieToOneAnotherAsBefore() {
+    void relativePathsPreserveTheFolderStructure() {
         assertThat(TransferPaths.relativePaths("/d/a", List.of("/d/a/2026/x.jpg")))
                 .containsExactly("x.jpg");
         assertThat(TransferPaths.relativePaths("/d/a", List.of("/d/a/1/x", "/d/a/2/x", "3")))
@@ -26,7 +26,7 @@ class TransferPathsTest {
     }
 
     @Test
-    void inOneFolderDifferentEntriesKeepDifferentNames() {
+    void flatNamesKeepDifferentFilesApart() {
         assertThat(TransferPaths.flatNames(List.of("left/x.jpg", "right/x.jpg", "2026/y.jpg", "2026/y.jpg")))
                 .containsExactly("left_x.jpg", "right_x.jpg", "y.jpg", "y.jpg");
         assertThatThrownBy(() -> TransferPaths.flatNames(List.of("a/x", "b/x", "a_x")))
@@ -34,7 +34,7 @@ class TransferPathsTest {
     }
 
     @Test
-    void whatAFolderOfTheListHoldsIsSentOnce() {
+    void fileInsideAListedFolderIsSentOnlyOnce() {
         assertThat(TransferPaths.indexesToSend(List.of("a/x", "b", "a", "b", "ab", "b/c/d")))
                 .containsExactly(1, 2, 4);
     }

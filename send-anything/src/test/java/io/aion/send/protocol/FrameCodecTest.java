@@ -52,14 +52,14 @@ class FrameCodecTest {
                 "c_1");
     }
 
-    private static byte[] behindLength(Frame frame) {
+    private static byte[] encodeWithoutLength(Frame frame) {
         byte[] bytes = FrameCodec.encode(frame);
         assertThat(ByteBuffer.wrap(bytes).getInt()).isEqualTo(bytes.length - 4);
         return Arrays.copyOfRange(bytes, 4, bytes.length);
     }
 
     @Test
-    void eachIsReadAsItWasWritten() throws ProtocolViolationException {
+    void everyFrameSurvivesARoundTrip() throws ProtocolViolationException {
         List<Frame> frames = List.of(
                 new Frame.Hello(1, "edge-1", "edge-2", 2),
                 new Frame.Hello(1, "edge-1", "edge-2", 3, -5),
@@ -76,25 +76,25 @@ class FrameCodecTest {
                 new Frame.RetryLater(4, "full"),
                 new Frame.Bye("the end"));
         for (Frame frame : frames) {
-            assertThat(FrameCodec.decode(behindLength(frame))).isEqualTo(frame);
+            assertThat(FrameCodec.decode(encodeWithoutLength(frame))).isEqualTo(frame);
         }
-        assertThat(FrameCodec.decode(behindLength(message((byte) 1, (byte) 0))))
+        assertThat(FrameCodec.decode(encodeWithoutLength(message((byte) 1, (byte) 0))))
                 .usingRecursiveComparison()
                 .isEqualTo(message((byte) 1, (byte) 0));
     }
 
     @Test
-    void oneThatEndsEarlyIsRefusedWhereverItEnds() throws ProtocolViolationException {
-        byte[] whole = behindLength(message((byte) 1));
-        int first = whole.length - 1 - 4 - "c_1".length();
+    void truncatedFrameIsRefusedAtAnyLength() throws ProtocolViolationException {
+        byte[] whole = encodeWithoutLength(message((byte) 1));
+        int version1Length = whole.length - 1 - 4 - "c_1".length();
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
-            if (length != first) {
+            if (length != version1Length) {
                 assertThatThrownBy(() -> FrameCodec.decode(part)).isInstanceOf(ProtocolViolationException.class);
             }
         }
-        // As an AION of version 1 sends it.
-        assertThat(FrameCodec.decode(Arrays.copyOf(whole, first)))
+        // Protocol version 1 sends the frame without its last fields.
+        assertThat(FrameCodec.decode(Arrays.copyOf(whole, version1Length)))
                 .isInstanceOfSatisfying(Frame.KanbanMessage.class, message -> {
                     assertThat(message.body()).containsExactly(1);
                     assertThat(message.fileOwner()).isEmpty();
@@ -102,7 +102,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void aChunkIsReadAsItWasWrittenAndDamageIsSeen() throws ProtocolViolationException {
+    void chunkSurvivesARoundTripAndCorruptionIsDetected() throws ProtocolViolationException {
         ChunkFrame chunk = new ChunkFrame();
         chunk.begin().put(new byte[] {1, 2, 3});
         chunk.seal(5, 1L << 40);
@@ -117,10 +117,10 @@ class FrameCodecTest {
         assertThat(read.isIntact()).isFalse();
     }
 
-    /** Lengths in it may be anything: nothing of that size is made, and nothing but a fault comes of it. */
+    /** A corrupt length field must not cause a huge allocation, or any exception other than a protocol violation. */
     @Test
-    void brokenOnesAreRefusedOrReadAsSomething() {
-        byte[] whole = behindLength(message((byte) 1, (byte) 2, (byte) 3));
+    void corruptFrameIsEitherDecodedOrRefused() {
+        byte[] whole = encodeWithoutLength(message((byte) 1, (byte) 2, (byte) 3));
         Seeds.forEach(5_000, random -> {
             byte[] broken = whole.clone();
             for (int i = 0; i <= random.nextInt(4); i++) {
@@ -135,18 +135,18 @@ class FrameCodecTest {
     }
 
     @Test
-    void headersOfEndlessDepthAreRefused() {
+    void deeplyNestedHeadersAreRefused() {
         Map<String, Object> deep = new HashMap<>();
         for (int i = 0; i < 100; i++) {
             deep = new HashMap<>(Map.of("a", deep));
         }
-        byte[] frame = behindLength(
+        byte[] frame = encodeWithoutLength(
                 new Frame.KanbanMessage(1, "q", "s", 1, false, "k", Map.copyOf(deep), new byte[0], false, ""));
         assertThatThrownBy(() -> FrameCodec.decode(frame)).hasMessageContaining("deeper");
     }
 
     @Test
-    void propertiesCrossWithoutWhatOnlyThisRabbitMqKnows() {
+    void propertiesAreForwardedWithoutBrokerSpecificOnes() {
         AMQP.BasicProperties before = new AMQP.BasicProperties.Builder()
                 .messageId("k1")
                 .correlationId("k0")

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The frames between devices, without the length before each. */
+/** Fuzzes the decoder of device frames. The inputs have no length prefix. */
 class FrameFuzzTest extends FuzzTarget {
 
     @Override

@@ -41,7 +41,7 @@ class ThrottleTest {
     }
 
     @Test
-    void transfersShareTheLimitInTurn() {
+    void concurrentTransfersShareTheLimitFairly() {
         AtomicLong one = new AtomicLong();
         AtomicLong two = new AtomicLong();
         CompletableFuture<Boolean> begun = new CompletableFuture<>();
@@ -60,7 +60,7 @@ class ThrottleTest {
     }
 
     @Test
-    void kanbanGetAllOfTheLimitWhileFilesWait() {
+    void kanbanTakePrecedenceOverFilesWithinTheLimit() {
         AtomicLong files = new AtomicLong();
         CompletableFuture<Void> all = CompletableFuture.runAsync(() -> send(10 * LIMIT, files), THREADS);
         double took = seconds(() -> {
@@ -76,7 +76,7 @@ class ThrottleTest {
     }
 
     @Test
-    void anotherLimitCountsAtOnceForThoseWhoWait() {
+    void changedLimitAppliesImmediatelyToWaitingSenders() {
         throttle.setRateLimit(1_000);
         throttle.acquireKanban(1_000_000);
         CompletableFuture<Void> next = CompletableFuture.runAsync(() -> throttle.acquireKanban(1), THREADS);

@@ -9,7 +9,7 @@ class TransferRateTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    void isTheMeanOfTheLastFiveSeconds() {
+    void rateIsTheMeanOfTheLastFiveSeconds() {
         TransferRate speed = new TransferRate();
         speed.addSample(-3 * SECOND, 500);
         assertThat(speed.bytesPerSecond()).isZero();

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Clones of a disk image, on real sockets. */
+/** Tests how devices that were cloned from one disk image join a master, on real sockets. */
 class AdmissionsTest {
 
     @Test
-    void eachCloneWaitsForAPersonUntilTheInvitationIsUsedUp() throws Exception {
+    void eachCloneWaitsForAdmissionUntilTheInvitationIsUsedUp() throws Exception {
         try (SocketDevice master = new SocketDevice("office");
                 SocketDevice one = new SocketDevice("image");
                 SocketDevice two = new SocketDevice("image")) {
@@ -43,7 +43,7 @@ class AdmissionsTest {
     }
 
     @Test
-    void onlyTheNewestCodeCountsAndOnlyWithItsMaster() throws Exception {
+    void onlyTheNewestCodeIsValidAndOnlyOnTheMasterThatIssuedIt() throws Exception {
         try (SocketDevice master = new SocketDevice("office");
                 SocketDevice other = new SocketDevice("office");
                 SocketDevice clone = new SocketDevice("image")) {

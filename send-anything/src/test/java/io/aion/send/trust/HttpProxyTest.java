@@ -25,7 +25,10 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One socket plays the proxy and the monitor behind it, by RFC 9112, section 3.2. */
+/**
+ * Tests requests through an HTTP proxy (RFC 9112, section 3.2). One socket plays both the proxy and the monitor behind
+ * it.
+ */
 class HttpProxyTest {
 
     private static final String PASSWORD = "Proxy-Authorization: Basic bWU6c2VjcmV0";
@@ -33,7 +36,7 @@ class HttpProxyTest {
     private final List<List<String>> heads = new CopyOnWriteArrayList<>();
 
     @Test
-    void aPlainCallNamesTheWholeUrl() throws IOException {
+    void httpRequestSendsTheAbsoluteUrlToTheProxy() throws IOException {
         assertThat(get("http://monitor.example:81?up=1", (SSLSocketFactory) SSLSocketFactory.getDefault()))
                 .isEqualTo(200);
 
@@ -41,7 +44,7 @@ class HttpProxyTest {
     }
 
     @Test
-    void aSecureCallKeepsThePasswordFromTheMonitorAndChecksItsName(@TempDir Path folder) throws Exception {
+    void httpsRequestHidesTheProxyPasswordFromTheMonitorAndVerifiesItsHostName(@TempDir Path folder) throws Exception {
         SSLSocketFactory tls = monitorTls(folder);
 
         assertThat(get("https://monitor.example/key", tls)).isEqualTo(200);

@@ -10,7 +10,7 @@ class InvitationsTest {
 
     @Test
     void aCodeIsValidForAnHour() {
-        // Java's clock may begin anywhere, and pass its largest number.
+        // System.nanoTime() may start at any value, and may overflow.
         AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
         Invitations invitations = new Invitations(now::get);
         Invitations.Invitation one = invitations.create(Set.of());
@@ -22,7 +22,7 @@ class InvitationsTest {
     }
 
     @Test
-    void codesAreReadAsPeopleTypeThem() {
+    void codeParsingToleratesSpacesCaseAndLookAlikeCharacters() {
         JoinCode code = new JoinCode("fe80::1", 12_012, "7K1M9QXT2BVNRH0C");
         assertThat(code).hasToString("[fe80::1]:12012/7K1M-9QXT-2BVN-RH0C");
         assertThat(JoinCode.parse(code.toString())).isEqualTo(code);

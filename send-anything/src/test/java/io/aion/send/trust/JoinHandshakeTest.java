@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which devices trust one another: by a code, and until one removes the other; on real sockets. */
+/** Tests how devices join with a code and remove each other, on real sockets. */
 @Timeout(120)
 class JoinHandshakeTest {
 
@@ -52,24 +52,24 @@ class JoinHandshakeTest {
         }
     }
 
-    /** He hears what the joining device says, and answers it without the code. */
+    /** The man in the middle reads the joining device's messages, and answers without knowing the code. */
     @Test
-    void somebodyBetweenTheDevicesCanNotJoinInstead() throws Exception {
+    void manInTheMiddleCannotJoinWithoutTheCode() throws Exception {
         try (SocketDevice two = new SocketDevice("edge-2");
                 ServerSocket between = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            DeviceTls his = new DeviceTls(Files.createTempDirectory("his-"), Duration.ofDays(1), Clock.systemUTC());
+            DeviceTls impostorTls = new DeviceTls(Files.createTempDirectory("his-"), Duration.ofDays(1), Clock.systemUTC());
             Thread.ofVirtual().start(() -> {
                 try (Socket in = between.accept();
                         TlsSocket tls = new TlsSocket(
-                                in, in.getInputStream(), in.getOutputStream(), his.newServerEngine(), _ -> {})) {
+                                in, in.getInputStream(), in.getOutputStream(), impostorTls.newServerEngine(), _ -> {})) {
                     tls.handshake();
                     DataOutputStream out = new DataOutputStream(tls.getOutputStream());
                     out.writeUTF("edge-1");
-                    DataInputStream heard = new DataInputStream(tls.getInputStream());
-                    assertThat(heard.readUTF()).isEqualTo("edge-2");
+                    DataInputStream received = new DataInputStream(tls.getInputStream());
+                    assertThat(received.readUTF()).isEqualTo("edge-2");
                     out.writeUTF("");
-                    out.write(heard.readNBytes(32));
-                    assertThat(heard.read()).isNegative();
+                    out.write(received.readNBytes(32));
+                    assertThat(received.read()).isNegative();
                 } catch (IOException e) {
                     throw new IllegalStateException(e);
                 }
@@ -82,22 +82,22 @@ class JoinHandshakeTest {
     }
 
     @Test
-    void whoIsUnknownOrRemovedOrHasAnotherKeyIsRefusedWithTheReason() throws Exception {
+    void unknownOrRemovedDeviceOrDifferentKeyIsRefusedWithTheReason() throws Exception {
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two = new SocketDevice("edge-2");
-                SocketDevice anew = new SocketDevice("edge-1");
+                SocketDevice sameName = new SocketDevice("edge-1");
                 SocketDevice three = new SocketDevice("edge-3")) {
             assertThatThrownBy(() -> two.connect(one))
                     .hasMessageContaining("have not joined (paired with) each other; run 'aionctl device invite'");
             SocketDevice.join(one, two);
-            assertThatThrownBy(() -> two.connect(anew)).hasMessageContaining("a different key than 'edge-1'");
+            assertThatThrownBy(() -> two.connect(sameName)).hasMessageContaining("a different key than 'edge-1'");
             SocketDevice.join(three, two);
             assertThatThrownBy(() -> two.sockets.connect("edge-1", "127.0.0.1", three.port, SocketDevice.WITHIN))
                     .hasMessageContaining("is 'edge-3'. Correct addr");
-            assertThatThrownBy(() -> SocketDevice.join(anew, two))
+            assertThatThrownBy(() -> SocketDevice.join(sameName, two))
                     .hasMessageContaining("another device called 'edge-1' has already joined")
                     .hasMessageContaining("aionctl device remove edge-1");
-            assertThatThrownBy(() -> SocketDevice.join(one, anew))
+            assertThatThrownBy(() -> SocketDevice.join(one, sameName))
                     .hasMessageContaining("both devices are called 'edge-1'");
             assertThatThrownBy(() -> SocketDevice.join(one, one)).hasMessageContaining("cannot join itself");
 

@@ -19,7 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** One device, as far as connections go: what comes in is kept for the test. */
+/** Runs only the connection layer of a device, and collects the accepted connections for the test. */
 final class SocketDevice implements AutoCloseable {
 
     static final Duration WITHIN = Duration.ofSeconds(20);
@@ -54,7 +54,7 @@ final class SocketDevice implements AutoCloseable {
                 Thread.ofVirtual().start(() -> receive(socket));
             }
         } catch (IOException e) {
-            // The end of the test.
+            // The test has ended.
         }
     }
 
@@ -78,7 +78,7 @@ final class SocketDevice implements AutoCloseable {
         joining.sockets.joiner().join(inviting.invite(), Set.of());
     }
 
-    /** Both say something, twice. */
+    /** Checks that two messages pass in each direction. */
     static void talk(Socket socket, DeviceSockets.AcceptedSocket accepted) throws IOException {
         for (String text : List.of("one", "two")) {
             new DataOutputStream(socket.getOutputStream()).writeUTF(text);
@@ -105,7 +105,7 @@ final class SocketDevice implements AutoCloseable {
         return accepted;
     }
 
-    /** The next one of that device; unknown clients before it are passed over. */
+    /** Returns the next connection from this device, skipping any other clients. */
     DeviceSockets.AcceptedSocket accepted(String device) throws InterruptedException {
         DeviceSockets.AcceptedSocket accepted = accepted();
         while (!accepted.device().equals(device)) {

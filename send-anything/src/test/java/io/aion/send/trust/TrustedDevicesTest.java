@@ -26,7 +26,7 @@ class TrustedDevicesTest {
     }
 
     @Test
-    void whatADeviceMaySendToIsAddedOrReplaced() throws IOException {
+    void allowedServicesAreAddedOrReplaced() throws IOException {
         TrustedDevices devices = devices();
         assertThat(devices.allow("edge-2", Set.of("recorder"), false)).isEmpty();
         devices.trust("edge-2", "key", "edge-1", Set.of());
@@ -54,7 +54,7 @@ class TrustedDevicesTest {
     }
 
     @Test
-    void aDamagedListTrustsNobodyAndStaysAsItIs() throws IOException {
+    void corruptFileTrustsNoDeviceAndIsNotOverwritten() throws IOException {
         Path file = folder.resolve("trusted");
         for (String content :
                 new String[] {"", "AION-DEVICES 2\n", "AION-DEVICES 1\nedge-2\tkey\n", "AION-DEVICES 1\na\tb\tc\td\n"

@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who gets a connection to whom; on real sockets. */
+/** Tests which devices can connect to each other, on real sockets. */
 @Timeout(120)
 class TrustedSocketsTest {
 
@@ -62,7 +62,7 @@ class TrustedSocketsTest {
             }
             assertThat(Files.getPosixFilePermissions(one.folder.resolve("key")))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-            // Who comes back after a start is known.
+            // The joined devices are still known after a restart.
             TrustedDevices again = new TrustedDevices(two.folder.resolve("trusted"), IN_1970);
             assertThat(again.joinedDevices())
                     .containsExactlyElementsOf(two.sockets.devices().joinedDevices());
@@ -93,7 +93,7 @@ class TrustedSocketsTest {
     }
 
     @Test
-    void aKeyThatTheMasterHasRevokedStaysOutAfterARestartUntilItsDeviceJoins() throws Exception {
+    void keyRevokedByTheMasterStaysRevokedAfterARestartUntilItsDeviceJoins() throws Exception {
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two = new SocketDevice("edge-2")) {
             configureKey(one, two);
@@ -131,49 +131,49 @@ class TrustedSocketsTest {
     }
 
     @Test
-    void nothingCrossesInPlainText() throws Exception {
+    void trafficBetweenJoinedDevicesIsEncrypted() throws Exception {
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two = new SocketDevice("edge-2");
-                ServerSocket between = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+                ServerSocket relay = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             SocketDevice.join(one, two);
-            ByteArrayOutputStream heard = new ByteArrayOutputStream();
+            ByteArrayOutputStream captured = new ByteArrayOutputStream();
             Thread.ofVirtual().start(() -> {
-                try (Socket in = between.accept();
+                try (Socket in = relay.accept();
                         Socket out = new Socket("127.0.0.1", one.port)) {
                     Thread.ofVirtual().start(() -> copy(out, in, new ByteArrayOutputStream()));
-                    copy(in, out, heard);
+                    copy(in, out, captured);
                 } catch (IOException e) {
                     throw new IllegalStateException(e);
                 }
             });
             try (Socket socket =
-                    two.sockets.connect("edge-1", "127.0.0.1", between.getLocalPort(), SocketDevice.WITHIN)) {
+                    two.sockets.connect("edge-1", "127.0.0.1", relay.getLocalPort(), SocketDevice.WITHIN)) {
                 String secret = "a secret ".repeat(10_000);
                 socket.getOutputStream().write(secret.getBytes(StandardCharsets.US_ASCII));
                 byte[] read = one.accepted().socket().getInputStream().readNBytes(secret.length());
                 assertThat(new String(read, StandardCharsets.US_ASCII)).isEqualTo(secret);
             }
-            assertThat(heard.size()).isGreaterThan(90_000);
-            assertThat(heard.toString(StandardCharsets.ISO_8859_1)).doesNotContain("secret");
+            assertThat(captured.size()).isGreaterThan(90_000);
+            assertThat(captured.toString(StandardCharsets.ISO_8859_1)).doesNotContain("secret");
         }
     }
 
-    private static void copy(Socket from, Socket to, ByteArrayOutputStream heard) {
+    private static void copy(Socket from, Socket to, ByteArrayOutputStream captured) {
         byte[] bytes = new byte[8_192];
         try {
             for (int read = from.getInputStream().read(bytes);
                     read > 0;
                     read = from.getInputStream().read(bytes)) {
-                heard.write(bytes, 0, read);
+                captured.write(bytes, 0, read);
                 to.getOutputStream().write(bytes, 0, read);
             }
         } catch (IOException e) {
-            // One of both has ended.
+            // One side has closed the connection.
         }
     }
 
     @Test
-    void aCertificateIsMadeAnewWhileDevicesAreConnected() throws Exception {
+    void certificateRenewalKeepsExistingConnections() throws Exception {
         try (SocketDevice one =
                         new SocketDevice("edge-1", false, Clock.systemUTC(), Duration.ofNanos(1), SocketDevice.WITHIN);
                 SocketDevice two = new SocketDevice("edge-2")) {
@@ -194,7 +194,7 @@ class TrustedSocketsTest {
         }
     }
 
-    /** As any program that speaks TLS sees it, here Java's own. */
+    /** Returns the device's certificate as a standard TLS client sees it. */
     private static X509Certificate certificate(SocketDevice side) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new AnyKeyTrustManager()}, null);
@@ -236,16 +236,16 @@ class TrustedSocketsTest {
     }
 
     @Test
-    void silentClientsMakeRoomForADeviceAndDoNotEndItsHandshake() throws Exception {
+    void silentClientsAreEvictedWithoutAbortingADevicesHandshake() throws Exception {
         List<Socket> silent = new ArrayList<>();
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two = new SocketDevice("edge-2");
-                ServerSocket between = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+                ServerSocket relay = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             SocketDevice.join(one, two);
             FutureTask<Socket> slow = new FutureTask<>(
-                    () -> two.sockets.connect("edge-1", "127.0.0.1", between.getLocalPort(), SocketDevice.WITHIN));
+                    () -> two.sockets.connect("edge-1", "127.0.0.1", relay.getLocalPort(), SocketDevice.WITHIN));
             Thread.ofVirtual().start(slow);
-            try (Socket in = between.accept();
+            try (Socket in = relay.accept();
                     Socket out = new Socket("127.0.0.1", one.port)) {
                 Thread.ofVirtual().start(() -> copy(in, out, new ByteArrayOutputStream()));
                 // The answer is held back, as on a slow link.
@@ -276,7 +276,7 @@ class TrustedSocketsTest {
     }
 
     @Test
-    void plainTextIsForDevicesThatHaveNotJoined() throws Exception {
+    void plainTextIsAllowedOnlyForDevicesThatHaveNotJoined() throws Exception {
         try (SocketDevice one =
                         new SocketDevice("edge-1", true, Clock.systemUTC(), Duration.ofDays(30), SocketDevice.WITHIN);
                 SocketDevice two =
