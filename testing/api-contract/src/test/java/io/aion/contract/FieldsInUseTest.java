@@ -14,32 +14,35 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** aionctl also talks to older devices, so it reads a missing field as empty. A field that no answer has must fail here instead. */
+/**
+ * aionctl also talks to older devices, so it treats a missing field as empty. This test therefore catches a field that
+ * no API response has.
+ */
 class FieldsInUseTest {
 
     private static final Pattern LOOKUP = Pattern.compile("\\.(?:at|items|text)\\(([^()]*)\\)");
     private static final Pattern ADDED = Pattern.compile("\\.(?:with|put)\\(\\s*\"(\\w+)\"");
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
-    private static final Set<String> OF_ERRORS = Set.of("detail", "title", "error");
+    private static final Set<String> ERROR_FIELDS = Set.of("detail", "title", "error");
 
     @Test
-    void aionctlLooksUpOnlyFieldsThatAnAnswerHasOrThatItAddsItself() throws IOException {
-        Set<String> known = new HashSet<>(OF_ERRORS);
+    void aionctlReadsOnlyFieldsThatAResponseHasOrThatItAddsItself() throws IOException {
+        Set<String> known = new HashSet<>(ERROR_FIELDS);
         JsonMapper.shared()
                 .readTree(Path.of("../../docs/reference/openapi.json"))
                 .at("/components/schemas")
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
         try (Stream<Path> files = Files.walk(Path.of("../../aionctl/src/main/java"))) {
-            // These read a backup, an object of Kubernetes, a JSON Schema and a program's log line.
+            // These classes read a backup, a Kubernetes object, a JSON Schema and a log line instead of API responses.
             for (Path file : files.filter(Files::isRegularFile)
                     .filter(file -> Stream.of("Restore.java", "BackupPod.java", "MachineList.java", "StackTraces.java")
                             .noneMatch(file::endsWith))
                     .toList()) {
                 String source = Files.readString(file);
-                found(ADDED, source).forEach(known::add);
-                found(LOOKUP, source)
-                        .flatMap(path -> found(NAME, path))
+                matches(ADDED, source).forEach(known::add);
+                matches(LOOKUP, source)
+                        .flatMap(path -> matches(NAME, path))
                         .forEach(name -> used.put(name, file.getFileName()));
             }
         }
@@ -48,7 +51,7 @@ class FieldsInUseTest {
         assertThat(used).isEmpty();
     }
 
-    private static Stream<String> found(Pattern pattern, String text) {
+    private static Stream<String> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().map(match -> match.group(1));
     }
 }

@@ -24,7 +24,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Has springdoc describe the controllers of all services; {@code -Daion.update=true} writes the document anew. */
+/**
+ * Generates the OpenAPI document from the controllers of all services, and compares it with the committed one.
+ * {@code -Daion.update=true} rewrites the committed files.
+ */
 class OpenApiTest {
 
     private static final String HEAD = """
@@ -63,7 +66,7 @@ class OpenApiTest {
         document.withObject("/components/securitySchemes/token")
                 .put("type", "http")
                 .put("scheme", "bearer");
-        document.withObject("/paths").remove("/api/**"); // the gateway, which hands on the other calls
+        document.withObject("/paths").remove("/api/**"); // the gateway, which forwards the other calls
         // OpenAPI has no wildcard.
         JsonNode onWorker = document.withObject("/paths").remove("/api/workers/{name}/api/**");
         onWorker.forEach(call -> call.withArray("parameters")
@@ -83,7 +86,7 @@ class OpenApiTest {
                 .forEach(ref -> document.withObject(ref.asString().substring(1)).remove("required"));
     }
 
-    /** Nobody calls the controllers here, so they are made without their constructors, and need no servers. */
+    /** Registers the controllers without running their constructors. They are never called, so they need no servers. */
     private static void register(ConfigurableApplicationContext context) {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
@@ -97,16 +100,16 @@ class OpenApiTest {
     }
 
     @Test
-    void theDocumentSaysWhatTheControllersDo() throws IOException {
+    void openApiDocumentMatchesTheControllers() throws IOException {
         String text = lines(document, "")
                 .replaceAll("\"description\":\"\",|,?\"description\":\"\"|\n *\"description\": \"\",", "");
-        // springdoc takes a body of bytes for base64.
+        // springdoc describes a byte array body as base64.
         text = text.replace("\"schema\":{\"type\":\"string\",\"format\":\"byte\"}", "\"schema\":{}");
         Generated.whole(Path.of("../../docs/reference/openapi.json"), text + "\n");
     }
 
     @Test
-    void theTypesOfTheWebPageAreThoseOfTheDocument() throws IOException {
+    void frontendTypesMatchTheOpenApiDocument() throws IOException {
         Generated.whole(
                 Path.of("../../avis-frontend/src/api/schemas.ts"), TypeScript.of(document.at("/components/schemas")));
     }
@@ -121,7 +124,7 @@ class OpenApiTest {
                 .isEmpty();
     }
 
-    /** Where springdoc fails to describe a type, it only logs that. */
+    /** If springdoc cannot describe a type, it only logs the failure. */
     @Test
     void everyBodyHasASchema() {
         assertThat(document.findParents("operationId"))
@@ -131,7 +134,7 @@ class OpenApiTest {
                 .isEmpty();
     }
 
-    /** One line for each field or answer, so that a change reads well. */
+    /** Formats the document with one line for each field or response, so that diffs are readable. */
     private static String lines(JsonNode node, String indent) {
         if (!node.isObject() || indent.length() == 5) {
             return node.toString();

@@ -17,7 +17,10 @@ import org.springdoc.core.utils.SpringDocAnnotationsUtils;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.method.HandlerMethod;
 
-/** Adds what springdoc can't see of a call: its service, its Javadoc, and what the method reads or writes by itself. */
+/**
+ * Adds the details of an operation that springdoc cannot detect: its service, its Javadoc, and the parameters and
+ * responses that the method handles itself.
+ */
 record Operations(SourceComments comments) implements GlobalOperationComponentsCustomizer {
 
     @Override

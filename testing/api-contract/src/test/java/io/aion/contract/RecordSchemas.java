@@ -22,7 +22,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Describes AION's records as it writes them: each component is there, and is null only where JSpecify allows it. */
+/**
+ * Describes AION's records as they are serialized: every component is present, and is null only where JSpecify allows
+ * it.
+ */
 final class RecordSchemas implements ModelConverter {
 
     private static final ResourceBundle SCHEMA_NAMES = ResourceBundle.getBundle("schema-names");
@@ -34,7 +37,9 @@ final class RecordSchemas implements ModelConverter {
         this.comments = comments;
     }
 
-    /** Records that share a name. springdoc would swallow an exception. */
+    /**
+     * Returns the records that share a schema name. They are collected because springdoc would swallow an exception.
+     */
     List<Set<Class<?>>> clashes() {
         return named.values().stream().filter(types -> types.size() > 1).toList();
     }
@@ -61,7 +66,7 @@ final class RecordSchemas implements ModelConverter {
         } else if (type.isJavaLangObject() || type.isTypeOrSubTypeOf(JsonNode.class)) {
             return new JsonSchema();
         }
-        // A copy: the context hands out one schema for each type, and each field has a description of its own.
+        // Copy the schema, because the context shares one for each type, but each field needs its own description.
         return Json31.mapper().convertValue(context.resolve(new AnnotatedType(type)), JsonSchema.class);
     }
 

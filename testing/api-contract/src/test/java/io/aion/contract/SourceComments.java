@@ -19,12 +19,15 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The Javadoc of AION's classes, read from their sources, so that no description stands twice or in a jar. */
+/**
+ * Reads the Javadoc of AION's classes from their sources, so that descriptions are neither duplicated nor shipped in a
+ * jar.
+ */
 final class SourceComments {
 
     private final Map<Class<?>, Map<String, String>> byFile = new HashMap<>();
 
-    /** One comment, as Markdown. A part that it lacks is empty. */
+    /** Converts a Javadoc comment to Markdown. Missing parts are empty. */
     record Comment(String javadoc) {
 
         String description() {

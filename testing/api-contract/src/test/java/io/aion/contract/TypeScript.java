@@ -3,7 +3,7 @@ package io.aion.contract;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** The schemas that {@link RecordSchemas} makes, as types of TypeScript. */
+/** Converts the schemas of {@link RecordSchemas} to TypeScript types. */
 final class TypeScript {
 
     private TypeScript() {}
