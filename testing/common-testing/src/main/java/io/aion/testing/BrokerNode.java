@@ -1,18 +1,18 @@
 package io.aion.testing;
 
-/** Where a RabbitMQ runs, and what can be done to it there. */
+/** Controls a RabbitMQ node, wherever it runs. */
 sealed interface BrokerNode permits NamedBroker, ImageBroker, PackageBroker, SmallDiskBroker {
 
-    /** With user and password, without a virtual host: {@code amqp://user:password@host:port}. */
+    /** Returns {@code amqp://user:password@host:port}, without a virtual host. */
     String amqp();
 
-    /** With user and password: {@code http://user:password@host:port}. */
+    /** Returns {@code http://user:password@host:port}. */
     String management();
 
-    /** Throws if the server is known to have ended. */
+    /** Throws if the server is known to have exited. */
     default void check() {}
 
-    /** What {@link #evaluate} runs beside it, with the expression as its argument. */
+    /** The shell script that {@link #evaluate} runs on the node's host. Its argument is the expression. */
     String EVALUATE = """
             if command -v erl_call >/dev/null; then
               printf '%s\\n' "$1" | erl_call -e -sname "${RABBITMQ_NODENAME:-rabbit@$(hostname -s)}"
@@ -21,20 +21,20 @@ sealed interface BrokerNode permits NamedBroker, ImageBroker, PackageBroker, Sma
             fi""";
 
     /**
-     * Evaluates an Erlang expression in it. {@code erl_call} does that in 20 ms; {@code rabbitmqctl}, which starts an Erlang of its
-     * own, needs 1.5 s of processor time.
+     * Evaluates an Erlang expression in the node. {@code erl_call} needs 20 ms. {@code rabbitmqctl} starts its own
+     * Erlang VM, and needs 1.5 s of CPU time.
      *
-     * @param expression with a point at its end
-     * @return {@code {ok, VALUE}}, or what went wrong
+     * @param expression the expression, with its final period
+     * @return {@code {ok, VALUE}}, or an error message
      */
     String evaluate(String expression);
 
-    /** SIGKILL. */
+    /** Kills the node with SIGKILL. */
     void kill();
 
-    /** Starts it again after {@link #kill}, on the same data and ports. */
+    /** Restarts the node after {@link #kill}, with the same data and ports. */
     void restart();
 
-    /** Ends it and removes its data, if it was started here. */
+    /** Stops the node and deletes its data, if the tests started it. */
     void close();
 }

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tries ways to a server in order. A way that is not open says why; if none is open, the failure tells each reason and
- * the commands that open one.
+ * Tries several ways to get a server, in order. If none is available, the exception gives the reason for each, and
+ * explains how to provide a server.
  *
- * @param server what is wanted, as a person calls it: {@code RabbitMQ}
- * @param help the command that gets one, and the variable that names one
+ * @param server the server's display name, such as {@code RabbitMQ}
+ * @param help the command that installs the server, and the variable that points to an existing one
  */
 record Choice<T>(String server, String help) {
 
-    /** One way to a server. */
+    /** A way to get a server, such as a container or a package. */
     interface Way<T> {
-        /** The server, started and answering. */
+        /** Starts the server, and returns it once it responds. */
         T open() throws NotOpen;
     }
 
-    /** Why a way does not lead to a server here; not a defect. */
+    /** Signals that a way is not available on this machine. This is not a defect. */
     static final class NotOpen extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -28,7 +28,7 @@ record Choice<T>(String server, String help) {
         }
     }
 
-    /** No way is open. */
+    /** Signals that no way is available. */
     static final class NoneOpen extends IllegalStateException {
         private static final long serialVersionUID = 1;
         private final String reasons;
@@ -38,16 +38,16 @@ record Choice<T>(String server, String help) {
             this.reasons = String.join("; ", reasons);
         }
 
-        /** Of each way, in one line. */
+        /** Returns the reasons of all ways on one line. */
         String reasons() {
             return reasons;
         }
     }
 
-    /** A way with the name it goes by in {@code AION_TEST_BROKER} and in messages. */
+    /** A way with the name that {@code AION_TEST_BROKER} and messages use for it. */
     record Named<T>(String name, Way<T> way) {}
 
-    /** Chooses, and prints in one line which it is: nobody should have to guess what the tests ran on. */
+    /** Chooses a server and prints the choice, so that the output shows which server the tests used. */
     T announce(Set<String> only, List<Named<T>> ways) {
         T chosen = choose(only, ways);
         System.out.println("[test servers] " + server + ": " + chosen);
@@ -55,10 +55,10 @@ record Choice<T>(String server, String help) {
     }
 
     /**
-     * The first server to be had.
+     * Returns the first available server.
      *
-     * @param only the names to try; all if there is none
-     * @throws NoneOpen if there is none: names what is missing and what to do
+     * @param only the names of the ways to try, or empty for all
+     * @throws NoneOpen if no way is available
      */
     T choose(Set<String> only, List<Named<T>> ways) {
         List<String> reasons = new ArrayList<>();

@@ -21,15 +21,15 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * The container engine, through Testcontainers, whose own variables ({@code TESTCONTAINERS_*}, {@code DOCKER_HOST})
- * hold. Images are asked for before Testcontainers does: it tries again for two minutes what can't be pulled.
+ * Accesses the container engine through Testcontainers, whose variables ({@code TESTCONTAINERS_*}, {@code DOCKER_HOST})
+ * apply. Checks images first, because Testcontainers retries a failing pull for two minutes.
  */
 final class Engine {
 
-    /** A pull on a slow line; where no registry can be reached, the engine says so sooner. */
+    /** Allows for a slow network. If no registry is reachable, the engine fails sooner. */
     private static final long PULL_MINUTES = 5;
 
-    /** Images that Testcontainers 2.0.5 starts for itself; it does not tell them otherwise. */
+    /** Helper images that Testcontainers 2.0.5 starts. It has no API that returns their names. */
     private static final String RYUK_IMAGE = "testcontainers/ryuk:0.14.0";
 
     private static final String TINY_IMAGE = "alpine:3.17";
@@ -37,12 +37,14 @@ final class Engine {
     private static final String NO_RYUK = "TESTCONTAINERS_RYUK_DISABLED";
     private static final String HOST = "TESTCONTAINERS_HOST_OVERRIDE";
 
-    /** What was found out about images, once per JVM: empty is here, else why not. */
-    private static final Map<String, Optional<String>> KNOWN = new ConcurrentHashMap<>();
+    /** Caches the result of each pull: empty if it succeeded, otherwise the reason for the failure. */
+    private static final Map<String, Optional<String>> PULL_RESULTS = new ConcurrentHashMap<>();
 
     private Engine() {}
 
-    /** A client that starts nothing by itself, as Testcontainers' own does (Ryuk); empty if no engine answers. */
+    /**
+     * Holds a client that, unlike the one of Testcontainers, does not start Ryuk. It is empty if no engine responds.
+     */
     private static final class Client {
         static final Optional<DockerClient> CLIENT = find();
 
@@ -57,9 +59,10 @@ final class Engine {
     }
 
     /**
-     * A container that is not started yet.
+     * Creates a container without starting it.
      *
-     * @param images in order of preference: the first that is here is taken, else the first that can be pulled
+     * @param images the images in order of preference. The first local image is used, or else the first that can be
+     * pulled.
      */
     static GenericContainer<?> container(List<String> images) throws NotOpen {
         if (Client.CLIENT.isEmpty()) {
@@ -67,15 +70,18 @@ final class Engine {
         }
         String image = image(images);
         if (!Boolean.parseBoolean(System.getenv(NO_RYUK))) {
-            need(RYUK_IMAGE, "it ends the containers of a killed JVM; " + NO_RYUK + "=true does without it");
+            requireImage(RYUK_IMAGE, "it ends the containers of a killed JVM; " + NO_RYUK + "=true does without it");
         }
         if (DockerClientConfigUtils.IN_A_CONTAINER && System.getenv(HOST) == null) {
-            need(TINY_IMAGE, "it finds the engine's address from inside a container; " + HOST + " names it");
+            requireImage(TINY_IMAGE, "it finds the engine's address from inside a container; " + HOST + " names it");
         }
         return new GenericContainer<>(DockerImageName.parse(image));
     }
 
-    /** Starts it; a container that can't be started is a reason to look elsewhere, with the container's own words. */
+    /**
+     * Starts the container. On failure, throws {@link NotOpen} with the container's log, so that the caller tries
+     * another way.
+     */
     static void start(GenericContainer<?> container) throws NotOpen {
         try {
             container.start();
@@ -84,12 +90,12 @@ final class Engine {
                     ? ""
                     : container.getLogs().strip();
             container.stop();
-            throw new NotOpen("container of " + container.getDockerImageName() + " did not start: " + deepest(e)
+            throw new NotOpen("container of " + container.getDockerImageName() + " did not start: " + rootCauseMessage(e)
                     + (logs.isEmpty() ? "" : "; its last lines: " + logs.substring(Math.max(0, logs.length() - 1000))));
         }
     }
 
-    /** SIGKILL, if it has not ended by itself. The container stays, with its data. */
+    /** Kills the container with SIGKILL, unless it has exited. The container and its data remain. */
     static void kill(GenericContainer<?> container) {
         try {
             client().killContainerCmd(container.getContainerId()).exec();
@@ -103,14 +109,14 @@ final class Engine {
         client().startContainerCmd(container.getContainerId()).exec();
     }
 
-    /** {@code host:container}, reachable from this machine only where the engine is on this machine. */
+    /** Returns a port binding {@code host:container}. It is limited to loopback if the engine runs on this machine. */
     static String binding(int hostPort, int containerPort) {
         String host = DockerClientFactory.instance().dockerHostIpAddress();
         boolean local = host.equals("localhost") || host.equals("127.0.0.1");
         return (local ? "127.0.0.1:" : "") + hostPort + ":" + containerPort;
     }
 
-    /** A file system in memory, as a volume. Returns its name. */
+    /** Creates a tmpfs volume and returns its name. */
     static String newVolume(int megabytes) throws NotOpen {
         String name = "aion-test-" + UUID.randomUUID();
         try {
@@ -129,13 +135,13 @@ final class Engine {
         client().removeVolumeCmd(name).exec();
     }
 
-    /** Gives a volume to a container that is not started yet. */
+    /** Mounts a volume in a container that has not started yet. */
     static void use(GenericContainer<?> container, String volume, String place) {
         container.withCreateContainerCmdModifier(command ->
                 Objects.requireNonNull(command.getHostConfig()).withBinds(new Bind(volume, new Volume(place))));
     }
 
-    private static void need(String image, String why) throws NotOpen {
+    private static void requireImage(String image, String why) throws NotOpen {
         Optional<String> missing = missing(image, true);
         if (missing.isPresent()) {
             throw new NotOpen(missing.get() + " (Testcontainers' own: " + why + ")");
@@ -159,13 +165,15 @@ final class Engine {
         throw new NotOpen(reason);
     }
 
-    /** Why an image can't be had; empty if it is here (after a pull, if that is allowed). */
+    /**
+     * Returns the reason why the image is unavailable, or empty if it is present. Pulls the image if that is allowed.
+     */
     private static Optional<String> missing(String image, boolean pull) {
         try {
             client().inspectImageCmd(image).exec();
             return Optional.empty();
         } catch (NotFoundException e) {
-            return pull ? KNOWN.computeIfAbsent(image, Engine::pull) : Optional.of("image " + image + " is not here");
+            return pull ? PULL_RESULTS.computeIfAbsent(image, Engine::pull) : Optional.of("image " + image + " is not here");
         }
     }
 
@@ -187,7 +195,7 @@ final class Engine {
         return Client.CLIENT.orElseThrow();
     }
 
-    private static String deepest(Throwable thrown) {
+    private static String rootCauseMessage(Throwable thrown) {
         Throwable at = thrown;
         while (at.getCause() != null) {
             at = at.getCause();

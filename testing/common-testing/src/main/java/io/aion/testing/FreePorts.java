@@ -11,9 +11,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Ports for servers that are killed and come back. They lie below the range that the kernel gives to outgoing connections:
- * one of those could take the port while its server is away, even by connecting to it.
- * The scripts' tests run at the same time, with ports below these ({@code free_base}) and above them ({@code free_ports}).
+ * Allocates ports for servers that tests kill and restart. The ports are below the kernel's ephemeral range, because an
+ * outgoing connection could otherwise take a port while its server is down, even by connecting to that port. The script
+ * tests run at the same time, and use lower ports ({@code free_base}) and higher ports ({@code free_ports}).
  */
 public final class FreePorts {
 
@@ -23,12 +23,15 @@ public final class FreePorts {
     private static final Random RANDOM = new Random();
     private static final Set<Integer> TRIED = new HashSet<>();
 
-    /** One byte for each port, locked until this JVM ends: Maven tests two modules at once, and a server binds late. */
+    /**
+     * Has one byte for each port, which stays locked until this JVM exits. Maven tests two modules at once, and a
+     * server binds its port late.
+     */
     private static final FileChannel RESERVATIONS = openReservations();
 
     private FreePorts() {}
 
-    /** A port that nobody listens on at this moment, and that no running JVM of this user was given before. */
+    /** Returns a port that is free now, and that no running JVM of this user has been given. */
     public static synchronized int next() {
         for (int attempt = 0; attempt < COUNT; attempt++) {
             int port = FIRST + RANDOM.nextInt(COUNT);
@@ -58,7 +61,7 @@ public final class FreePorts {
     }
 
     private static boolean isFree(int port) {
-        // On all addresses: what listens on any of them is in the way.
+        // Bind to all addresses, because a listener on any of them is a conflict.
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
         } catch (IOException e) {

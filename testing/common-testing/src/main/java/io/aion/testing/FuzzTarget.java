@@ -24,7 +24,7 @@ public abstract class FuzzTarget {
 
     @Test
     @Timeout(60)
-    void withstandsItsExamplesAndEarlierFindings() throws Exception {
+    void parserSurvivesItsExamplesAndEarlierFindings() throws Exception {
         for (byte[] example : examples()) {
             parse(example);
         }

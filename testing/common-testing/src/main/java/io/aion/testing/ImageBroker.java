@@ -21,7 +21,7 @@ record ImageBroker(GenericContainer<?> container, String amqp, String management
         return start(Engine.container(IMAGES));
     }
 
-    /** With its data on a file system of this size. */
+    /** Starts a broker whose data is on a file system of this size. */
     static SmallDiskBroker openOnSmallDisk(int megabytes) throws NotOpen {
         VolumeDisk disk = VolumeDisk.open(IMAGES, megabytes);
         try {
@@ -42,14 +42,14 @@ record ImageBroker(GenericContainer<?> container, String amqp, String management
         container
                 .withEnv("RABBITMQ_DEFAULT_USER", PackageBroker.USER)
                 .withEnv("RABBITMQ_DEFAULT_PASS", PackageBroker.PASSWORD)
-                // One mapping for compiled code instead of two: a start takes a sixth less processor time.
+                // Mapping compiled code once instead of twice saves a sixth of the CPU time at startup.
                 .withEnv("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "+JMsingle true")
                 .withEnv("RABBITMQ_CONF_ENV_FILE", "/etc/rabbitmq/rabbitmq-env.conf")
                 .withExposedPorts(AMQP, MANAGEMENT)
                 .withCopyFileToContainer(file("rabbitmq.conf"), "/etc/rabbitmq/rabbitmq.conf")
                 .withCopyFileToContainer(file("rabbitmq-env.conf"), "/etc/rabbitmq/rabbitmq-env.conf")
                 .withCopyFileToContainer(file("enabled_plugins"), "/etc/rabbitmq/enabled_plugins");
-        // Fixed ports, so that a killed and restarted one is found where it was.
+        // Use fixed ports, so that the broker keeps its address after a restart.
         container.setPortBindings(List.of(Engine.binding(amqp, AMQP), Engine.binding(management, MANAGEMENT)));
         Engine.start(container);
         String login = PackageBroker.USER + ":" + PackageBroker.PASSWORD + "@" + container.getHost() + ":";
@@ -59,7 +59,7 @@ record ImageBroker(GenericContainer<?> container, String amqp, String management
     @Override
     public String evaluate(String expression) {
         try {
-            // The cookie is in that home, whoever runs this.
+            // The Erlang cookie is in this home folder, regardless of the user.
             ExecResult result =
                     container.execInContainer("env", "HOME=" + DATA, "/bin/sh", "-c", EVALUATE, "sh", expression);
             return result.getStdout().strip() + result.getStderr().strip();

@@ -12,7 +12,7 @@ public final class LongServicesFile {
 
     private LongServicesFile() {}
 
-    /** Writes it into a temporary folder, which goes when the JVM ends. */
+    /** Writes the file into a temporary folder, which is deleted when the JVM exits. */
     public static Path write() throws IOException {
         StringBuilder text = new StringBuilder("microservices:\n");
         for (int i = 0; i < SERVICES - 1; i++) {

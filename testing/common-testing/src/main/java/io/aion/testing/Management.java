@@ -15,11 +15,11 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** RabbitMQ's management API: small, blocking, for tests. */
+/** A small blocking client for RabbitMQ's management API. */
 public final class Management {
 
-    /** For a RabbitMQ that has just started on a slow machine; a call takes milliseconds. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    /** Allows for a RabbitMQ that has just started on a slow machine. A call usually takes milliseconds. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -34,49 +34,51 @@ public final class Management {
                 + Base64.getEncoder().encodeToString(parsed.getUserInfo().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** One segment of a path: {@code /} becomes {@code %2F}. */
+    /** Encodes one path segment: {@code /} becomes {@code %2F}. */
     public static String segment(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /**
-     * @param path from after {@code /api}
-     * @throws IllegalStateException if the answer is not 2xx
+     * Reads a resource.
+     *
+     * @param path the path after {@code /api}
+     * @throws IllegalStateException if the status is not 2xx
      */
     public JsonNode get(String path) {
-        return JSON.readTree(ask("GET", path, "").body());
+        return JSON.readTree(send("GET", path, "").body());
     }
 
-    /** Creates or replaces. */
+    /** Creates or replaces a resource. */
     public void put(String path, Map<String, ?> body) {
-        ask("PUT", path, JSON.writeValueAsString(body));
+        send("PUT", path, JSON.writeValueAsString(body));
     }
 
-    /** @return the answer, which some calls have */
+    /** Posts the body and returns the response body, which may be empty. */
     public String post(String path, Map<String, ?> body) {
-        return ask("POST", path, JSON.writeValueAsString(body)).body();
+        return send("POST", path, JSON.writeValueAsString(body)).body();
     }
 
-    /** Removes; what is not there any more is fine. */
+    /** Deletes a resource. A missing resource is not an error. */
     public void delete(String path) {
         try {
-            ask("DELETE", path, "");
+            send("DELETE", path, "");
         } catch (IllegalStateException e) {
-            // RabbitMQ 3.10 answers 500 for a connection that ends at this moment, and 404 after it.
-            ask("DELETE", path, "");
+            // RabbitMQ 3.10 answers 500 for a connection that is just closing, and 404 afterwards.
+            send("DELETE", path, "");
         }
     }
 
-    private HttpResponse<String> ask(String method, String path, String body) {
+    private HttpResponse<String> send(String method, String path, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(base + path))
-                .timeout(LIMIT)
+                .timeout(TIMEOUT)
                 .header("Authorization", authorization)
                 .header("Content-Type", "application/json")
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                 .build();
-        // A connection of its own: RabbitMQ may close an idle one at the very moment when it is used again.
+        // Use a new connection, because RabbitMQ may close an idle one just as it is reused.
         try (HttpClient http = HttpClient.newBuilder()
-                .connectTimeout(LIMIT)
+                .connectTimeout(TIMEOUT)
                 .version(HttpClient.Version.HTTP_1_1)
                 .build()) {
             HttpResponse<String> response = http.send(request, BodyHandlers.ofString());

@@ -3,7 +3,7 @@ package io.aion.testing;
 import io.aion.testing.Choice.NotOpen;
 import java.util.Optional;
 
-/** A RabbitMQ that the environment names. It belongs to somebody else: it is never stopped. */
+/** An existing RabbitMQ that environment variables point to. The tests do not own it, and never stop it. */
 record NamedBroker(String amqp, String management) implements BrokerNode {
 
     static NamedBroker open() throws NotOpen {
@@ -20,17 +20,17 @@ record NamedBroker(String amqp, String management) implements BrokerNode {
 
     @Override
     public String evaluate(String expression) {
-        throw notOurs();
+        throw sharedBrokerError();
     }
 
     @Override
     public void kill() {
-        throw notOurs();
+        throw sharedBrokerError();
     }
 
     @Override
     public void restart() {
-        throw notOurs();
+        throw sharedBrokerError();
     }
 
     @Override
@@ -41,7 +41,7 @@ record NamedBroker(String amqp, String management) implements BrokerNode {
         return "named by the environment";
     }
 
-    private static UnsupportedOperationException notOurs() {
+    private static UnsupportedOperationException sharedBrokerError() {
         return new UnsupportedOperationException(
                 "the RabbitMQ of " + Settings.RABBITMQ + " is shared; a test that stops one opens TestBroker.own()");
     }

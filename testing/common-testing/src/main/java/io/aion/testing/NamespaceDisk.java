@@ -13,16 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A tmpfs in a mount namespace of its own: nobody else sees it, and nothing of it stays, however this JVM ends. A process
- * that only waits for the end of its standard input keeps it while the server is down. Needs Linux, and root or the right
- * to make user namespaces.
+ * A tmpfs in a private mount namespace. Other processes cannot see it, and it disappears however this JVM exits. A
+ * keeper process, which only waits for its standard input to close, preserves it while the server is down. Needs Linux,
+ * and either root or permission to create user namespaces.
  */
 record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
 
     private static final String MOUNT = "mount -t tmpfs -o \"size=$1\" aion-test \"$2\" && echo mounted && exec cat";
-    private static final Duration END = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** @param folder where it is mounted; is made */
+    /** @param folder the mount point, which this method creates */
     static NamespaceDisk mount(Path folder, int megabytes) throws NotOpen {
         for (String program : List.of("unshare", "nsenter", "mount")) {
             if (ServerProcess.program(program).isEmpty()) {
@@ -38,10 +38,10 @@ record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
             Files.createDirectory(folder);
             Process keeper =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = keeper.inputReader(StandardCharsets.UTF_8).readLine();
-            if (!"mounted".equals(said)) {
+            String output = keeper.inputReader(StandardCharsets.UTF_8).readLine();
+            if (!"mounted".equals(output)) {
                 keeper.destroyForcibly();
-                throw new NotOpen("a file system may not be mounted here: " + said);
+                throw new NotOpen("a file system may not be mounted here: " + output);
             }
             return new NamespaceDisk(keeper, folder);
         } catch (IOException e) {
@@ -49,7 +49,7 @@ record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
         }
     }
 
-    /** What stands before a command that is to see it. */
+    /** Returns the prefix that runs a command inside the namespace. */
     List<String> enter() {
         List<String> command = new ArrayList<>(List.of("nsenter", "--target", Long.toString(keeper.pid()), "--mount"));
         if (!isRoot()) {
@@ -60,7 +60,7 @@ record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
 
     @Override
     public long free() {
-        return seen(folder).getUsableSpace();
+        return fromOutside(folder).getUsableSpace();
     }
 
     @Override
@@ -90,7 +90,7 @@ record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
     public void close() {
         try {
             keeper.getOutputStream().close();
-            if (!keeper.waitFor(END)) {
+            if (!keeper.waitFor(EXIT_TIMEOUT)) {
                 keeper.destroyForcibly();
             }
         } catch (IOException e) {
@@ -101,11 +101,11 @@ record NamespaceDisk(Process keeper, Path folder) implements SmallDisk {
     }
 
     private Path filler() {
-        return seen(folder.resolve("filler")).toPath();
+        return fromOutside(folder.resolve("filler")).toPath();
     }
 
-    /** A path of the namespace, from outside. */
-    private File seen(Path path) {
+    /** Translates a path inside the namespace to one that this JVM can access. */
+    private File fromOutside(Path path) {
         return new File("/proc/" + keeper.pid() + "/root" + path);
     }
 

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks tests that {@code make test-mongodb} runs once more on a real MongoDB. They get it from {@link TestMongo}, where
- * {@code AION_TEST_MONGOD} names the program.
+ * Marks tests that {@code make test-mongodb} runs again on a real MongoDB. {@link TestMongo} starts the program that
+ * {@code AION_TEST_MONGOD} names.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

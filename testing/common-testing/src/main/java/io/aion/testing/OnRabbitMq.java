@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * On each test class that reaches a RabbitMQ, whether by itself or by a helper: {@code make test} runs it on the newest
- * RabbitMQ that the machine has, {@code make test-more} on the other one. {@link TestBroker} refuses a class without it. A parameter of type {@link
- * TestVirtualHost} gets a fresh virtual host.
+ * Marks a test class that uses RabbitMQ, directly or through a helper. {@code make test} runs it on the newest RabbitMQ
+ * that the machine has, and {@code make test-more} on the other version. {@link TestBroker} rejects classes without
+ * this annotation. A parameter of type {@link TestVirtualHost} gets a fresh virtual host.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -21,6 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VirtualHosts.class)
 public @interface OnRabbitMq {
 
-    /** By this the build finds these classes. */
+    /** The build finds these classes by this tag. */
     String TAG = "rabbitmq";
 }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * RabbitMQ of the distribution's package as a private instance: its own node name, cookie, name service (epmd), ports
- * and folder, so that neither a system service nor another test's instance notices it.
+ * Runs a private instance of the distribution's RabbitMQ package. It has its own node name, cookie, port mapper (epmd),
+ * ports and folder, so it does not interfere with a system service or another test's instance.
  */
 record PackageBroker(
         ServerProcess process, Path folder, Map<String, String> environment, String amqp, String management)
@@ -21,26 +21,26 @@ record PackageBroker(
     static final String USER = "aion";
     static final String PASSWORD = "aion";
 
-    /** The package's wrappers in /usr/sbin change the user and the home; these do not. */
+    /** The package's wrappers in /usr/sbin change the user and the home folder. The programs in this folder do not. */
     private static final String PROGRAMS = "/usr/lib/rabbitmq/bin";
 
     private static final String[] SERVER = {PROGRAMS + "/rabbitmq-server", "rabbitmq-server"};
-    private static final Duration EVALUATION = Duration.ofSeconds(180);
+    private static final Duration EVALUATION_TIMEOUT = Duration.ofSeconds(180);
 
     static PackageBroker open() throws NotOpen {
-        needPrograms();
+        requirePrograms();
         return start(ServerProcess.newFolder("rabbitmq"), List.of(), "");
     }
 
-    /** With its data, and its logs as well, on a file system of this size. */
+    /** Starts a broker whose data and logs are on a file system of this size. */
     static SmallDiskBroker openOnSmallDisk(int megabytes) throws NotOpen {
-        needPrograms();
+        requirePrograms();
         Path folder = ServerProcess.newFolder("rabbitmq");
         NamespaceDisk disk = NamespaceDisk.mount(folder.resolve("data"), megabytes);
         return new SmallDiskBroker(start(folder, disk.enter(), SmallDiskBroker.SETTINGS), disk);
     }
 
-    private static void needPrograms() throws NotOpen {
+    private static void requirePrograms() throws NotOpen {
         if (ServerProcess.program(SERVER).isEmpty()) {
             throw new NotOpen("rabbitmq-server is not installed");
         }
@@ -50,24 +50,25 @@ record PackageBroker(
     }
 
     /**
-     * @param before what the server's command begins with
-     * @param more settings of this instance
+     * @param commandPrefix the prefix of the server's command line
+     * @param extraSettings additional settings for this instance
      */
-    private static PackageBroker start(Path folder, List<String> before, String more) {
+    private static PackageBroker start(Path folder, List<String> commandPrefix, String extraSettings) {
         int amqp = FreePorts.next();
         int management = FreePorts.next();
-        int names = FreePorts.next();
-        Map<String, String> environment = environment(folder, names);
-        settings(folder, amqp, management, more);
-        List<String> command = new ArrayList<>(before);
-        // AION's repairs after a kill. They are not in the environment, because evaluate() would run them too.
+        int epmdPort = FreePorts.next();
+        Map<String, String> environment = environment(folder, epmdPort);
+        settings(folder, amqp, management, extraSettings);
+        List<String> command = new ArrayList<>(commandPrefix);
+        // Run AION's repairs after a kill. These variables are not in the shared environment, because evaluate() would
+        // run the repairs too.
         command.addAll(List.of(
                 "env",
                 "AION_BEFORE_BOOT=" + ServerProcess.unpack("rabbitmq/before-boot.script", folder),
                 "ERL_AFLAGS=-eval 'file:eval(os:getenv(\"AION_BEFORE_BOOT\"))'",
                 "/bin/sh",
                 "-c",
-                "umask 077; \"$2\" -address 127.0.0.1 -port " + names + " & exec \"$1\"",
+                "umask 077; \"$2\" -address 127.0.0.1 -port " + epmdPort + " & exec \"$1\"",
                 "sh",
                 ServerProcess.program(SERVER).orElseThrow().toString(),
                 ServerProcess.program("epmd").orElseThrow().toString()));
@@ -91,9 +92,9 @@ record PackageBroker(
             builder.environment().merge("PATH", PROGRAMS, (path, programs) -> programs + ":" + path);
             Process run =
                     builder.redirectOutput(folder.resolve("evaluated").toFile()).start();
-            if (!run.waitFor(EVALUATION)) {
+            if (!run.waitFor(EVALUATION_TIMEOUT)) {
                 run.destroyForcibly();
-                return "no answer within " + EVALUATION.toSeconds() + " s";
+                return "no answer within " + EVALUATION_TIMEOUT.toSeconds() + " s";
             }
             return Files.readString(folder.resolve("evaluated")).strip();
         } catch (IOException e) {
@@ -124,11 +125,11 @@ record PackageBroker(
         return "package, private instance";
     }
 
-    private static Map<String, String> environment(Path folder, int names) {
+    private static Map<String, String> environment(Path folder, int epmdPort) {
         String data = folder.resolve("data").toString();
         return Map.ofEntries(
                 Map.entry("HOME", folder.toString()),
-                Map.entry("RABBITMQ_NODENAME", "aion-test-" + names + "@localhost"),
+                Map.entry("RABBITMQ_NODENAME", "aion-test-" + epmdPort + "@localhost"),
                 Map.entry("RABBITMQ_MNESIA_BASE", data),
                 Map.entry("RABBITMQ_LOG_BASE", data + "/log"),
                 Map.entry("RABBITMQ_FEATURE_FLAGS_FILE", data + "/feature_flags"),
@@ -144,11 +145,11 @@ record PackageBroker(
                         folder.resolve("enabled_plugins").toString()),
                 Map.entry("RABBITMQ_DIST_PORT", String.valueOf(FreePorts.next())),
                 Map.entry("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1}"),
-                Map.entry("ERL_EPMD_PORT", String.valueOf(names)),
+                Map.entry("ERL_EPMD_PORT", String.valueOf(epmdPort)),
                 Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"));
     }
 
-    private static void settings(Path folder, int amqp, int management, String more) {
+    private static void settings(Path folder, int amqp, int management, String extraSettings) {
         ServerProcess.unpack("rabbitmq/rabbitmq.conf", folder);
         ServerProcess.unpack("rabbitmq/rabbitmq-env.conf", folder);
         ServerProcess.unpack("rabbitmq/enabled_plugins", folder);
@@ -163,7 +164,7 @@ record PackageBroker(
                     default_pass = %s
                     %s
                     """.formatted(
-                            amqp, management, FreePorts.next(), USER, PASSWORD, more));
+                            amqp, management, FreePorts.next(), USER, PASSWORD, extraSettings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

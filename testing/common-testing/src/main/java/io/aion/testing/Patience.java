@@ -5,17 +5,17 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * How tests wait: for longer than the slowest machine takes, since a test that waits in vain fails in any case. A look
- * that comes too early to see anything is no failure.
+ * Configures Awaitility for tests. The timeout exceeds what the slowest machine needs, because only a failing test
+ * waits that long. An assertion that fails during polling is retried.
  */
 public final class Patience {
 
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private Patience() {}
 
-    /** Begins to wait. */
+    /** Starts a wait with these settings. */
     public static ConditionFactory await() {
-        return Awaitility.await().atMost(LONG).ignoreExceptionsMatching(AssertionError.class::isInstance);
+        return Awaitility.await().atMost(TIMEOUT).ignoreExceptionsMatching(AssertionError.class::isInstance);
     }
 }

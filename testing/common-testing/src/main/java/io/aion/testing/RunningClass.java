@@ -6,7 +6,7 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Hears from JUnit, which finds it by itself, which test class runs in which thread. */
+/** Records which test class runs in which thread. JUnit discovers this listener automatically. */
 public final class RunningClass implements TestExecutionListener {
 
     @Override

@@ -4,25 +4,25 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Tests a property from many random starts. A failure tells its seed and the reason in one line, which is all that a
- * build's summary shows.
+ * Tests a property with many random seeds. A failure reports its seed and reason on one line, because the build summary
+ * shows only that line.
  *
- * <p>{@code -Daion.seeds=N}: at least so many starts for each property; what is rare takes more than a build has time for.
- * {@code -Daion.seed=S}: only the start of that failure, again.
+ * <p>{@code -Daion.seeds=N} runs at least N seeds for each property, to find failures that are too rare for a normal
+ * build. {@code -Daion.seed=S} repeats only the run with that seed.
  */
 public final class Seeds {
 
-    /** What a line of a summary has room for. */
-    private static final int LONGEST_REASON = 300;
+    /** Fits on one line of the build summary. */
+    private static final int MAX_REASON_LENGTH = 300;
 
-    /** What must hold whatever the random numbers are. */
+    /** A condition that must hold for all random inputs. */
     @FunctionalInterface
     public interface Property {
 
         /**
-         * Fails by any exception, an {@link AssertionError} most often.
+         * Checks the property. Any exception or {@link AssertionError} counts as a failure.
          *
-         * @param random the only source of chance, so that its seed repeats the run
+         * @param random the only source of randomness, so that its seed reproduces the run
          */
         void holds(Random random) throws Exception;
     }
@@ -30,19 +30,19 @@ public final class Seeds {
     private Seeds() {}
 
     /**
-     * Runs a property from seeds that differ each time.
+     * Runs a property with new random seeds.
      *
-     * @param usual how many, where nobody asks for more
-     * @return how many it were
+     * @param defaultRuns the number of runs, unless {@code aion.seeds} asks for more
+     * @return the number of runs
      */
-    public static int forEach(int usual, Property property) {
-        Long again = Long.getLong("aion.seed");
-        if (again != null) {
-            run(again, property);
+    public static int forEach(int defaultRuns, Property property) {
+        Long fixedSeed = Long.getLong("aion.seed");
+        if (fixedSeed != null) {
+            run(fixedSeed, property);
             return 1;
         }
-        int runs = Math.max(usual, Integer.getInteger("aion.seeds", 0));
-        // Not one after the other: the first numbers of generators whose seeds are neighbours are nearly the same.
+        int runs = Math.max(defaultRuns, Integer.getInteger("aion.seeds", 0));
+        // Avoid consecutive seeds, because their generators start with almost the same numbers.
         Random seeds = new Random();
         for (int i = 0; i < runs; i++) {
             run(seeds.nextLong(), property);
@@ -50,7 +50,7 @@ public final class Seeds {
         return runs;
     }
 
-    /** Runs one that takes too long to be repeated for more seeds, from one seed. */
+    /** Runs a property with a single seed. Use this for properties that are too slow to repeat. */
     public static void once(Property property) {
         run(Long.getLong("aion.seed", new Random().nextLong()), property);
     }
@@ -73,6 +73,6 @@ public final class Seeds {
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining(" "));
         String reason = e instanceof AssertionError ? message : e.getClass().getSimpleName() + ": " + message;
-        return reason.length() <= LONGEST_REASON ? reason : reason.substring(0, LONGEST_REASON) + " ...";
+        return reason.length() <= MAX_REASON_LENGTH ? reason : reason.substring(0, MAX_REASON_LENGTH) + " ...";
     }
 }

@@ -3,27 +3,26 @@ package io.aion.testing;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * A Redis or MongoDB, wherever it runs.
- *
- * @see BrokerNode for RabbitMQ, to which more can be done
+ * Controls a Redis or MongoDB server, wherever it runs. {@link BrokerNode} is the counterpart for RabbitMQ, with more
+ * operations.
  */
 sealed interface Server {
 
-    /** Where clients find it. */
+    /** Returns the URL for clients. */
     String url();
 
-    /** Throws if the server is known to have ended. */
+    /** Throws if the server is known to have exited. */
     default void check() {}
 
-    /** SIGKILL. */
+    /** Kills the server with SIGKILL. */
     void kill();
 
-    /** Starts it again after {@link #kill}, on the same data and port. */
+    /** Restarts the server after {@link #kill}, with the same data and port. */
     void restart();
 
     void close();
 
-    /** Named by the environment. It belongs to somebody else: it is never stopped. */
+    /** An existing server that an environment variable points to. The tests do not own it, and never stop it. */
     record Named(String url) implements Server {
 
         @Override
@@ -46,7 +45,7 @@ sealed interface Server {
         }
     }
 
-    /** In a container. */
+    /** A server in a container. */
     record Image(GenericContainer<?> container, String url) implements Server {
 
         @Override

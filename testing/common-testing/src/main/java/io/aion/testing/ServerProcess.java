@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A server from a package: a process group with a folder of its own, ended when it is closed and when this JVM ends,
- * even by {@code kill -9}: the guard around it waits for the end of its standard input.
+ * Runs a locally installed server as a process group with its own folder. The server stops on close, and when this JVM
+ * exits, even after {@code kill -9}: a guard script waits for its standard input to close.
  */
 final class ServerProcess implements AutoCloseable {
 
-    /** The kernel takes a moment to clear the memory of a large one away. */
-    private static final Duration END = Duration.ofSeconds(30);
+    /** The kernel needs some time to free the memory of a large process. */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Path folder;
     private final Path output;
@@ -41,7 +41,7 @@ final class ServerProcess implements AutoCloseable {
         return new ServerProcess(folder, command, environment);
     }
 
-    /** A new empty folder, removed with the process. */
+    /** Creates an empty folder, which is deleted when the process is closed. */
     static Path newFolder(String name) {
         try {
             return Files.createTempDirectory("aion-test-" + name + "-");
@@ -50,7 +50,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** The program, where the distribution's package puts it. */
+    /** Finds the first of these programs on the PATH or in the usual package folders. */
     static Optional<Path> program(String... candidates) {
         String path = System.getenv("PATH") == null ? "" : System.getenv("PATH");
         List<String> folders = new ArrayList<>(List.of(path.split(":")));
@@ -63,7 +63,7 @@ final class ServerProcess implements AutoCloseable {
                 .findFirst();
     }
 
-    /** A file of this package's resources, as a file. */
+    /** Copies a resource of this package into the folder. */
     static Path unpack(String resource, Path folder) {
         Path file = folder.resolve(Path.of(resource).getFileName());
         try (InputStream in = ServerProcess.class.getResourceAsStream(resource)) {
@@ -77,7 +77,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Throws if the process is gone, with its last lines. */
+    /** Throws if the process has exited. The message includes its last output. */
     void check() {
         if (!guard.isAlive()) {
             throw new ServerEnded(
@@ -85,7 +85,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** SIGKILL to the whole group, if it has not ended by itself; the folder with the data stays. */
+    /** Kills the process group with SIGKILL, unless it has exited. The data folder remains. */
     void kill() {
         if (!guard.isAlive()) {
             return;
@@ -93,9 +93,9 @@ final class ServerProcess implements AutoCloseable {
         try {
             guard.getOutputStream().write('\n');
             guard.getOutputStream().flush();
-            if (!guard.waitFor(END)) {
+            if (!guard.waitFor(EXIT_TIMEOUT)) {
                 throw new IllegalStateException(
-                        command.getFirst() + " is still there " + END.toSeconds() + " s after SIGKILL");
+                        command.getFirst() + " is still there " + EXIT_TIMEOUT.toSeconds() + " s after SIGKILL");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -104,7 +104,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Starts it again on the same data and ports. */
+    /** Restarts the server with the same data and ports. */
     void restart() {
         guard = launch();
     }
@@ -128,9 +128,9 @@ final class ServerProcess implements AutoCloseable {
     private Process launch() {
         try {
             Path script = unpack("guard.sh", folder);
-            List<String> whole = new ArrayList<>(List.of("/bin/sh", script.toString(), folder.toString()));
-            whole.addAll(command);
-            ProcessBuilder builder = new ProcessBuilder(whole);
+            List<String> guardCommand = new ArrayList<>(List.of("/bin/sh", script.toString(), folder.toString()));
+            guardCommand.addAll(command);
+            ProcessBuilder builder = new ProcessBuilder(guardCommand);
             builder.environment().putAll(environment);
             builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
             return builder.start();

@@ -11,7 +11,7 @@ final class ServerUse {
 
     private record Running(String testClass, Set<String> tags) {}
 
-    /** Of the test's own thread and of those that it starts: classes run at the same time. */
+    /** Holds the test class for its thread and that thread's children, because classes run in parallel. */
     private static final InheritableThreadLocal<@Nullable Running> RUNNING = new InheritableThreadLocal<>();
 
     private ServerUse() {}

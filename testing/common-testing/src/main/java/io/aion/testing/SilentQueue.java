@@ -1,8 +1,8 @@
 package io.aion.testing;
 
 /**
- * Keeps a quorum queue from responding until this is closed, as if it had no leader. RabbitMQ then answers as for an empty queue.
- * Only on a RabbitMQ of the test's {@linkplain TestBroker#own() own}.
+ * Keeps a quorum queue from responding until this object is closed, as if the queue had no leader. RabbitMQ then
+ * reports the queue as empty. Works only on a RabbitMQ that the test {@linkplain TestBroker#own() owns}.
  */
 public final class SilentQueue implements AutoCloseable {
 
@@ -14,7 +14,7 @@ public final class SilentQueue implements AutoCloseable {
         silent = host.broker().changed("ok = sys:suspend(" + process + ")", "ok = sys:resume(" + process + ")");
     }
 
-    /** Lets it respond again, also to earlier requests. */
+    /** Lets the queue respond again, also to earlier requests. */
     @Override
     public void close() {
         silent.close();

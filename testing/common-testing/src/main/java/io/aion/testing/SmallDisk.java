@@ -1,20 +1,20 @@
 package io.aion.testing;
 
-/** A file system of its own under a RabbitMQ, so small that a test can fill it to the last byte. */
+/** A dedicated file system for RabbitMQ's data, small enough for a test to fill completely. */
 public sealed interface SmallDisk permits NamespaceDisk, VolumeDisk {
 
-    /** Bytes that are free now. */
+    /** Returns the number of free bytes. */
     long free();
 
     /**
-     * Takes what is free, but for these bytes, with one more file. RabbitMQ writes meanwhile, so less may be left, or nothing. Not
-     * again before {@link #makeRoom()}.
+     * Writes a filler file that leaves only this many bytes free. RabbitMQ keeps writing, so even less may remain. Call
+     * {@link #makeRoom()} before filling the disk again.
      */
     void fill(long leave);
 
-    /** Takes that file away. */
+    /** Deletes the filler file. */
     void makeRoom();
 
-    /** The file system goes, with all that is in it. After the RabbitMQ on it. */
+    /** Removes the file system and its contents. Stop RabbitMQ first. */
     void close();
 }

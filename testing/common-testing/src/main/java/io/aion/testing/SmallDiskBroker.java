@@ -3,7 +3,7 @@ package io.aion.testing;
 /** A RabbitMQ with its data on a disk that can be filled. */
 record SmallDiskBroker(BrokerNode node, SmallDisk disk) implements BrokerNode {
 
-    /** RabbitMQ blocks senders below this, long before a disk is full, and checks only now and then: here it must run full. */
+    /** By default, RabbitMQ blocks publishers long before the disk is full. These tests need the disk to fill up. */
     static final String SETTINGS = "disk_free_limit.absolute = 1\n";
 
     @Override

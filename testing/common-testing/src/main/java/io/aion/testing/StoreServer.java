@@ -10,22 +10,22 @@ import java.util.Map;
 import java.util.Set;
 import org.testcontainers.containers.GenericContainer;
 
-/** How a Redis or MongoDB is chosen, started, waited for, killed and started again: what is the same for both. */
+/** Chooses, starts, kills and restarts a test server. Redis, MongoDB and MariaDB share this code. */
 final class StoreServer {
 
     /**
-     * One kind of server.
+     * Describes a kind of server.
      *
-     * @param name as a person calls it
-     * @param variable that names one that is there already
-     * @param scheme of its address
-     * @param port its usual one, inside a container
-     * @param start how long a first start may take on a slow machine
-     * @param help what gets one
+     * @param name the display name
+     * @param variable the environment variable that points to an existing server
+     * @param scheme the scheme of its URL
+     * @param port the default port, which is used inside a container
+     * @param start the timeout for a first start on a slow machine
+     * @param help instructions for providing such a server
      */
     record Kind(String name, String variable, String scheme, int port, Duration start, String help) {}
 
-    /** Asks the server something that it answers once it is ready: its version, or nothing. */
+    /** A readiness probe. It returns the server's version or an empty string, and throws until the server is ready. */
     interface Question {
         String ask(String url) throws Exception;
     }
@@ -47,7 +47,10 @@ final class StoreServer {
         }
     }
 
-    /** The first to be had: named by the environment, unless one of its own is wanted; then these ways. */
+    /**
+     * Returns the first available server. Tries the environment first, unless {@code own} is set, and then the given
+     * ways.
+     */
     static StoreServer choose(Kind kind, boolean own, Question question, List<Named<Server>> ways) {
         List<Named<StoreServer>> all = new ArrayList<>();
         if (!own) {
@@ -65,7 +68,7 @@ final class StoreServer {
                 Settings.get(kind.variable()).orElseThrow(() -> new NotOpen(kind.variable() + " is not set")));
     }
 
-    /** In a container, whose port on this machine stays the same over a kill. */
+    /** Starts the server in a container whose host port stays the same across a restart. */
     static Server image(Kind kind, GenericContainer<?> container) throws NotOpen {
         int port = FreePorts.next();
         container.withExposedPorts(kind.port()).setPortBindings(List.of(Engine.binding(port, kind.port())));
@@ -73,7 +76,7 @@ final class StoreServer {
         return new Server.Image(container, kind.scheme() + "://" + container.getHost() + ":" + port);
     }
 
-    /** As a process of ours. */
+    /** Starts the server as a child process. */
     static Server process(Kind kind, Path folder, int port, List<String> command) {
         return new Server.Package(
                 ServerProcess.start(folder, command, Map.of()), kind.scheme() + "://127.0.0.1:" + port);

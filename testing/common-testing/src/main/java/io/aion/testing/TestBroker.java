@@ -15,11 +15,12 @@ import java.util.stream.Collectors;
 
 /**
  * A RabbitMQ for tests. {@link #get()} is shared by all tests of this JVM, each with its own
- * {@linkplain #newVirtualHost() virtual host}; {@link #own()} belongs to one test, which may kill it.
+ * {@linkplain #newVirtualHost() virtual host}. {@link #own()} belongs to one test, which may kill it.
  *
- * <p>Order: named by {@code AION_TEST_RABBITMQ} and {@code AION_TEST_RABBITMQ_MANAGEMENT}; a container
- * ({@code rabbitmq:4.3-management}); the distribution's package (Debian 12: 3.10). {@code AION_TEST_BROKER}
- * ({@code environment}, {@code image}, {@code package}, or several with commas between) leaves out the others.
+ * <p>The first available of these is used: the server that {@code AION_TEST_RABBITMQ} and
+ * {@code AION_TEST_RABBITMQ_MANAGEMENT} point to, a container ({@code rabbitmq:4.3-management}), or the distribution's
+ * package (Debian 12: 3.10). {@code AION_TEST_BROKER} limits the choice to a comma-separated list of
+ * {@code environment}, {@code image} and {@code package}.
  */
 public final class TestBroker implements AutoCloseable {
 
@@ -29,20 +30,20 @@ public final class TestBroker implements AutoCloseable {
               a container engine that answers to this user and has or can pull rabbitmq:4.3-management
               AION_TEST_RABBITMQ=amqp://user:password@host:port and AION_TEST_RABBITMQ_MANAGEMENT=http://user:password@host:port""";
 
-    /** A first start on a slow machine; 7 s is usual. */
-    private static final Duration START = Duration.ofSeconds(150);
+    /** Allows for a first start on a slow machine. A start usually takes 7 s. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(150);
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Those of tests that are over, for the next tests of this JVM: to start one costs 7 s of processor time. */
-    private static final Deque<TestBroker> FREE = new ConcurrentLinkedDeque<>();
+    /** Brokers of finished tests, kept for reuse because a start costs 7 s of CPU time. */
+    private static final Deque<TestBroker> REUSABLE = new ConcurrentLinkedDeque<>();
 
     private final BrokerNode node;
     private final String version;
     private final Set<TestVirtualHost> open = ConcurrentHashMap.newKeySet();
-    private volatile boolean runs = true;
-    /** Nobody has changed its settings. */
-    private volatile boolean asNew = true;
+    private volatile boolean running = true;
+    /** True until a test changes the broker permanently. */
+    private volatile boolean unmodified = true;
 
     private TestBroker(BrokerNode node) {
         this.node = node;
@@ -63,24 +64,24 @@ public final class TestBroker implements AutoCloseable {
                         new Choice.Named<>("package", () -> new TestBroker(PackageBroker.open()))));
 
         static {
-            // A process or container of ours ends with the JVM in any case; on a named server we tidy up.
+            // Our own process or container stops with the JVM anyway. An external server needs this cleanup.
             Runtime.getRuntime().addShutdownHook(new Thread(BROKER::end, "test broker"));
         }
     }
 
-    /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
+    /** Returns the broker that all tests of this JVM share. It starts at first use and stops with the JVM. */
     public static TestBroker get() {
         ServerUse.checkRabbitMq();
         return Shared.BROKER;
     }
 
     /**
-     * One for a test that stops, kills or fills it. The caller closes it. It is new, or one that an earlier test has left as
-     * it was. A named server is never used for this.
+     * Returns a broker for a test that stops, kills or fills it. The caller closes it. The broker is new, or was left
+     * unmodified by an earlier test. It is never an external server.
      */
     public static TestBroker own() {
         ServerUse.checkRabbitMq();
-        TestBroker free = FREE.poll();
+        TestBroker free = REUSABLE.poll();
         return free != null
                 ? free
                 : choose(
@@ -91,8 +92,8 @@ public final class TestBroker implements AutoCloseable {
     }
 
     /**
-     * One for a test that fills its disk, the caller closes it; empty where neither a container engine nor a private mount
-     * is to be had: then that is said where all see it.
+     * Starts a broker for a test that fills its disk. The caller closes it. If neither a container engine nor a private
+     * mount is available, prints the reason and returns empty.
      */
     public static Optional<TestBroker> onSmallDisk(int megabytes) {
         ServerUse.checkRabbitMq();
@@ -112,7 +113,7 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
-    /** The disk of one that was made {@linkplain #onSmallDisk on a small one}. */
+    /** Returns the disk of a broker that was started {@linkplain #onSmallDisk on a small disk}. */
     public SmallDisk disk() {
         if (node instanceof SmallDiskBroker small) {
             return small.disk();
@@ -121,19 +122,19 @@ public final class TestBroker implements AutoCloseable {
                 "this RabbitMQ shares the disk of the machine; onSmallDisk() has one of its own");
     }
 
-    /** For instance {@code 4.3.6}. */
+    /** Returns RabbitMQ's version, such as {@code 4.3.6}. */
     public String version() {
         return version;
     }
 
-    /** Whether it is at least this version: for what RabbitMQ itself does differently. */
+    /** Returns whether RabbitMQ has at least this version, for behavior that differs between versions. */
     public boolean atLeast(int major, int minor) {
         String[] parts = version.split("[.\\-+]");
-        int is = Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]);
-        return is >= major * 1000 + minor;
+        int actual = Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]);
+        return actual >= major * 1000 + minor;
     }
 
-    /** A fresh virtual host with a random name and a user of its own. */
+    /** Creates a virtual host with a random name and its own user. */
     public TestVirtualHost newVirtualHost() {
         ServerUse.checkRabbitMq();
         String name = "test-" + HexFormat.of().formatHex(random(6));
@@ -152,7 +153,7 @@ public final class TestBroker implements AutoCloseable {
         return host;
     }
 
-    /** The management API as RabbitMQ's administrator. */
+    /** Returns a client for the management API, logged in as the administrator. */
     public Management api() {
         return new Management(node.management());
     }
@@ -168,22 +169,26 @@ public final class TestBroker implements AutoCloseable {
     }
 
     /**
-     * Evaluates an Erlang expression in it, for a change that stays: no other test gets this one.
+     * Evaluates an Erlang expression that changes the broker permanently, so that no other test reuses it.
      *
-     * @param expression without the point at its end
+     * @param expression the expression, without its final period
      */
     public void change(String expression) {
-        asNew = false;
+        unmodified = false;
         evaluate(expression);
     }
 
-    /** The same for a change that is taken back. @param back the expression that does so when the answer is closed */
-    public Changed changed(String expression, String back) {
+    /**
+     * Evaluates an Erlang expression that changes the broker temporarily.
+     *
+     * @param undo the expression that reverts the change when the result is closed
+     */
+    public Changed changed(String expression, String undo) {
         evaluate(expression);
-        return () -> evaluate(back);
+        return () -> evaluate(undo);
     }
 
-    /** Until it is closed, a RabbitMQ is not as it was. */
+    /** A temporary change to RabbitMQ. Closing it reverts the change. */
     @FunctionalInterface
     public interface Changed extends AutoCloseable {
         @Override
@@ -197,38 +202,40 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
-    /** RabbitMQ stops, politely; its runtime goes on. All virtual hosts are gone for that time. */
+    /**
+     * Stops the RabbitMQ application gracefully, but not the Erlang VM. All virtual hosts are unavailable meanwhile.
+     */
     public void stopApp() {
         evaluate("ok = rabbit:stop()");
-        runs = false;
+        running = false;
     }
 
-    /** Starts it after {@link #stopApp()} and waits until it answers. */
+    /** Starts RabbitMQ after {@link #stopApp()} and waits until it responds. */
     public void startApp() {
         evaluate("ok = rabbit:start()");
         awaitStarted();
-        runs = true;
+        running = true;
     }
 
-    /** SIGKILL. Data and ports stay for {@link #restart()}. */
+    /** Kills RabbitMQ with SIGKILL. Its data and ports are kept for {@link #restart()}. */
     public void kill() {
-        runs = false;
+        running = false;
         node.kill();
     }
 
-    /** Starts it again after {@link #kill()} and waits until it answers. */
+    /** Restarts RabbitMQ after {@link #kill()} and waits until it responds. */
     public void restart() {
         node.restart();
         awaitStarted();
-        runs = true;
+        running = true;
     }
 
-    /** Deletes its virtual hosts. Ends it, if it was started here and the next test can't use it. */
+    /** Deletes the virtual hosts. Stops the broker if the tests started it and it cannot be reused. */
     @Override
     public void close() {
-        if (runs && asNew && !(node instanceof SmallDiskBroker)) {
+        if (running && unmodified && !(node instanceof SmallDiskBroker)) {
             open.forEach(this::delete);
-            FREE.push(this);
+            REUSABLE.push(this);
         } else {
             end();
         }
@@ -251,13 +258,13 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
-    /** Version and place, for the one line that tests print. */
+    /** Returns the version and location, for the test output. */
     @Override
     public String toString() {
         return version + ", " + node;
     }
 
-    /** What a test may kill is never a named one. */
+    /** Excludes the external server, because a test must never kill it. */
     private static Set<String> ownWays() {
         return Settings.names(Settings.BROKER).stream()
                 .filter(way -> !way.equals("environment"))
@@ -270,7 +277,7 @@ public final class TestBroker implements AutoCloseable {
 
     private String awaitStarted() {
         Management api = api();
-        return Waiting.until("RabbitMQ (" + node + ") to answer", START, () -> {
+        return Waiting.until("RabbitMQ (" + node + ") to answer", START_TIMEOUT, () -> {
             node.check();
             String answer = api.get("/overview").path("rabbitmq_version").asString();
             // The management API answers before the last boot steps are done.

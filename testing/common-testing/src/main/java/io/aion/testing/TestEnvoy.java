@@ -16,8 +16,8 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
 /**
- * The real Envoy, with the configuration that ships with the project but for its ports, in front of a gateway of a test on
- * this machine. A container on the machine's own network: on Kubernetes, too, it shares the gateway's loopback.
+ * Runs the real Envoy in front of a test's gateway, with the project's configuration but different ports. The container
+ * uses the host network, because on Kubernetes, too, Envoy shares the gateway's loopback interface.
  */
 public final class TestEnvoy implements AutoCloseable {
 
@@ -35,10 +35,10 @@ public final class TestEnvoy implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until it listens.
+     * Starts Envoy and waits until it listens.
      *
-     * @param gateway where the gateway listens on the loopback address
-     * @return empty where no container engine has or can pull it; the reason has been printed then
+     * @param gateway the gateway's port on the loopback address
+     * @return empty if no container engine can provide the image. The reason is printed.
      */
     public static Optional<TestEnvoy> inFrontOf(int gateway) {
         ServerUse.checkServer();
@@ -53,7 +53,7 @@ public final class TestEnvoy implements AutoCloseable {
             container
                     .withNetworkMode("host")
                     .withCopyToContainer(Transferable.of(settings), FILE)
-                    // As in k8s/components/envoy/sidecar.yaml, whose command takes the place of the image's own.
+                    // As in k8s/components/envoy/sidecar.yaml, whose command replaces the image's entrypoint.
                     .withCreateContainerCmdModifier(create -> create.withEntrypoint("envoy"))
                     .withCommand("-c", FILE, "--concurrency", "1", "--disable-hot-restart");
             Engine.start(container);
@@ -65,7 +65,7 @@ public final class TestEnvoy implements AutoCloseable {
         }
     }
 
-    /** Where it listens, on the loopback address. */
+    /** Returns Envoy's port on the loopback address. */
     public int port() {
         return port;
     }

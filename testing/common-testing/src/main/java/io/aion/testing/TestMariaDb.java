@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A MariaDB with a database, a user and a password {@code test}, shared by all tests of this JVM: named by {@code AION_TEST_MARIADB}, or
- * in a container of {@code mariadb:11.8}.
+ * A MariaDB that all tests of this JVM share. Its database, user and password are {@code test}. It is the server that
+ * {@code AION_TEST_MARIADB} points to, or a container of {@code mariadb:11.8}.
  */
 public final class TestMariaDb {
 
@@ -32,7 +32,7 @@ public final class TestMariaDb {
             "MARIADB_PASSWORD", "test",
             "MARIADB_RANDOM_ROOT_PASSWORD", "yes");
 
-    /** Before the version, the first answer has its length, a number and that of the protocol. */
+    /** In the server's greeting, the packet length, sequence number and protocol version precede the server version. */
     private static final int HEADER = 5;
 
     private static final int LONGEST_VERSION = 100;
@@ -43,7 +43,7 @@ public final class TestMariaDb {
         static final Optional<URI> MARIADB = start();
     }
 
-    /** {@code mariadb://host:port}; empty where none can be had. The reason has been printed then. */
+    /** Returns {@code mariadb://host:port}. If no server is available, prints the reason and returns empty. */
     public static Optional<URI> get() {
         ServerUse.checkServer();
         return Shared.MARIADB;
@@ -66,7 +66,7 @@ public final class TestMariaDb {
         }
     }
 
-    /** It says it by itself to everybody who connects. */
+    /** Reads the version from the greeting that the server sends to every client. */
     private static String askVersion(String url) throws IOException {
         URI uri = URI.create(url);
         try (Socket socket = new Socket(uri.getHost(), uri.getPort() == -1 ? KIND.port() : uri.getPort())) {

@@ -14,11 +14,11 @@ import java.util.UUID;
 
 /**
  * A server that speaks MongoDB's protocol. {@link #get()} is shared by all tests of this JVM, each with its own
- * {@linkplain #newDatabase() database}; {@link #own()} belongs to one test, which may kill it.
+ * {@linkplain #newDatabase() database}. {@link #own()} belongs to one test, which may kill it.
  *
- * <p>Order: the server that {@code AION_TEST_MONGO} names; the program that {@code AION_TEST_MONGOD} names; a container
- * ({@code ferretdb:1} if it is here, else {@code mongo:8.0}); a {@code mongod} on the path; the embedded store of this project, where it
- * is built already.
+ * <p>The first available of these is used: the server that {@code AION_TEST_MONGO} points to, the program that
+ * {@code AION_TEST_MONGOD} names, a container ({@code ferretdb:1} if that image is present, else {@code mongo:8.0}), a
+ * {@code mongod} on the PATH, or this project's embedded store if it is built.
  */
 public final class TestMongo implements AutoCloseable {
 
@@ -52,44 +52,47 @@ public final class TestMongo implements AutoCloseable {
         static final TestMongo MONGO = new TestMongo(false);
     }
 
-    /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
+    /** Returns the server that all tests of this JVM share. It starts at first use and stops with the JVM. */
     public static TestMongo get() {
         ServerUse.checkServer();
         return Shared.MONGO;
     }
 
-    /** A new one for a test that kills it. The caller closes it. A named server is never used for this. */
+    /** Starts a server for a test that kills it. The caller closes it. It is never an external server. */
     public static TestMongo own() {
         ServerUse.checkServer();
         return new TestMongo(true);
     }
 
-    /** The address of the shared MongoDB if {@code AION_TEST_MONGOD} is set, else the given one. */
+    /** Returns the URL of the shared MongoDB if {@code AION_TEST_MONGOD} is set, otherwise the given URL. */
     public static String insteadOf(String url) {
         return Settings.get(Settings.MONGOD).isPresent() ? Shared.MONGO.url() : url;
     }
 
-    /** For a test that starts its store by itself: the command for MongoDB, if {@code AION_TEST_MONGOD} is set. The folder must exist. */
+    /**
+     * Returns the command that starts MongoDB if {@code AION_TEST_MONGOD} is set, for a test that starts its own store.
+     * The folder must exist.
+     */
     public static Optional<List<String>> command(int port, Path folder) {
         return Settings.get(Settings.MONGOD).map(program -> command(program, port, folder));
     }
 
-    /** {@code mongodb://host:port}. */
+    /** Returns {@code mongodb://host:port}. */
     public String url() {
         return server.url();
     }
 
-    /** A random name of a database that is not there yet. */
+    /** Returns a random, unused database name. */
     public String newDatabase() {
         return "test-" + UUID.randomUUID();
     }
 
-    /** SIGKILL. Data and port stay for {@link #restart()}. */
+    /** Kills the server with SIGKILL. Its data and port are kept for {@link #restart()}. */
     public void kill() {
         server.kill();
     }
 
-    /** Starts it again after {@link #kill()} and waits until it takes connections. */
+    /** Restarts the server after {@link #kill()} and waits until it accepts connections. */
     public void restart() {
         server.restart();
     }
@@ -99,7 +102,7 @@ public final class TestMongo implements AutoCloseable {
         server.close();
     }
 
-    /** Place, for the one line that tests print. */
+    /** Returns the server's location, for the test output. */
     @Override
     public String toString() {
         return server.toString();

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * A Redis for tests. {@link #get()} is shared by all tests of this JVM, each under its own {@linkplain #newPrefix() key
- * prefix}; {@link #own()} belongs to one test, which may kill it. It syncs its file each second, as that of a device does.
+ * A Redis for tests. {@link #get()} is shared by all tests of this JVM, each under its own
+ * {@linkplain #newPrefix() key prefix}. {@link #own()} belongs to one test, which may kill it. Redis syncs its file
+ * every second, as on a device.
  *
- * <p>Order: named by {@code AION_TEST_REDIS}; a container ({@code redis:8.2}); the distribution's package.
+ * <p>The first available of these is used: the server that {@code AION_TEST_REDIS} points to, a container
+ * ({@code redis:8.2}), or the distribution's package.
  */
 public final class TestRedis implements AutoCloseable {
 
@@ -26,7 +28,7 @@ public final class TestRedis implements AutoCloseable {
               a container engine that answers to this user and has or can pull redis:8.2
               AION_TEST_REDIS=redis://host:port""";
 
-    /** The older one serves where it is at hand. */
+    /** The older image is used if only that one is present. */
     private static final List<String> IMAGES = List.of("redis:8.2", "redis:8.0");
 
     private static final StoreServer.Kind KIND =
@@ -52,36 +54,36 @@ public final class TestRedis implements AutoCloseable {
         static final TestRedis REDIS = new TestRedis(false);
     }
 
-    /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
+    /** Returns the Redis that all tests of this JVM share. It starts at first use and stops with the JVM. */
     public static TestRedis get() {
         ServerUse.checkServer();
         return Shared.REDIS;
     }
 
-    /** A new one for a test that kills it. The caller closes it. A named server is never used for this. */
+    /** Starts a Redis for a test that kills it. The caller closes it. It is never an external server. */
     public static TestRedis own() {
         ServerUse.checkServer();
         return new TestRedis(true);
     }
 
-    /** {@code redis://host:port}. */
+    /** Returns {@code redis://host:port}. */
     public String url() {
         return server.url();
     }
 
-    /** For instance {@code 8.0.2}. */
+    /** Returns the version of Redis, such as {@code 8.0.2}. */
     public String version() {
         return server.version();
     }
 
-    /** A random beginning of keys, so that tests on one server do not meet. */
+    /** Returns a random key prefix, which isolates the tests that share a server. */
     public String newPrefix() {
         return "test-" + UUID.randomUUID() + ":";
     }
 
     /**
-     * SIGKILL. Data and port stay for {@link #restart()}. During a sync, Redis answers before it has written to its file, so this first
-     * waits for a moment in which it has written all.
+     * Kills Redis with SIGKILL. Its data and port are kept for {@link #restart()}. During a sync, Redis replies before
+     * it has written to its file, so this method first waits until the write buffer is empty.
      */
     public void kill() {
         Patience.await()
@@ -91,7 +93,7 @@ public final class TestRedis implements AutoCloseable {
         server.kill();
     }
 
-    /** Starts it again after {@link #kill()} and waits until it answers. */
+    /** Restarts Redis after {@link #kill()} and waits until it responds. */
     public void restart() {
         server.restart();
     }
@@ -101,7 +103,7 @@ public final class TestRedis implements AutoCloseable {
         server.close();
     }
 
-    /** Version and place, for the one line that tests print. */
+    /** Returns the version and location, for the test output. */
     @Override
     public String toString() {
         return server.toString();
@@ -134,7 +136,7 @@ public final class TestRedis implements AutoCloseable {
                 .orElseThrow(() -> new IOException("no version in: " + answer));
     }
 
-    /** INFO over a bare socket: no client library for one question. */
+    /** Sends INFO over a plain socket, which avoids a client library for one command. */
     private static String info(String url, String section) throws IOException {
         URI uri = URI.create(url);
         try (Socket socket = new Socket(uri.getHost(), uri.getPort() == -1 ? KIND.port() : uri.getPort())) {
@@ -149,7 +151,7 @@ public final class TestRedis implements AutoCloseable {
             socket.getOutputStream().write(commands.toString().getBytes(StandardCharsets.UTF_8));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (answer.contains("-LOADING")) {
-                // INFO is answered while it still reads its file, data is not.
+                // While Redis loads its file, it answers INFO but refuses data commands.
                 throw new IOException("Redis still loads its data");
             }
             return answer;

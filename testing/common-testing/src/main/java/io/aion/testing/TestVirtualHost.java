@@ -12,25 +12,25 @@ import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A fresh virtual host with a user of its own, who may do everything there. Closing it deletes both; what is not closed
- * goes when the JVM ends.
+ * A fresh virtual host with its own user, who has all permissions there. Closing it deletes both. Otherwise they are
+ * deleted when the JVM exits.
  *
- * @param broker the RabbitMQ it is on
- * @param name of the virtual host, and of its user
+ * @param broker the RabbitMQ that has the virtual host
+ * @param name the name of both the virtual host and its user
  * @param amqp {@code amqp://user:password@host:port/name}
  * @param management {@code http://user:password@host:port}; the user is an administrator
  */
 public record TestVirtualHost(TestBroker broker, String name, String amqp, String management) implements AutoCloseable {
 
-    private static final int COUNTS = 10;
-    private static final long BETWEEN_COUNTS = Duration.ofMillis(50).toNanos();
+    private static final int MAX_POLLS = 10;
+    private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
-    /** The management API as this virtual host's user. */
+    /** Returns a client for the management API, logged in as this virtual host's user. */
     public Management api() {
         return new Management(management);
     }
 
-    /** A connection that does not recover by itself; the caller closes it. */
+    /** Opens a connection without automatic recovery. The caller closes it. */
     public Connection connect() {
         return connect(amqp, "test");
     }
@@ -47,10 +47,10 @@ public record TestVirtualHost(TestBroker broker, String name, String amqp, Strin
     }
 
     /**
-     * Sets a policy for queues. Queues that are there take it over a moment later.
+     * Sets a policy for queues. Existing queues apply it after a short delay.
      *
-     * @param pattern regular expression of queue names
-     * @param definition for instance {@code Map.of("max-length-bytes", 1000, "overflow", "reject-publish")}
+     * @param pattern a regular expression for queue names
+     * @param definition for example {@code Map.of("max-length-bytes", 1000, "overflow", "reject-publish")}
      */
     public void policy(String policy, String pattern, Map<String, ?> definition) {
         api().put(
@@ -69,18 +69,18 @@ public record TestVirtualHost(TestBroker broker, String name, String amqp, Strin
     }
 
     /**
-     * Messages that are ready in a queue, as it stands now (the management API's figures are up to five seconds old).
-     * Delivered and not yet acknowledged ones are not among them. A quorum queue tells its count a moment after it has
-     * confirmed: it is asked until it says the same twice, half a second at most.
+     * Returns the current number of ready messages, without unacknowledged ones. The management API's figures would be
+     * up to five seconds old. A quorum queue updates its count shortly after it confirms, so this method polls until
+     * two counts agree, for at most half a second.
      */
     public long countMessages(String queue) {
         try (Connection connection = connect();
                 var channel = connection.createChannel()) {
             long count = channel.messageCount(queue);
             long before = -1;
-            for (int asked = 1; asked < COUNTS && count != before; asked++) {
+            for (int asked = 1; asked < MAX_POLLS && count != before; asked++) {
                 before = count;
-                LockSupport.parkNanos(BETWEEN_COUNTS);
+                LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                 count = channel.messageCount(queue);
             }
             return count;

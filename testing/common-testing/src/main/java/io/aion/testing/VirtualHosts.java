@@ -6,8 +6,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Hands a fresh {@link TestVirtualHost} of the shared RabbitMQ to each parameter of that type, and deletes it after the
- * test (of a constructor or {@code @BeforeAll}: after the class): {@code @ExtendWith(VirtualHosts.class)}.
+ * Gives each {@link TestVirtualHost} parameter a fresh virtual host on the shared RabbitMQ. Deletes it after the test,
+ * or after the class for a parameter of a constructor or {@code @BeforeAll}. Use it with
+ * {@code @ExtendWith(VirtualHosts.class)}.
  */
 public final class VirtualHosts implements ParameterResolver {
 
@@ -21,7 +22,7 @@ public final class VirtualHosts implements ParameterResolver {
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         TestVirtualHost host = TestBroker.get().newVirtualHost();
-        // The store closes what is AutoCloseable at the end of its context.
+        // The store closes its AutoCloseable values when its context ends.
         context.getStore(SPACE).put(host.name(), host);
         return host;
     }

@@ -7,17 +7,17 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * A tmpfs volume of the container engine. It would go with the last container that uses it, so one more does, which only
- * waits: it keeps the volume while the server is down.
+ * A tmpfs volume of the container engine. Its content would vanish with the last container that uses it, so an idle
+ * keeper container preserves it while the server is down.
  */
 record VolumeDisk(GenericContainer<?> keeper, String volume) implements SmallDisk {
 
-    private static final String PLACE = "/small";
+    private static final String MOUNT_POINT = "/small";
 
     static VolumeDisk open(List<String> images, int megabytes) throws NotOpen {
         GenericContainer<?> keeper = Engine.container(images);
         String volume = Engine.newVolume(megabytes);
-        Engine.use(keeper, volume, PLACE);
+        Engine.use(keeper, volume, MOUNT_POINT);
         keeper.withCreateContainerCmdModifier(
                 command -> command.withEntrypoint("sleep").withCmd("infinity"));
         try {
@@ -31,13 +31,13 @@ record VolumeDisk(GenericContainer<?> keeper, String volume) implements SmallDis
 
     @Override
     public long free() {
-        return Long.parseLong(run("echo $(($(stat -f -c '%a * %S' " + PLACE + ")))"));
+        return Long.parseLong(run("echo $(($(stat -f -c '%a * %S' " + MOUNT_POINT + ")))"));
     }
 
     @Override
     public void fill(long leave) {
         try {
-            run("head -c " + Math.max(0, free() - leave) + " /dev/zero > " + PLACE + "/filler");
+            run("head -c " + Math.max(0, free() - leave) + " /dev/zero > " + MOUNT_POINT + "/filler");
         } catch (IllegalStateException e) {
             if (free() > leave) {
                 throw e;
@@ -47,7 +47,7 @@ record VolumeDisk(GenericContainer<?> keeper, String volume) implements SmallDis
 
     @Override
     public void makeRoom() {
-        run("rm -f " + PLACE + "/filler");
+        run("rm -f " + MOUNT_POINT + "/filler");
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Waits, with a limit, until a server answers. */
+/** Polls a server until it responds or a timeout expires. */
 final class Waiting {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -13,10 +13,10 @@ final class Waiting {
     private Waiting() {}
 
     /**
-     * The first non-null answer.
+     * Returns the first non-null answer.
      *
-     * @param ask may throw while the server is not there yet
-     * @throws IllegalStateException after the limit, with the last exception as its cause
+     * @param ask may throw while the server is not ready
+     * @throws IllegalStateException after the timeout, with the last exception as its cause
      */
     static <T> T until(String what, Duration limit, Callable<@Nullable T> ask) {
         long end = System.nanoTime() + limit.toNanos();
@@ -40,7 +40,7 @@ final class Waiting {
         throw new IllegalStateException("waited " + limit.toSeconds() + " s for " + what, last);
     }
 
-    /** The server's process is gone: waiting longer is no use. */
+    /** Signals that the server's process has exited, so that waiting is pointless. */
     static final class ServerEnded extends IllegalStateException {
         private static final long serialVersionUID = 1;
 

@@ -22,12 +22,12 @@ class ChoiceTest {
     });
 
     @Test
-    void theFirstOpenWayIsTaken() {
+    void firstAvailableWayIsChosen() {
         assertThat(choice.choose(Set.of(), List.of(CLOSED, OPEN, LATER))).isEqualTo("3.10");
     }
 
     @Test
-    void noneOpenNamesEveryReasonAndTheCommand() {
+    void failureListsEveryReasonAndTheInstallCommand() {
         assertThatThrownBy(() -> choice.choose(Set.of(), List.of(CLOSED)))
                 .hasMessageContaining("no Broker")
                 .hasMessageContaining("image: no engine")
@@ -35,20 +35,20 @@ class ChoiceTest {
     }
 
     @Test
-    void theOneAskedForIsTheOnlyOneTried() {
+    void onlyTheRequestedWayIsTried() {
         assertThatThrownBy(() -> choice.choose(Set.of("image"), List.of(CLOSED, OPEN)))
                 .hasMessageContaining("no engine");
     }
 
     @Test
-    void anUnknownNameIsAnsweredWithTheKnownOnes() {
+    void unknownNameIsReportedWithTheKnownNames() {
         assertThatThrownBy(() -> choice.choose(Set.of("imge"), List.of(CLOSED, OPEN)))
                 .hasMessageContaining("'imge'")
                 .hasMessageContaining("image, package");
     }
 
     @Test
-    void aServerThatIsThereButDoesNotStartIsAFailure() {
+    void installedServerThatFailsToStartIsAnError() {
         Named<String> broken = new Named<>("package", () -> {
             throw new IllegalStateException("ended with 78");
         });

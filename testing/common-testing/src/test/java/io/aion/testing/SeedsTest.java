@@ -18,7 +18,7 @@ class SeedsTest {
     private static final Pattern SEED = Pattern.compile("-Daion\\.seed=(-?\\d+): ");
 
     @Test
-    void eachRunHasAStartOfItsOwn() {
+    void eachRunHasItsOwnSeed() {
         List<Boolean> first = new ArrayList<>();
         HashSet<Long> starts = new HashSet<>();
         int runs = Seeds.forEach(100, random -> {
@@ -31,7 +31,7 @@ class SeedsTest {
     }
 
     @Test
-    void theFirstLineOfAFailureTellsSeedAndReason() {
+    void firstLineOfAFailureHasTheSeedAndTheReason() {
         List<Integer> drawn = new ArrayList<>();
         Throwable failure = Objects.requireNonNull(catchThrowable(() -> Seeds.forEach(100, random -> {
             int value = random.nextInt();
@@ -47,7 +47,7 @@ class SeedsTest {
     }
 
     @Test
-    void whatIsNoAssertionIsNamedByItsType() {
+    void otherExceptionsAreReportedWithTheirType() {
         assertThatThrownBy(() -> Seeds.once(random -> {
                     throw new IllegalStateException("no\nroom");
                 }))

@@ -20,16 +20,16 @@ class SmallDiskTest {
     private static final long MEGABYTE = 1024 * 1024;
 
     @Test
-    void aMountThatOnlyItsServerSees(@TempDir Path folder) throws Exception {
+    void namespaceDiskCanBeFilledAndIsInvisibleFromOutside(@TempDir Path folder) throws Exception {
         Path mounted = folder.resolve("data");
         NamespaceDisk disk;
         try {
             disk = NamespaceDisk.mount(mounted, MEGABYTES);
         } catch (NotOpen e) {
-            Assumptions.abort(leftOut("mounted", e));
+            Assumptions.abort(reportSkipped("mounted", e));
             return;
         }
-        fillsAndHasRoomAgain(disk);
+        assertCanBeFilledAndFreed(disk);
         List<String> write = new ArrayList<>(disk.enter());
         write.addAll(List.of("/bin/sh", "-c", "head -c 1000000 /dev/zero > " + mounted + "/file"));
         assertThat(new ProcessBuilder(write).inheritIO().start().waitFor()).isZero();
@@ -42,22 +42,22 @@ class SmallDiskTest {
     }
 
     @Test
-    void aVolumeOfTheContainerEngine() {
+    void containerVolumeCanBeFilledAndFreed() {
         VolumeDisk disk;
         try {
             disk = VolumeDisk.open(ImageBroker.IMAGES, MEGABYTES);
         } catch (NotOpen e) {
-            Assumptions.abort(leftOut("a volume", e));
+            Assumptions.abort(reportSkipped("a volume", e));
             return;
         }
         try {
-            fillsAndHasRoomAgain(disk);
+            assertCanBeFilledAndFreed(disk);
         } finally {
             disk.close();
         }
     }
 
-    private static void fillsAndHasRoomAgain(SmallDisk disk) {
+    private static void assertCanBeFilledAndFreed(SmallDisk disk) {
         assertThat(disk.free()).isBetween(3 * MEGABYTE, 4 * MEGABYTE);
         disk.fill(MEGABYTE);
         assertThat(disk.free()).isBetween(MEGABYTE / 2, MEGABYTE);
@@ -68,7 +68,7 @@ class SmallDiskTest {
         assertThat(disk.free()).isGreaterThan(3 * MEGABYTE);
     }
 
-    private static String leftOut(String what, NotOpen reason) {
+    private static String reportSkipped(String what, NotOpen reason) {
         String line = "[test servers] A small disk that is " + what + ": left out, because " + reason.getMessage();
         System.out.println(line);
         return line;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class StoresTest {
 
     @Test
-    void keptValuesOfRedisSurviveAKill() throws Exception {
+    void redisValuesSurviveAKill() throws Exception {
         try (TestRedis redis = TestRedis.own()) {
             String key = redis.newPrefix() + "k";
             assertThat(ask(redis.url(), "SET " + key + " kept")).isEqualTo("+OK");
@@ -27,7 +27,7 @@ class StoresTest {
     }
 
     @Test
-    void theSharedRedisTellsItsVersion() {
+    void sharedRedisReportsItsVersion() {
         assertThat(TestRedis.get().version()).matches("\\d+\\..*");
     }
 

@@ -24,12 +24,12 @@ class TestBrokerTest {
     private static final Map<String, Object> QUORUM = Map.of("x-queue-type", "quorum");
 
     @Test
-    void countsWhatIsInAQueueAtOnce(TestVirtualHost host) throws Exception {
+    void messageCountIsCurrent(TestVirtualHost host) throws Exception {
         publish(host, "counted", 3);
         assertThat(host.countMessages("counted")).isEqualTo(3);
     }
 
-    /** Else it would run on one version of RabbitMQ only, and in `mvn test`. */
+    /** Otherwise the class would run on only one version of RabbitMQ, and also in {@code mvn test}. */
     @Test
     void aClassThatIsNotMarkedIsRefused(TestVirtualHost host) {
         assertThat(host.broker()).isSameAs(TestBroker.get());
@@ -45,7 +45,7 @@ class TestBrokerTest {
     }
 
     @Test
-    void twoVirtualHostsDoNotMeet(TestVirtualHost one, TestVirtualHost other) throws Exception {
+    void virtualHostsAreIsolated(TestVirtualHost one, TestVirtualHost other) throws Exception {
         publish(one, "mine", 1);
         assertThatThrownBy(() -> other.countMessages("mine")).hasMessageContaining("mine");
     }
@@ -87,8 +87,9 @@ class TestBrokerTest {
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost()) {
             publish(host, "kept", 100);
-            // RabbitMQ (3.10 and 4.3) writes the name of a new quorum queue to disk some 0.5 s after it has answered
-            // the declaration: killed before that, it comes back with the queue empty, confirmed messages or not.
+            // RabbitMQ (3.10 and 4.3) writes the name of a new quorum queue to disk about 0.5 s after it has answered
+            // the declaration. If it is killed earlier, the queue is empty after the restart, even if messages were
+            // confirmed.
             await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
             broker.kill();
             assertThatThrownBy(host::connect).hasMessageContaining(host.name());
@@ -104,10 +105,10 @@ class TestBrokerTest {
         }
     }
 
-    /** Last, because it leaves none for the others. */
+    /** Runs last, because it leaves no reusable broker for the other tests. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void theNextTestGetsOneThatWasLeftAsItWas() {
+    void unmodifiedBrokerIsReusedAndAModifiedOneIsStopped() {
         TestBroker first = TestBroker.own();
         TestVirtualHost host = first.newVirtualHost();
         first.close();
