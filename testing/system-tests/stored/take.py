@@ -1,7 +1,7 @@
-"""Has AION store one of each thing, and reads its messages out of RabbitMQ. For ``take``, which starts the servers.
+"""Makes AION store each kind of state, and exports its messages from RabbitMQ. Called by ``take``, which starts the servers.
 
-take.py fill FILE             sends kanban to the AION of AION_HOME, keeps values, and writes to FILE what AION answers then
-take.py export STATE FOLDER   the queues of STATE and their messages, in a form that every RabbitMQ takes: its data files are bound to its version
+take.py fill FILE             sends kanban to the AION of AION_HOME, stores static kanban, and writes AION's answers to FILE
+take.py export STATE FOLDER   exports the queues and messages of STATE in a portable form, because RabbitMQ's data files depend on its version
 """
 
 import base64
@@ -17,7 +17,7 @@ from typing import Any
 
 HERE = Path(__file__).parent
 UNUSUAL = {"text": "刷 ü ✓\n", "large": 9007199254740991, "small": 1.5e-7, "nested": {"list": [1, None, True, ""]}}
-# What is asked of AION then, and of every later one.
+# These requests are recorded from the old AION, and repeated against every later one.
 QUESTIONS = [
     "/api/devices", "/api/file/revisions", "/api/kanban?limit=500", "/api/dead?queue=dead", "/api/dead?queue=unrouted",
     "/api/static/recipes", "/api/static/%E7%B1%B3",
@@ -25,7 +25,7 @@ QUESTIONS = [
 
 
 def fill(file: Path) -> None:
-    """Through AION's own interface only."""
+    """Fills AION with state through its HTTP API only, and records its answers."""
     home = Path(os.environ["AION_HOME"])
     aion = (home.parent / "run/url").read_text().strip()
     token = (home / "token").read_text().strip()
@@ -40,7 +40,7 @@ def fill(file: Path) -> None:
         for _ in range(300):
             try:
                 call(f"/api/services/{service}/1/kanban", "POST", body)
-            except urllib.error.HTTPError as error:  # the service was just applied: its queue comes a moment later
+            except urllib.error.HTTPError as error:  # the service was just applied, and its queue is created a moment later
                 refused = error
                 time.sleep(0.2)
             else:
@@ -68,16 +68,16 @@ def fill(file: Path) -> None:
     send("sorter", key="good", part=2)
     until("/api/dead?queue=dead", 1)
     until("/api/dead?queue=unrouted", 1)
-    # A finished kanban each, and a receipt of the archive.
+    # Expect the finished kanban, and a receipt from the archive.
     until("/api/kanban?limit=500", 7)
-    # Enough at once for a bucket. They leave a raised alarm, an open window, a curve and a handler's state.
+    # Send enough readings at once to fill a bucket. They leave a raised alarm, an open window, a curve and a handler's state.
     send("gauge", readings=100)
     until("/api/kanban?limit=500", 300)
     for topic, value in (("recipes", 1), ("recipes", 2), ("米", 3)):
         call(f"/api/static/{urllib.parse.quote(topic)}", "POST", json.dumps({"metadata": {"recipe": value, **UNUSUAL}}).encode())
     workers = pids()
     call("/api/file", "PUT", (HERE / "resting.yml").read_bytes())
-    # Those of before would take what is to wait.
+    # Wait for the old instances to exit, because they would consume the kanban that must stay queued.
     while workers & pids():
         time.sleep(0.5)
     for number in (5, 6):
@@ -93,7 +93,7 @@ def fill(file: Path) -> None:
 
 
 def export(state: Path, folder: Path) -> None:
-    """In the order of each queue; of the log stream from its beginning."""
+    """Exports the messages of each queue in order, and the log stream from its start."""
     import pika
 
     settings = dict(line.split("=", 1) for line in (state / "aion.properties").read_text().splitlines() if "=" in line)
@@ -122,7 +122,7 @@ def export(state: Path, folder: Path) -> None:
                 message = {"queue": queue["name"], "exchange": method.exchange, "routing_key": method.routing_key, "properties": told}
                 message |= {"payload": base64.b64encode(body).decode(), "payload_encoding": "base64"}
                 out.write(json.dumps(message, ensure_ascii=False, default=str) + "\n")
-            # What is not acknowledged goes back to its place.
+            # Closing the channel returns the unacknowledged messages to their queue.
             channel.close()
     connection.close()
 

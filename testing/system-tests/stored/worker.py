@@ -1,10 +1,10 @@
-"""Every microservice of the stored state: passes its kanban on as the kanban itself says, or gives it up."""
+"""Implements every microservice of the stored state. Forwards or fails each kanban as its metadata requests."""
 
 import aion
 
 
 def handle(work: aion.Work) -> None:
-    """One kanban."""
+    """Handles one kanban."""
     metadata = work.kanban.metadata
     if "fault" in metadata:
         raise aion.GiveUp(str(metadata["fault"]))

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command line as a person calls it: a process of its own, which knows the device from its environment. */
+/** Runs aionctl as a user does: in a separate process that finds the device through environment variables. */
 final class Aionctl {
 
     private static final int LIMIT_SECONDS = 90;
@@ -29,16 +29,16 @@ final class Aionctl {
         this.environment = environment;
     }
 
-    /** What a call came to. */
+    /** The exit code and output of one call. */
     record Result(String call, int exit, String out, String err) {
 
-        /** This, if it ended with that code. */
+        /** Asserts the exit code and returns this result. */
         Result exits(int code) {
             assertThat(exit).as("exit code of %s; %s%s", call, out, err).isEqualTo(code);
             return this;
         }
 
-        /** Its data, which must be JSON. */
+        /** Parses the standard output as JSON. */
         JsonNode json() {
             return JsonMapper.shared().readTree(out);
         }
@@ -48,7 +48,7 @@ final class Aionctl {
         return head(ALL_LINES, arguments);
     }
 
-    /** Reads so many lines of its output and closes the pipe, as {@code head} does. That ends a watch. */
+    /** Reads this many lines of output and closes the pipe, as {@code head} does. This ends a watch. */
     Result head(int lines, String... arguments) {
         String call = "aionctl " + String.join(" ", arguments);
         String jar = Programs.jar("aionctl");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people do about alarms with aionctl, and what is left of it after a SIGKILL. */
+/** Tests the operator actions on alarms with aionctl, and checks that their effects survive a SIGKILL. */
 @OnRabbitMq
 @Tag("more")
 class AlarmActionsTest {
@@ -41,7 +41,7 @@ class AlarmActionsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
-    private final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
     void keptFieldsSeenAndShelvedSurviveAKill() throws Exception {
@@ -58,7 +58,7 @@ class AlarmActionsTest {
                                 folder.toString())),
                         SenderSettings.DEFAULT,
                         Clock.systemUTC())) {
-            sink.receive(work -> told.add(work.kanban().connectionKey() + " "
+            sink.receive(work -> received.add(work.kanban().connectionKey() + " "
                     + work.kanban()
                             .metadata()
                             .getOrDefault("fridge", work.kanban().metadata().get("tag"))));
@@ -66,7 +66,7 @@ class AlarmActionsTest {
             send(ctl, 1, "most", 4);
             send(ctl, 1, "temp", 5);
             send(ctl, 2, "temp", 9);
-            awaitTold("raised 1", "raised 2");
+            awaitReceived("raised 1", "raised 2");
 
             assertThat(ctl.run("alarm", "seen", "warm").err()).contains("specify the value");
             assertThat(ctl.run("alarm", "seen", "warm", "3").err()).contains("no such alarm");
@@ -81,7 +81,7 @@ class AlarmActionsTest {
             device.awaitReady();
             send(ctl, 1, "temp", 3);
             send(ctl, 1, "temp", 6);
-            awaitTold("seen 2", "seen 1", "cleared 1");
+            awaitReceived("seen 2", "seen 1", "cleared 1");
 
             assertThat(ctl.run("get", "alarms").exits(0).out())
                     .containsSubsequence("raised", "2 is above 7.5", "shelved", "1 is above 4", "Repair");
@@ -92,26 +92,26 @@ class AlarmActionsTest {
                     .isTrue();
             assertThat(ctl.run("describe", "limit").exits(0).out()).contains("1  {\"most\":4,\"label\":null}");
             ctl.run("alarm", "unshelve", "warm", "1").exits(0);
-            awaitTold("raised 1");
+            awaitReceived("raised 1");
             ctl.run("forget", "warm", "2").exits(0);
-            awaitTold("cleared 2");
-            answerTags(ctl);
+            awaitReceived("cleared 2");
+            checkActionsOnTags(ctl);
         }
     }
 
-    private void answerTags(Aionctl ctl) {
+    private void checkActionsOnTags(Aionctl ctl) {
         ctl.run("send", "beyond", "-m", "{\"machine\": {\"name\": \"p\"}, \"heat\": 90, \"bar\": 6}")
                 .exits(0);
-        awaitTold("raised heat", "raised bar");
+        awaitReceived("raised heat", "raised bar");
         ctl.run("alarm", "seen", "beyond", "p, bar").exits(0);
-        awaitTold("seen bar");
+        awaitReceived("seen bar");
         ctl.run("alarm", "seen", "beyond", "p").exits(0);
-        awaitTold("seen heat");
+        awaitReceived("seen heat");
         await().untilAsserted(() -> assertThat(ctl.run("get", "alarms").out()).contains("2 of 2 limits are checked"));
         ctl.run("forget", "beyond", "p, heat").exits(0);
-        awaitTold("cleared heat");
+        awaitReceived("cleared heat");
         ctl.run("forget", "beyond", "p").exits(0);
-        awaitTold("cleared bar");
+        awaitReceived("cleared bar");
     }
 
     private static void send(Aionctl ctl, int fridge, String field, int value) {
@@ -119,9 +119,9 @@ class AlarmActionsTest {
                 .exits(0);
     }
 
-    private void awaitTold(String... expected) {
+    private void awaitReceived(String... expected) {
         await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(told).containsExactly(expected));
-        told.subList(0, expected.length).clear();
+                .untilAsserted(() -> assertThat(received).containsExactly(expected));
+        received.subList(0, expected.length).clear();
     }
 }

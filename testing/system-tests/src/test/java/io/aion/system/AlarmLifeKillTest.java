@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Status-kanban is killed with SIGKILL in the middle of a shift: during an escalation, and while the alarm is shelved. */
+/**
+ * Kills status-kanban with SIGKILL in the middle of a shift: once during an escalation, and once while the alarm is
+ * shelved.
+ */
 @OnRabbitMq
 @Tag("more")
 class AlarmLifeKillTest {
@@ -46,7 +49,7 @@ class AlarmLifeKillTest {
     private final List<Map<String, ?>> shifts = new CopyOnWriteArrayList<>();
 
     @Test
-    void killsChangeNeitherTheShiftNorWhoIsTold() throws IOException {
+    void killsChangeNeitherTheShiftSummaryNorTheAlarmOutputs() throws IOException {
         try (Apart device = new Apart(folder, SERVICES);
                 MicroserviceClient sink = device.client("sink")) {
             sink.receive(work -> {

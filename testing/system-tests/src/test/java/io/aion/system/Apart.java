@@ -21,12 +21,12 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 
 /**
- * Service-broker and status-kanban of one device as processes of their own, as on Kubernetes: all-in-one's jar, started by
- * another main class. RabbitMQ and Redis are those that tests share; nothing here kills them.
+ * Runs the service-broker and status-kanban of one device as separate processes, as on Kubernetes. Each starts from
+ * all-in-one's jar with its own main class. They use the shared RabbitMQ and Redis, which these tests never kill.
  */
 final class Apart implements AutoCloseable {
 
-    private static final Duration READY = Duration.ofSeconds(120);
+    private static final Duration READY_TIMEOUT = Duration.ofSeconds(120);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final HttpClient http = HttpClient.newHttpClient();
@@ -51,7 +51,7 @@ final class Apart implements AutoCloseable {
             awaitReady(broker, brokerHealth);
             awaitReady();
         } catch (AssertionError e) {
-            close(); // the test has nothing that it could close
+            close(); // the constructor fails, so the test cannot close this object
             throw e;
         }
     }
@@ -59,7 +59,7 @@ final class Apart implements AutoCloseable {
     private Part part(String name, String main, int port, int healthPort) throws IOException {
         List<String> command = Programs.service(main);
         command.addAll(List.of(
-                // All-in-one's own settings are in its jar, too.
+                // Override the name, because the jar also contains the settings of all-in-one.
                 "--spring.application.name=" + name,
                 "--aion.home=" + home,
                 "--aion.rabbitmq.url=" + host.amqp(),
@@ -71,7 +71,7 @@ final class Apart implements AutoCloseable {
         return new Part(name, folder, command, Map.of());
     }
 
-    /** Address of the virtual host, with its password. */
+    /** Returns the URI of the virtual host, including its password. */
     String amqp() {
         return host.amqp();
     }
@@ -98,12 +98,12 @@ final class Apart implements AutoCloseable {
         return gateway;
     }
 
-    /** Where status-kanban listens for gRPC, also after it was started again. */
+    /** Returns the gRPC port of status-kanban, which stays the same across restarts. */
     int grpc() {
         return grpc;
     }
 
-    /** Until status-kanban says that it can work. */
+    /** Waits until status-kanban reports that it is ready. */
     void awaitReady() {
         awaitReady(gateway, gatewayHealth);
     }
@@ -111,11 +111,11 @@ final class Apart implements AutoCloseable {
     private void awaitReady(Part part, int port) {
         try {
             Awaitility.await()
-                    .atMost(READY)
+                    .atMost(READY_TIMEOUT)
                     .pollInterval(Duration.ofMillis(100))
                     .until(() -> isReady(port) || !part.isAlive());
         } catch (RuntimeException e) {
-            throw new AssertionError("not ready within " + READY + "; " + part.tail(), e);
+            throw new AssertionError("not ready within " + READY_TIMEOUT + "; " + part.tail(), e);
         }
         if (!part.isAlive()) {
             throw new AssertionError("it has ended; " + part.tail());

@@ -12,13 +12,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Kanban flow from source over middle to sink on a device, in strict order: without it a kanban that was refused may be
- * overtaken, which is counted. The source writes down what was confirmed, the sink what it was given.
+ * Controls the test pipeline from source through middle to sink on a device. The source records each confirmed kanban,
+ * and the sink records each received one. The pipeline uses strict order, because otherwise a refused kanban could be
+ * overtaken, which the checks would count.
  */
 final class Chain {
 
-    /** How long a sender must stand still to be called blocked: longer than any pause before it tries again (5 s). */
-    private static final Duration STANDS = Duration.ofSeconds(6);
+    /** A sender counts as blocked after this time without progress. It exceeds the longest retry delay (5 s). */
+    private static final Duration BLOCKED_AFTER = Duration.ofSeconds(6);
 
     private final Device device;
     private final Progress confirmed;
@@ -31,13 +32,13 @@ final class Chain {
     }
 
     /**
-     * Its services.yml.
+     * Returns the pipeline's services.yml.
      *
-     * @param filling characters that make each kanban larger
-     * @param beside more receivers of what the source sends, next to middle
+     * @param filling the number of padding characters in each kanban
+     * @param extraReceivers microservices that receive the source's kanban in addition to middle
      */
-    static String services(int perSecond, int filling, String... beside) {
-        String targets = Stream.concat(Stream.of("middle"), Stream.of(beside))
+    static String services(int perSecond, int filling, String... extraReceivers) {
+        String targets = Stream.concat(Stream.of("middle"), Stream.of(extraReceivers))
                 .map("{name: %s}"::formatted)
                 .collect(Collectors.joining(", "));
         return """
@@ -57,7 +58,7 @@ final class Chain {
                     nextService:
                       default: [{name: sink}]
                 """.formatted(perSecond, filling, Programs.part("Source"), targets, Programs.part("Middle"))
-                + Stream.concat(Stream.of("sink"), Stream.of(beside))
+                + Stream.concat(Stream.of("sink"), Stream.of(extraReceivers))
                         .map(Chain::receiver)
                         .collect(Collectors.joining());
     }
@@ -71,29 +72,29 @@ final class Chain {
                 """.formatted(name, Programs.part("Sink"));
     }
 
-    /** How many kanban have come to the sink. */
+    /** Returns the number of kanban that the sink has received. */
     int handled() {
         return sink.lines();
     }
 
-    /** Until as many more have come to the sink. */
+    /** Waits until the sink has received this many more kanban. */
     void awaitMore(int kanban) {
         awaitHandled(handled() + kanban);
     }
 
-    /** The same however many they are: the limit is for each hundred of them. */
+    /** Like {@link #awaitMore}, but for large numbers: the timeout applies to each hundred kanban. */
     void awaitPassed(int kanban) {
         for (int left = kanban; left > 0; left -= 100) {
             awaitMore(Math.min(left, 100));
         }
     }
 
-    /** Until as many have come to the sink in all. */
+    /** Waits until the sink has received this many kanban in total. */
     void awaitHandled(int kanban) {
         sink.await(kanban, device.allInOne());
     }
 
-    /** Middle takes one more kanban into its handler, and stays there until {@link #release}. */
+    /** Blocks middle inside its handler at the next kanban, until {@link #release}. */
     void hold() throws IOException {
         Files.deleteIfExists(middle("held"));
         Files.createFile(middle("hold"));
@@ -104,7 +105,7 @@ final class Chain {
         Files.delete(middle("hold"));
     }
 
-    /** Waits until nothing more is confirmed. Returns how many are. */
+    /** Waits until the source gets no more confirms, and returns the number of confirmed kanban. */
     int standsStill() {
         int[] last = {confirmed.lines()};
         long[] since = {System.nanoTime()};
@@ -114,12 +115,12 @@ final class Chain {
                 last[0] = now;
                 since[0] = System.nanoTime();
             }
-            return System.nanoTime() - since[0] > STANDS.toNanos();
+            return System.nanoTime() - since[0] > BLOCKED_AFTER.toNanos();
         });
         return last[0];
     }
 
-    /** The source sends no more; returns when all that was confirmed has come to this receiver. */
+    /** Stops the source, and waits until this receiver has handled every confirmed kanban. */
     Record end(String receiver) throws IOException {
         Path source = device.data().resolve("source_1");
         if (!Files.exists(source.resolve("stop"))) {
@@ -134,7 +135,7 @@ final class Chain {
         return Record.read(device.data(), receiver);
     }
 
-    /** None was given up, and none had nowhere to go. */
+    /** Asserts that there are no dead and no unrouted kanban. */
     void nothingIsParked() {
         await("the board knows what is parked, which it does not while RabbitMQ is away")
                 .atMost(Progress.LIMIT)

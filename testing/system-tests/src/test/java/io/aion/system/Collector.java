@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Takes spans over OTLP, as a collector does. */
+/** Receives spans over OTLP, as an OpenTelemetry collector does. */
 final class Collector implements AutoCloseable {
 
     private final HttpServer server;
@@ -33,12 +33,12 @@ final class Collector implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Every byte it was sent. */
+    /** Returns all request bodies that were received. */
     String everything() {
         return String.join("\n", bodies);
     }
 
-    /** The spans of a flow. */
+    /** Returns the spans of a flow. */
     List<JsonNode> spans(String flow) {
         List<JsonNode> spans = new ArrayList<>();
         for (String body : bodies) {

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A running device, on which kanban flow all the while: wrong files are named with their lines and change nothing, right
- * ones raise no alarm, and every command of aionctl does what its manual says. {@code -Daion.long=true} hands every
- * file to aionctl too; without it every sixth, as each call is a process.
+ * Tests aionctl and the validation of services.yml on a running device, while kanban flow. Invalid files are reported
+ * with their lines and change nothing, valid files cause no false errors, and every command works as documented. Each
+ * call starts a process, so only every sixth sample file goes through aionctl, unless {@code -Daion.long=true} is set.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -38,7 +38,7 @@ class CommandLineTest {
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
-        // Small limits, so that the disk of no machine is too small for them, which would be a warning.
+        // Use small limits, because AION warns if they exceed the machine's disk.
         device = Device.onShared(
                 folder, "--aion.service-broker.queue-limit=1MB", "--aion.service-broker.log-limit=100MB");
         aionctl = device.aionctl();
@@ -54,11 +54,11 @@ class CommandLineTest {
         before = Snapshot.of(device);
     }
 
-    /** Whatever a test did: nothing was lost, nothing came twice, and the same processes run. */
+    /** Checks that the tests lost and duplicated no kanban. */
     @AfterAll
     void stop() throws Exception {
         if (device == null) {
-            return; // it never started, and says why
+            return; // the start failed, and has reported why
         }
         try {
             Record record = chain.end("sink");
@@ -70,7 +70,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aWrongFileThatIsWrittenIsNamedWithItsLinesAndChangesNothing() throws Exception {
+    void invalidFileOnDiskIsReportedWithItsLinesAndChangesNothing() throws Exception {
         List<SampleFile> samples = SampleFile.in("wrong");
         assertThat(samples).hasSizeGreaterThanOrEqualTo(40);
         byte[] good = Files.readAllBytes(device.servicesFile());
@@ -78,53 +78,53 @@ class CommandLineTest {
             Files.write(device.servicesFile(), sample.content());
             await(sample.name())
                     .atMost(Progress.LIMIT)
-                    .untilAsserted(() -> foretold(device.get("/api/file/faults"), sample));
+                    .untilAsserted(() -> assertExpectedFaults(device.get("/api/file/faults"), sample));
             assertThat(Snapshot.processes(device)).as(sample.name()).isEqualTo(before.processes());
         }
-        unchanged();
+        assertUnchanged();
         Files.write(device.servicesFile(), good);
         await("the good file is back")
                 .atMost(Progress.LIMIT)
                 .until(() -> device.get("/api/file/faults").isEmpty());
-        unchanged();
+        assertUnchanged();
     }
 
     @Test
-    void aWrongFileThatIsAppliedIsNamedWithItsLinesAndChangesNothing() throws Exception {
+    void invalidFileAppliedWithAionctlIsReportedWithItsLinesAndChangesNothing() throws Exception {
         List<SampleFile> samples = SampleFile.in("wrong");
         for (int i = 0; i < samples.size(); i += LONG ? 1 : 6) {
             SampleFile sample = samples.get(i);
-            String said = aionctl.run("apply", "-f", sample.path().toString())
+            String stderr = aionctl.run("apply", "-f", sample.path().toString())
                     .exits(3)
                     .err();
-            sample.expected().forEach(expected -> said(said, sample, expected));
+            sample.expected().forEach(expected -> assertReported(stderr, sample, expected));
         }
-        unchanged();
+        assertUnchanged();
     }
 
     @Test
-    void aRightFileRaisesNoFalseAlarm() throws Exception {
+    void validFileCausesNoFalseErrors() throws Exception {
         List<SampleFile> samples = SampleFile.in("right");
         assertThat(samples).hasSizeGreaterThanOrEqualTo(30);
         for (int i = 0; i < samples.size(); i++) {
             SampleFile sample = samples.get(i);
             JsonNode answer = device.change("PUT", "/api/file?dryRun=true", sample.content());
-            foretold(answer.path("faults"), sample);
+            assertExpectedFaults(answer.path("faults"), sample);
             assertThat(answer.path("changes").toString()).as(sample.name()).contains("source");
             if (LONG || i % 6 == 0) {
-                raisesNoFalseAlarm(sample);
+                assertDryRunReportsOnlyExpectedFaults(sample);
             }
         }
         aionctl.run("diff", "-f", samples.getFirst().path().toString()).exits(1);
         aionctl.run("diff", "-f", device.servicesFile().toString()).exits(0);
-        unchanged();
+        assertUnchanged();
     }
 
-    private void raisesNoFalseAlarm(SampleFile sample) {
+    private void assertDryRunReportsOnlyExpectedFaults(SampleFile sample) {
         Aionctl.Result result = aionctl.run(
                         "apply", "--dry-run", "-f", sample.path().toString())
                 .exits(0);
-        sample.expected().forEach(expected -> said(result.err(), sample, expected));
+        sample.expected().forEach(expected -> assertReported(result.err(), sample, expected));
         assertThat(result.err().lines().filter(line -> line.contains(": error: ") || line.contains(": warning: ")))
                 .as(sample.name())
                 .hasSameSizeAs(sample.expected());
@@ -132,7 +132,7 @@ class CommandLineTest {
     }
 
     @Test
-    void everyCommandDoesWhatItsManualSays() throws Exception {
+    void everyCommandWorksAsDocumented() throws Exception {
         JsonNode services =
                 aionctl.run("get", "services", "-o", "json").exits(0).json();
         assertThat(services).hasSize(6);
@@ -192,7 +192,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aRefusalSaysWhatIsWrong() throws Exception {
+    void failedCommandReportsTheCause() throws Exception {
         assertThat(aionctl.run("trace", "no-such-flow").exits(5).err()).contains("no kanban of flow no-such-flow");
         assertThat(aionctl.run("get", "kanban", "--from", "yesterday").exits(5).err())
                 .contains("from must be a time such as");
@@ -206,8 +206,8 @@ class CommandLineTest {
         assertThat(aionctl.run("get", "services", "nobody").exits(5).err()).contains("'nobody' was not found");
     }
 
-    /** Not now and not at the next resyncs (2 s), and kanban flow on. */
-    private void unchanged() throws IOException {
+    /** Asserts that nothing changes now or at the next resyncs (every 2 s), and that kanban keep flowing. */
+    private void assertUnchanged() throws IOException {
         int flowed = chain.handled();
         await("nothing changes")
                 .during(Duration.ofSeconds(5))
@@ -220,7 +220,7 @@ class CommandLineTest {
         chain.awaitHandled(flowed + FLOWING);
     }
 
-    private static void foretold(JsonNode faults, SampleFile sample) {
+    private static void assertExpectedFaults(JsonNode faults, SampleFile sample) {
         assertThat(faults).as(sample.name() + faults).hasSameSizeAs(sample.expected());
         for (SampleFile.Expected expected : sample.expected()) {
             assertThat(faults)
@@ -234,11 +234,14 @@ class CommandLineTest {
         }
     }
 
-    /** Columns and lines in front, as compilers write them. What is not UTF-8 never leaves aionctl, which says the line. */
-    private static void said(String said, SampleFile sample, SampleFile.Expected expected) {
+    /**
+     * Asserts that a line reports the fault with its position first, as compilers do. aionctl itself rejects text that
+     * is not UTF-8, with its own message.
+     */
+    private static void assertReported(String stderr, SampleFile sample, SampleFile.Expected expected) {
         String place = sample.path() + ":" + expected.line() + ":";
-        assertThat(said.lines())
-                .as("%s: %s", sample.name(), said)
+        assertThat(stderr.lines())
+                .as("%s: %s", sample.name(), stderr)
                 .anyMatch(line -> line.contains(place)
                         && line.contains(": " + expected.severity() + ": ")
                         && (line.contains(expected.text()) || line.contains("UTF-8")));

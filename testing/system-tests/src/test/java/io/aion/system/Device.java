@@ -23,12 +23,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A whole device: RabbitMQ, Redis, the store and all-in-one, each a real process on ports and folders of its own, with
- * the microservices that its services.yml names.
+ * Runs a whole device: RabbitMQ, Redis, the store, all-in-one, and the microservices of its services.yml. Each is a
+ * real process with its own ports and folders.
  */
 final class Device implements AutoCloseable {
 
-    private static final Duration READY = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private final Path folder;
     private final Path home;
@@ -43,26 +43,26 @@ final class Device implements AutoCloseable {
     private final Part store;
     private final Part allInOne;
 
-    /** @param options more of them for all-in-one */
+    /** @param options additional options for all-in-one */
     Device(Path folder, String... options) throws IOException {
         this(folder, TestBroker.own(), options);
     }
 
-    /** The same on a RabbitMQ that the test has chosen; the device closes it. */
+    /** Starts a device on a RabbitMQ that the test has chosen. Closing the device closes that RabbitMQ. */
     Device(Path folder, TestBroker broker, String... options) throws IOException {
         this(folder, broker, (host, redis) -> {}, options);
     }
 
-    /** The same in a virtual host of the RabbitMQ that tests share, for those that neither stop nor fill it. */
+    /** Starts a device in a virtual host of the shared RabbitMQ, for tests that neither stop nor fill RabbitMQ. */
     static Device onShared(Path folder, String... options) throws IOException {
         return new Device(folder, TestBroker.get(), true, (host, redis) -> {}, options);
     }
 
     /**
-     * The same on what is there already.
+     * Starts a device on existing state.
      *
-     * @param folder may hold an AION's {@code home} and the {@code store}
-     * @param fill puts into RabbitMQ and Redis what AION is to find there
+     * @param folder may contain the folders {@code home} and {@code store} of an earlier AION
+     * @param fill loads data into RabbitMQ and Redis before AION starts
      */
     Device(Path folder, TestBroker broker, BiConsumer<TestVirtualHost, TestRedis> fill, String... options)
             throws IOException {
@@ -98,7 +98,7 @@ final class Device implements AutoCloseable {
                 allInOne(
                         options,
                         "--aion.home=" + home,
-                        // A polite stop, which is the end of the test, takes the microservices along; a kill does not.
+                        // A graceful stop at the end of the test also stops the microservices. A kill does not.
                         "--aion.service-broker.stop-instances=true",
                         "--aion.rabbitmq.url=" + host.amqp(),
                         "--aion.rabbitmq.management-url=" + host.management(),
@@ -111,7 +111,7 @@ final class Device implements AutoCloseable {
         try {
             awaitReady();
         } catch (AssertionError e) {
-            close(); // the test has nothing that it could close
+            close(); // the constructor fails, so the test cannot close this object
             throw e;
         }
     }
@@ -136,7 +136,7 @@ final class Device implements AutoCloseable {
         return allInOne;
     }
 
-    /** Address of the virtual host, with its password. */
+    /** Returns the URI of the virtual host, including its password. */
     String amqp() {
         return host.amqp();
     }
@@ -149,13 +149,16 @@ final class Device implements AutoCloseable {
         return home;
     }
 
-    /** What a call answers, whatever its status. @param path with {@code actuator} in front on the management port */
+    /**
+     * Sends a GET request and returns the response, whatever its status. Paths under {@code /actuator} go to the
+     * management port.
+     */
     Answer ask(String path) {
         int port = path.startsWith("/actuator") ? management : api;
         try {
             HttpResponse<String> response = http.send(
                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                            .timeout(READY)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             return new Answer(response.statusCode(), response.body());
@@ -167,25 +170,25 @@ final class Device implements AutoCloseable {
         }
     }
 
-    /** An answer over HTTP. */
+    /** An HTTP response. */
     record Answer(int status, String body) {}
 
-    /** Changes something over HTTP. */
+    /** Sends a request with the token, and returns the JSON response. */
     JsonNode change(String method, String path, String body) {
         return change(method, path, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The same with a body in any encoding. */
+    /** Sends a request whose body may be in any encoding. */
     JsonNode change(String method, String path, byte[] body) {
         return JsonMapper.shared().readTree(call(method, path, body));
     }
 
-    /** The command line, on this device. */
+    /** Returns an aionctl that talks to this device. */
     Aionctl aionctl() {
         return new Aionctl(folder, Map.of("AION_URL", "http://127.0.0.1:" + api, "AION_HOME", home.toString()));
     }
 
-    /** The file that it runs by. */
+    /** Returns the path of the device's services.yml. */
     Path servicesFile() {
         return home.resolve("config/services.yml");
     }
@@ -194,14 +197,14 @@ final class Device implements AutoCloseable {
         return home.resolve("Data");
     }
 
-    /** Until every service says that it can work. */
+    /** Waits until every service reports that it is ready. */
     void awaitReady() {
         try {
-            await().atMost(READY)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(200))
                     .until(() -> status("http://127.0.0.1:" + management + "/actuator/health/readiness") == 200);
         } catch (RuntimeException e) {
-            throw new AssertionError("not ready within " + READY + "; " + allInOne.tail(), e);
+            throw new AssertionError("not ready within " + TIMEOUT + "; " + allInOne.tail(), e);
         }
     }
 
@@ -210,17 +213,17 @@ final class Device implements AutoCloseable {
         return change("PUT", "/api/file", yaml);
     }
 
-    /** What the HTTP interface answers. */
+    /** Sends a GET request and returns the JSON response. */
     JsonNode get(String path) {
         return JsonMapper.shared().readTree(text(path));
     }
 
-    /** The same for what is no JSON. */
+    /** Sends a GET request and returns the response as text. */
     String text(String path) {
         return call("GET", path, new byte[0]);
     }
 
-    /** The process of one instance, by what the broker says. */
+    /** Returns the process of the microservice's first instance, as the service broker reports it. */
     ProcessHandle process(String service) {
         JsonNode instance = get("/api/services/" + service).path("instances").path(0);
         return ProcessHandle.of(instance.path("pid").asLong(-1))
@@ -234,7 +237,7 @@ final class Device implements AutoCloseable {
                             "Authorization",
                             "Bearer " + Files.readString(home.resolve("token")).strip())
                     .header("Content-Type", "application/yaml")
-                    .timeout(READY)
+                    .timeout(TIMEOUT)
                     .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                     .build();
             HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());

@@ -75,7 +75,7 @@ class ErasureSearchTest {
     Path folder;
 
     @Test
-    void onlyTheExceptionsOfTheManualRemain() throws Exception {
+    void erasedIdRemainsOnlyInThePlacesThatTheManualLists() throws Exception {
         try (Device device = Device.onShared(folder)) {
             device.apply(SERVICES);
             await().atMost(LIMIT)
@@ -125,7 +125,7 @@ class ErasureSearchTest {
         List<String> services =
                 List.of("gate", "kept", "copied", "brief", "daily", "hot", "lone", "printer", "erp", "on-call");
         device.get("/api/openapi.json").path("paths").forEachEntry((template, calls) -> {
-            // A stream of events never ends, and has only what happens after the call.
+            // An event stream never ends, and contains only what happens after the call.
             if (calls.has("get") && !template.endsWith("/events")) {
                 boolean takesService = !template.contains("{")
                         && calls.path("get").findValuesAsString("name").contains("service");

@@ -31,16 +31,16 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Personal data on a whole device: they go from everywhere, and nobody else's do. */
+/** Checks on a whole device that an erasure removes one person's data everywhere, and keeps other people's data. */
 @OnRabbitMq
 class ErasureTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
-    /** The exchange of a microservice comes last, when all queues behind it are there. */
+    /** Waits for the microservice's exchange, which AION declares only after all queues behind it. */
     private static final SenderSettings SENDING = SenderSettings.DEFAULT.withWaitForExchange(true);
 
     private static final Clock CLOCK = Clock.systemUTC();
-    private static final String ODD = "Jane \"$JJ\" *O'Neil";
+    private static final String PERSON_WITH_QUOTES = "Jane \"$JJ\" *O'Neil";
     private static final String OTHER = "4711";
 
     private static final String SERVICES = """
@@ -57,13 +57,13 @@ class ErasureTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
-    /** Handed on by the microservice with this connection key. Returns its file. */
-    private static Path seen(Device device, KanbanSender sender, String person, String key) throws Exception {
-        return seen(device, sender, person, key, CLOCK.instant());
+    /** Sends a kanban about the person as an output of {@code door} with this connection key. Returns its file. */
+    private static Path sendPicture(Device device, KanbanSender sender, String person, String key) throws Exception {
+        return sendPicture(device, sender, person, key, CLOCK.instant());
     }
 
-    /** The same with a date, as a backup has it. */
-    private static Path seen(Device device, KanbanSender sender, String person, String key, Instant at)
+    /** Sends such a kanban with an earlier send time, as if it came from a backup. */
+    private static Path sendPicture(Device device, KanbanSender sender, String person, String key, Instant at)
             throws Exception {
         Path file = Files.createDirectories(device.data().resolve("door_1/pictures"))
                 .resolve(KanbanId.newFlowId(CLOCK) + ".jpg");
@@ -86,17 +86,17 @@ class ErasureTest {
         return device.get("/api/kanban?service=door").path("kanban").toString();
     }
 
-    /** Files stay for one to two minutes after a queue has let them go, and here that is waited for twice. */
+    /** Files stay for one to two minutes after their kanban has left its queue, and this test waits for that twice. */
     @Test
     @Tag("long")
-    void aPersonGoesAlsoWhatStillWaitsAndWhateverIsKilled() throws Exception {
+    void erasureCoversQueuedKanbanAndSurvivesAKillAndARestore() throws Exception {
         try (Device device = Device.onShared(folder, "--aion.data-sweeper.erase.every=2s");
                 KanbanSender sender = KanbanSender.open(new BrokerAddress(device.amqp()), SENDING, CLOCK)) {
             device.apply(SERVICES);
             Instant before = CLOCK.instant();
-            Path done = seen(device, sender, ODD, "done");
-            Path waiting = seen(device, sender, ODD, "default");
-            Path other = seen(device, sender, OTHER, "done");
+            Path done = sendPicture(device, sender, PERSON_WITH_QUOTES, "done");
+            Path waiting = sendPicture(device, sender, PERSON_WITH_QUOTES, "default");
+            Path other = sendPicture(device, sender, OTHER, "done");
             device.change(
                     "POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"Jane \\\"$JJ\\\" *O'Neil\"}}}");
             device.change("POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"4711\"}}}");
@@ -106,16 +106,16 @@ class ErasureTest {
                                     .size()
                             == 3);
             Aionctl aionctl = device.aionctl();
-            aionctl.run("erase", "person", ODD, "--dry-run").exits(0);
+            aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--dry-run").exits(0);
             assertThat(done).exists();
-            String said = aionctl.run("erase", "person", ODD, "--yes").exits(0).out();
-            assertThat(said).contains("RabbitMQ's log stream still has copies").doesNotContain("Jane");
+            String output = aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--yes").exits(0).out();
+            assertThat(output).contains("RabbitMQ's log stream still has copies").doesNotContain("Jane");
             device.allInOne().kill();
             device.allInOne().start();
             device.awaitReady();
             await("what nobody needs has gone").atMost(LIMIT).until(() -> !Files.exists(done));
             assertThat(waiting).as("a kanban for gate needs it").exists();
-            handle(device);
+            consumeAtGate(device);
             await("the rest has gone, too").atMost(LIMIT).until(() -> !Files.exists(waiting));
             await().atMost(LIMIT)
                     .until(() -> erasure(device).path("gone").path("kanban").asInt() == 2);
@@ -125,21 +125,21 @@ class ErasureTest {
             assertThat(aionctl.run("get", "erasures").exits(0).out())
                     .contains("a person")
                     .doesNotContain("Jane");
-            assertThat(noted(device)).doesNotContain("Jane").doesNotContain(OTHER);
-            Path back = seen(device, sender, ODD, "done", before);
+            assertThat(storedErasures(device)).doesNotContain("Jane").doesNotContain(OTHER);
+            Path restored = sendPicture(device, sender, PERSON_WITH_QUOTES, "done", before);
             await().atMost(LIMIT).until(() -> log(device).contains("Jane"));
             Files.writeString(device.data().resolve(".sweeper/restored"), "");
-            await("a backup brings nobody back").atMost(LIMIT).until(() -> !Files.exists(back));
+            await("a backup brings nobody back").atMost(LIMIT).until(() -> !Files.exists(restored));
             await().atMost(LIMIT).until(() -> !log(device).contains("Jane"));
         }
     }
 
-    /** Whatever AION has written down of it. */
-    private static String noted(Device device) throws IOException {
+    /** Returns everything that AION has stored about its erasures. */
+    private static String storedErasures(Device device) throws IOException {
         return Files.readString(device.data().resolve(".sweeper/erasures"));
     }
 
-    private static void handle(Device device) throws Exception {
+    private static void consumeAtGate(Device device) throws Exception {
         try (Connection connection = device.host().connect();
                 Channel channel = connection.createChannel()) {
             CountDownLatch handled = new CountDownLatch(1);

@@ -17,36 +17,39 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * RabbitMQ's disk has not a byte left, its settings did not see it coming, and kanban wait in its queues. RabbitMQ may
- * stop of that, and is then started again once there is room; no confirmed kanban is lost, and all goes on by itself.
+ * Fills RabbitMQ's disk completely, without its disk alarm, while kanban wait in its queues. If RabbitMQ stops as a
+ * result, the test restarts it once there is space. No confirmed kanban may be lost, and the pipeline must recover by
+ * itself.
  */
 @OnRabbitMq
 @Tag("more")
 class FullDiskTest {
 
-    /** Room for all that the source sends until the end, also on a slow machine, four times: queues and log have copies. */
+    /** Holds four times what the source sends, even on a slow machine, because the queues and the log have copies. */
     private static final int MEGABYTES = 500;
-    /** What is left for RabbitMQ to fill by itself: some seconds of kanban. */
-    private static final long LEFT = 8 * 1024 * 1024;
-    /** What no write of RabbitMQ fits into. */
-    private static final long FULL = 64 * 1024;
+    /** The space that RabbitMQ must fill by itself, which takes a few seconds of kanban. */
+    private static final long INITIAL_FREE_BYTES = 8 * 1024 * 1024;
+    /** With less free space than this, no write of RabbitMQ succeeds. */
+    private static final long FULL_THRESHOLD_BYTES = 64 * 1024;
 
-    /** Few and large: it is bytes that fill a disk, and each kanban that waits has to be handled before the test ends. */
+    /** Sends few but large kanban, because the test must handle each waiting kanban before it ends. */
     private static final int PER_SECOND = 25;
 
     private static final int FILLING = 32_000;
     private static final int FLOWING = 100;
-    /** Fewer than fit into what is left of the disk, with their copies in the log and in RabbitMQ's own files. */
+    /**
+     * Fewer kanban than fit into the remaining space, including their copies in the log and in RabbitMQ's own files.
+     */
     private static final int WAITING = 25;
-    /** How long RabbitMQ may take to work again without being started again: it looks at its disk every 10 s. */
-    private static final Duration BY_ITSELF = Duration.ofSeconds(12);
+    /** The time that RabbitMQ gets to recover without a restart. It checks its disk every 10 s. */
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(12);
 
-    /** Kept where it failed. */
+    /** Kept after a failure. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     @Test
-    void aDiskWithoutAByteLeftSlowsTheSenderAndLosesNothing() throws Exception {
+    void completelyFullDiskSlowsTheSenderAndLosesNothing() throws Exception {
         Optional<TestBroker> broker = TestBroker.onSmallDisk(MEGABYTES);
         Assumptions.assumeTrue(broker.isPresent(), "no disk to be filled; why is said above");
         try (Device device = new Device(folder, broker.get())) {
@@ -56,24 +59,24 @@ class FullDiskTest {
             Map<String, String> processes = Snapshot.processes(device);
 
             chain.hold();
-            device.broker().disk().fill(LEFT);
+            device.broker().disk().fill(INITIAL_FREE_BYTES);
             await("the disk is full")
                     .atMost(Progress.LIMIT)
-                    .until(() -> device.broker().disk().free() < FULL);
+                    .until(() -> device.broker().disk().free() < FULL_THRESHOLD_BYTES);
             int confirmed = chain.standsStill();
             assertThat(confirmed).as("confirmed, and waiting on a full disk").isGreaterThan(chain.handled() + WAITING);
 
             device.broker().disk().makeRoom();
             chain.release();
-            boolean itself = goesOn(chain, confirmed);
-            if (!itself) {
+            boolean recovered = recoversByItself(chain, confirmed);
+            if (!recovered) {
                 device.broker().kill();
                 device.broker().restart();
             }
             chain.awaitHandled(confirmed + FLOWING);
             System.out.printf(
                     "RabbitMQ %s with a full disk: %,d confirmed by then, %s%n",
-                    device.broker().version(), confirmed, itself ? "went on by itself" : "had to be started again");
+                    device.broker().version(), confirmed, recovered ? "went on by itself" : "had to be started again");
 
             chain.end("sink").verify();
             chain.nothingIsParked();
@@ -81,9 +84,9 @@ class FullDiskTest {
         }
     }
 
-    private static boolean goesOn(Chain chain, int confirmed) {
+    private static boolean recoversByItself(Chain chain, int confirmed) {
         try {
-            await().atMost(BY_ITSELF).until(() -> chain.handled() > confirmed);
+            await().atMost(RECOVERY_TIMEOUT).until(() -> chain.handled() > confirmed);
             return true;
         } catch (ConditionTimeoutException e) {
             return false;

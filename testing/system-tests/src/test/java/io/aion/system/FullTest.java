@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No room: a queue at its limit because its receiver stands still, and a disk that RabbitMQ takes for full. The sender
- * becomes slower, to a standstill if need be; nothing is dropped, nothing ends, and it goes on when there is room.
+ * Tests backpressure from a queue that is at its limit because its receiver is stalled, and from RabbitMQ's disk alarm.
+ * The sender slows down or blocks. No kanban is dropped, no process exits, and the flow resumes when there is space.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -49,11 +49,11 @@ class FullTest {
         processes = Snapshot.processes(device);
     }
 
-    /** Whatever a test did: all that was confirmed has arrived, in order, at both receivers, and the same processes run. */
+    /** Checks that both receivers got all confirmed kanban in order, and that no process restarted. */
     @AfterAll
     void stop() throws Exception {
         if (device == null) {
-            return; // it never started, and says why
+            return; // the start failed, and has reported why
         }
         try {
             assertThat(Snapshot.processes(device)).isEqualTo(processes);
@@ -65,23 +65,23 @@ class FullTest {
         }
     }
 
-    /** Two targets, one of them full: the other one must not get holes or disorder by it. */
+    /** The source has two receivers. The full queue of one must not cause gaps or reordering for the other. */
     @Test
     void aQueueAtItsLimitSlowsTheSenderAndDropsNothing() throws Exception {
         chain.hold();
-        int standing = chain.standsStill();
+        int confirmedWhenBlocked = chain.standsStill();
         long waiting = device.host().countMessages("before.middle.001");
         assertThat(waiting * FILLING).as("bytes that wait").isBetween(LIMIT_BYTES / 2L, LIMIT_BYTES * 2L);
         assertThat(device.aionctl().run("get", "services").exits(0).out()).contains("middle");
         chain.release();
-        chain.awaitHandled(standing + FLOWING);
+        chain.awaitHandled(confirmedWhenBlocked + FLOWING);
     }
 
     @Test
     void aFullDiskSlowsTheSenderAndDropsNothing() {
-        int standing;
-        // As much as no disk has: RabbitMQ then does what it does when the disk is down to its limit.
-        try (TestBroker.Changed _ = device.broker().changed(freeDisk("1000000GB"), freeDisk("1GB"))) {
+        int confirmedWhenBlocked;
+        // No disk has this much free space, so RabbitMQ raises its disk alarm.
+        try (TestBroker.Changed _ = device.broker().changed(setFreeDiskLimit("1000000GB"), setFreeDiskLimit("1GB"))) {
             await("RabbitMQ says that the disk is full")
                     .atMost(Progress.LIMIT)
                     .until(() -> device.broker()
@@ -90,9 +90,9 @@ class FullTest {
                             .path(0)
                             .path("disk_free_alarm")
                             .asBoolean());
-            standing = chain.standsStill();
+            confirmedWhenBlocked = chain.standsStill();
             assertThat(device.aionctl().run("get", "services").exits(0).out()).contains("source", "sink");
-            // Asked without a process for each question: it takes AION some seconds.
+            // AION needs a few seconds to notice. Poll the API first, because each aionctl call starts a process.
             await("AION knows it")
                     .atMost(Progress.LIMIT)
                     .until(() -> device.text("/api/services").contains(REASON));
@@ -104,10 +104,10 @@ class FullTest {
                 }
             });
         }
-        chain.awaitHandled(standing + FLOWING);
+        chain.awaitHandled(confirmedWhenBlocked + FLOWING);
     }
 
-    private static String freeDisk(String limit) {
+    private static String setFreeDiskLimit(String limit) {
         return "ok = rabbit_disk_monitor:set_disk_free_limit(\"" + limit + "\")";
     }
 }

@@ -27,21 +27,26 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Status-kanban is killed with SIGKILL, and started again, while kanban flow through it from gRPC to gRPC: four instances each of
- * {@code from}, {@code over} and {@code to}. What a sender was told is confirmed arrives; what comes twice, which gRPC without
- * acknowledgements can't rule out, is counted. {@code -Daion.kills} says how often (3 in {@code make test-more}),
- * {@code -Daion.rate} how many flow a second; fewer in {@code make test}, so that a slow machine has time for the start.
+ * Kills status-kanban with SIGKILL and restarts it, while kanban flow through it between gRPC clients: four instances
+ * each of {@code from}, {@code over} and {@code to}. Every confirmed kanban must arrive. Duplicates are only counted,
+ * because gRPC without acknowledgements can't prevent them.
+ *
+ * <p>{@code -Daion.kills} sets the number of kills (3 in {@code make test-more}). {@code -Daion.rate} sets the kanban
+ * per second. The default is low, so that a slow machine has time for the restart.
  */
 @OnRabbitMq
 @Tag("more")
 class GatewayKillTest {
 
     private static final int KILLS = Integer.getInteger("aion.kills", 3);
-    private static final int NUMBERS = 4;
-    private static final int PER_SECOND = Integer.getInteger("aion.rate", 80) / NUMBERS;
-    /** Numbers of kanban of one sender; far more than it sends. */
-    private static final long EACH = 1_000_000;
-    /** Clients try again after 1.6, 2.6, 4.1 s and so on, the service takes seconds to start; all of it on a machine a tenth as fast. */
+    private static final int INSTANCES = 4;
+    private static final int PER_SECOND = Integer.getInteger("aion.rate", 80) / INSTANCES;
+    /** The size of each sender's range of kanban numbers, which is far more than it sends. */
+    private static final long NUMBERS_PER_SENDER = 1_000_000;
+    /**
+     * Clients retry after 1.6, 2.6, 4.1 s and so on, and the service takes seconds to start. This allows for a machine
+     * that is ten times slower.
+     */
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
     private static final String SERVICES = """
@@ -62,7 +67,7 @@ class GatewayKillTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
-    /** Confirmed, and handled at the end, by number, in order. */
+    /** The confirmed kanban and those that the last service handled, in order, by instance number. */
     private final Map<Integer, List<Long>> confirmed = new ConcurrentHashMap<>();
 
     private final Map<Integer, List<Long>> handled = new ConcurrentHashMap<>();
@@ -81,13 +86,13 @@ class GatewayKillTest {
             List<GrpcCaller> receivers = new ArrayList<>();
             List<Future<?>> running = new ArrayList<>();
             try {
-                for (int number = 1; number <= NUMBERS; number++) {
+                for (int number = 1; number <= INSTANCES; number++) {
                     start(device.grpc(), number, senders, receivers, running, threads);
                 }
                 awaitMore(100, device, running);
                 for (int kill = 0; kill < KILLS; kill++) {
                     awaitMore(20 + random.nextInt(300), device, running);
-                    // Not only when a kanban has just arrived.
+                    // Vary the moment, so that the kill does not always follow an arrival.
                     LockSupport.parkNanos(random.nextInt(20_000_000));
                     long start = System.nanoTime();
                     device.gateway().kill();
@@ -135,10 +140,12 @@ class GatewayKillTest {
             arrived.incrementAndGet();
         })));
         running.add(threads.submit(() -> over.receive(n -> {})));
-        running.add(threads.submit(() -> from.sendSteadily(PER_SECOND, number * EACH, sent::add)));
+        running.add(threads.submit(() -> from.sendSteadily(PER_SECOND, number * NUMBERS_PER_SENDER, sent::add)));
     }
 
-    /** So many more are handled at the end; a client that has given up fails the test with its reason. */
+    /**
+     * Waits until this many more kanban have reached the last service. Fails with the reason if a client has given up.
+     */
     private void awaitMore(long more, Apart device, List<Future<?>> running) {
         long wanted = arrived.get() + more;
         try {
@@ -173,14 +180,14 @@ class GatewayKillTest {
 
     private void print(List<Duration> pauses) {
         long sent = confirmed.values().stream().mapToLong(List::size).sum();
-        long twice = 0;
+        long duplicates = 0;
         long disordered = 0;
         for (List<Long> all : handled.values()) {
             Map<Long, Integer> seen = new HashMap<>();
             long last = 0;
             for (long n : copy(all)) {
                 if (seen.merge(n, 1, Integer::sum) > 1) {
-                    twice++;
+                    duplicates++;
                 } else if (n < last) {
                     disordered++;
                 }
@@ -196,10 +203,10 @@ class GatewayKillTest {
         printed.line("| %d times at %d/s, 12 instances | %,d | %d | %d | %d | %.1f s (%.1f s) |"
                 .formatted(
                         KILLS,
-                        NUMBERS * PER_SECOND,
+                        INSTANCES * PER_SECOND,
                         sent,
                         missing().size(),
-                        twice,
+                        duplicates,
                         disordered,
                         sorted.get(sorted.size() / 2).toMillis() / 1e3,
                         sorted.getLast().toMillis() / 1e3));

@@ -17,13 +17,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * One instance of a microservice on gRPC, as those of the original are: a call that fails is made again until it is
- * answered, a stream that ends is opened again, and each kanban received is answered by one. It connects again by itself: nobody tells
- * it that status-kanban is back.
+ * Acts as one instance of a gRPC microservice of the original AION. It retries a failed call until it succeeds, reopens
+ * a closed stream, and sends one kanban for each that it receives. It reconnects by itself, without being told that
+ * status-kanban is back.
  */
 final class GrpcCaller implements AutoCloseable {
 
-    /** As the original's clients wait for an answer. */
+    /** The timeout that the original's clients use. */
     private static final long CALL_SECONDS = 1;
 
     private static final int END_SECONDS = 5;
@@ -40,7 +40,7 @@ final class GrpcCaller implements AutoCloseable {
                 NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
     }
 
-    /** Until it is confirmed. @return false where the caller was closed before */
+    /** Retries until the kanban is confirmed. Returns false if this caller was closed first. */
     boolean send(long n) {
         Request request = Request.newBuilder()
                 .setMicroserviceName(service)
@@ -53,21 +53,20 @@ final class GrpcCaller implements AutoCloseable {
                 .build();
         while (!closing) {
             try {
-                // Waits for the connection, as long as a call may take: so that it doesn't try a thousand times a
-                // second.
+                // Wait for the connection until the deadline, to avoid a busy retry loop.
                 KanbanGrpc.newBlockingStub(channel)
                         .withWaitForReady()
                         .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
                         .sendKanban(request);
                 return true;
             } catch (StatusRuntimeException e) {
-                retry(e);
+                throwUnlessTransient(e);
             }
         }
         return false;
     }
 
-    /** Sends one after the other, each with its number, until the caller is closed; a late one does not make the next ones hurry. */
+    /** Sends numbered kanban one at a time until this caller is closed. A delay does not cause a burst afterwards. */
     void sendSteadily(int perSecond, long first, LongConsumer confirmed) {
         long gap = TimeUnit.SECONDS.toNanos(1) / perSecond;
         long due = System.nanoTime();
@@ -80,7 +79,7 @@ final class GrpcCaller implements AutoCloseable {
         }
     }
 
-    /** Receives until the caller is closed; what the stream still has when it ends is handled as well. */
+    /** Receives kanban until this caller is closed. Also handles the kanban that are left in a stream when it ends. */
     void receive(LongConsumer handler) {
         InitializeService who = InitializeService.newBuilder()
                 .setInitType(InitializeType.START_SERVICE)
@@ -98,14 +97,14 @@ final class GrpcCaller implements AutoCloseable {
                     send(n);
                 }
             } catch (StatusRuntimeException e) {
-                retry(e);
+                throwUnlessTransient(e);
             }
         }
     }
 
-    /** Only what passes: another fault is one of the test. */
-    private void retry(StatusRuntimeException e) {
-        // grpc-java says UNKNOWN instead of UNAVAILABLE if it is writing in the moment that the server dies.
+    /** Ignores transient errors. Any other error fails the test. */
+    private void throwUnlessTransient(StatusRuntimeException e) {
+        // grpc-java reports UNKNOWN instead of UNAVAILABLE if it is writing when the server dies.
         if (e.getCause() instanceof ClosedChannelException) {
             return;
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Calls for help and the audit log, on a whole device. */
+/** Tests health alert notifications and the audit log on a whole device. */
 @OnRabbitMq
 @Tag("more")
 class HelpTest {
@@ -38,7 +38,7 @@ class HelpTest {
     Path folder;
 
     @Test
-    void aTroubleIsRaisedOnceAndClearedOnceAndPausesTheHeartbeat() throws IOException {
+    void healthAlertIsRaisedOnceAndClearedOnceAndPausesTheHeartbeat() throws IOException {
         AtomicInteger beats = new AtomicInteger();
         HttpServer monitor = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         monitor.createContext("/ping", call -> {
@@ -56,7 +56,7 @@ class HelpTest {
             device.apply(SERVICES + "  press: {startup: yes, always: yes, command: [sh, -c, 'exit 3']}\n");
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(calls(device)).contains("raised hall press"));
+                    .untilAsserted(() -> assertThat(notifications(device)).contains("raised hall press"));
             assertThat(device.aionctl().run("get", "health").exits(0).out())
                     .contains("this device: press", "no room", "disk writes:");
             assertThat(beats).hasValue(0);
@@ -67,13 +67,13 @@ class HelpTest {
             Files.writeString(notices.resolve("restarted.redis"), "no answer");
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(calls(device)).contains("raised hall redis"));
+                    .untilAsserted(() -> assertThat(notifications(device)).contains("raised hall redis"));
             Files.delete(notices.resolve("backup-failed"));
             device.apply(SERVICES);
 
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(LIMIT.multipliedBy(2))
-                    .untilAsserted(() -> assertThat(calls(device))
+                    .untilAsserted(() -> assertThat(notifications(device))
                             .containsExactlyInAnyOrder(
                                     "raised hall ",
                                     "raised hall press",
@@ -92,7 +92,7 @@ class HelpTest {
     }
 
     @Test
-    void theAuditLogSaysWhoDidWhat() throws IOException {
+    void auditLogRecordsWhoDidWhat() throws IOException {
         try (Device device = Device.onShared(folder)) {
             Aionctl aionctl = device.aionctl();
             String yaml =
@@ -135,7 +135,7 @@ class HelpTest {
         }
     }
 
-    private static List<String> calls(Device device) {
+    private static List<String> notifications(Device device) {
         return device.get("/api/kanban?service=on-call").findValuesAsString("line");
     }
 }

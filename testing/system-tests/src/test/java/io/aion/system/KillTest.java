@@ -19,13 +19,19 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each part is killed with SIGKILL while kanban flow from source over middle to sink, and started again
- * where nothing else would do it. No confirmed kanban is lost, the order holds, what comes twice is marked, and all
- * goes on by itself. Order is {@code strict}: without it a kanban that was refused may be overtaken, which is counted.
- * {@code -Daion.rounds} says how often (1 in {@code make test-more}, 20 in {@code make test-long}), {@code -Daion.kill} kills only
- * the one named, {@code -Daion.apart} lets as many kanban more pass before each kill. {@code -Daion.rate} is how many flow
- * a second: 200 in {@code make test-long}; fewer in {@code make test-more}, so that a slow machine has time to start AION again.
- * With {@code -Daion.inMemory=true} both hops go in memory, and RabbitMQ, whose kill may then lose kanban, is spared.
+ * Kills each process of a device with SIGKILL while kanban flow from source through middle to sink, and restarts it
+ * unless AION does. No confirmed kanban may be lost, the order must hold, duplicates must be marked, and the pipeline
+ * must recover by itself. The order is {@code strict}, because otherwise a refused kanban could be overtaken.
+ *
+ * <ul>
+ * <li>{@code -Daion.rounds} sets the number of rounds: 1 in {@code make test-more}, 20 in {@code make test-long}.
+ * <li>{@code -Daion.kill} kills only the named process.
+ * <li>{@code -Daion.apart} sets how many more kanban pass before each kill.
+ * <li>{@code -Daion.rate} sets the kanban per second: 200 in {@code make test-long}, and fewer in
+ * {@code make test-more}, so that a slow machine has time to restart AION.
+ * <li>{@code -Daion.inMemory=true} makes both hops in-memory. RabbitMQ is then not killed, because that may lose
+ * kanban.
+ * </ul>
  */
 @OnRabbitMq
 @Tag("more")
@@ -38,7 +44,7 @@ class KillTest {
     private static final boolean IN_MEMORY = Boolean.getBoolean("aion.inMemory");
     private static final int FLOWING = 100;
 
-    /** Kept where a round failed: what was sent, handled and logged tells why. */
+    /** Kept after a failure, because the files of sent and handled kanban and the logs explain it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
@@ -49,8 +55,8 @@ class KillTest {
 
     private void nothingConfirmedIsLost(Random random) throws Exception {
         try (Device device = new Device(folder)) {
-            // Middle has a quorum queue and sink a classic one, so each kill meets both types.
-            // A long run also has the client's ways for a short cycle.
+            // Middle has a quorum queue and sink a classic one, so each kill tests both types. A long run also covers
+            // the client's code for a short cycle.
             String cycle = ROUNDS > 1 ? "    cycle: 5ms\n" : "";
             String services = Chain.services(RATE, 0).replace("  sink:\n", "  sink:\n    fast: yes\n" + cycle);
             device.apply(IN_MEMORY ? services.replaceAll("  (middle|sink):\n", "$0    inMemory: yes\n") : services);
@@ -83,7 +89,10 @@ class KillTest {
         }
     }
 
-    /** One kill: when, when what was killed ran again (for a microservice: when it was gone), and when 100 more had come. */
+    /**
+     * Records when a process was killed, when it ran again (for a microservice: when it was gone), and when 100 more
+     * kanban had arrived.
+     */
     private record Outage(String name, Instant start, Instant started, Instant flowing) {
         Duration again() {
             return Duration.between(start, started);
@@ -118,13 +127,13 @@ class KillTest {
                             name,
                             name.equals("middle") || name.equals("sink")
                                     ? ""
-                                    : spread(own.stream().map(Outage::again)),
-                            spread(own.stream().map(one -> record.longestPause(one.start(), one.flowing()))),
-                            spread(own.stream().map(Outage::all))));
+                                    : medianAndWorst(own.stream().map(Outage::again)),
+                            medianAndWorst(own.stream().map(one -> record.longestPause(one.start(), one.flowing()))),
+                            medianAndWorst(own.stream().map(Outage::all))));
         }
     }
 
-    private static String spread(Stream<Duration> durations) {
+    private static String medianAndWorst(Stream<Duration> durations) {
         List<Duration> sorted = durations.sorted().toList();
         return "%.1f s (%.1f s)".formatted(seconds(sorted.get(sorted.size() / 2)), seconds(sorted.getLast()));
     }
@@ -162,7 +171,7 @@ class KillTest {
                 }));
     }
 
-    /** Middle stays in its handler until it is killed there. */
+    /** Kills middle while it is blocked inside its handler. */
     private static void killInHandler(Device device, Chain chain) throws IOException {
         chain.hold();
         device.process("middle").destroyForcibly();

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A file that wires its microservices by names in {@code env}, as users of the original have it, on a device without anything. */
+/**
+ * Runs a services.yml that connects its microservices by queue names in {@code env}, as users of the original AION do.
+ * The device starts with no queues or users.
+ */
 @OnRabbitMq
 @Tag("more")
 class NamedQueuesTest {
@@ -53,21 +56,21 @@ class NamedQueuesTest {
                         .until(() -> handled(device, "register"), expected::equals);
                 assertThat(handled(device, "identify")).isEqualTo(expected);
             }
-            refused(device);
-            logged(device);
-            seen(device);
-            reachedAndWatched(device);
+            checkRejectedKanban(device);
+            checkKanbanLog(device);
+            checkQueueListing(device);
+            checkManualSendAndMonitoring(device);
         }
     }
 
-    private static void reachedAndWatched(Device device) {
+    private static void checkManualSendAndMonitoring(Device device) {
         device.aionctl().run("send", "register", "-m", "{\"byHand\":true}").exits(0);
         await("the bare metadata arrives")
                 .atMost(Progress.LIMIT)
                 .until(() -> handled(device, "register").contains("{\"byHand\":true}"));
         await("the live status counts the named queues").atMost(Progress.LIMIT).untilAsserted(() -> {
-            assertThat(line(device, "register").path("in").asInt()).isEqualTo(KANBAN + 1);
-            assertThat(line(device, "deaf").path("waiting").asInt(0)).isEqualTo(1);
+            assertThat(liveStatusOf(device, "register").path("in").asInt()).isEqualTo(KANBAN + 1);
+            assertThat(liveStatusOf(device, "deaf").path("waiting").asInt(0)).isEqualTo(1);
         });
         await("a program that never connects is a health alert")
                 .atMost(Duration.ofMinutes(3))
@@ -84,7 +87,7 @@ class NamedQueuesTest {
                 .isEqualTo("register");
     }
 
-    private static JsonNode line(Device device, String service) {
+    private static JsonNode liveStatusOf(Device device, String service) {
         return device.get("/api/board")
                 .path("services")
                 .valueStream()
@@ -93,8 +96,11 @@ class NamedQueuesTest {
                 .orElseThrow();
     }
 
-    /** What was refused is parked in the virtual host of the file; sent again, it is refused again. */
-    private static void refused(Device device) {
+    /**
+     * A rejected kanban moves to the dead-letter queue of the file's virtual host. When it is resent, it is rejected
+     * again.
+     */
+    private static void checkRejectedKanban(Device device) {
         for (String command : List.of("resend", "drop")) {
             await("it is parked")
                     .atMost(Progress.LIMIT)
@@ -103,8 +109,8 @@ class NamedQueuesTest {
             assertThat(parked.path("virtualHost").asString()).isEqualTo("vision");
             assertThat(parked.path("from").asString()).isEqualTo("identify-queue");
             String id = parked.path("id").asString();
-            String told = device.aionctl().run("dead", command, id).exits(0).out();
-            assertThat(told).contains(command.equals("drop") ? "dropped" : "resent to identify-queue");
+            String output = device.aionctl().run("dead", command, id).exits(0).out();
+            assertThat(output).contains(command.equals("drop") ? "dropped" : "resent to identify-queue");
         }
         assertThat(parked(device)).isEmpty();
     }
@@ -113,8 +119,8 @@ class NamedQueuesTest {
         return device.aionctl().run("dead", "list", "-o", "json").exits(0).json();
     }
 
-    /** What plain AMQP sent in a virtual host of its own is in AION's log, each once, with who sent it and where to. */
-    private static void logged(Device device) {
+    /** Kanban sent over plain AMQP in another virtual host appear once in AION's log, with their sender and target. */
+    private static void checkKanbanLog(Device device) {
         await("the log has them")
                 .atMost(Progress.LIMIT)
                 .until(() -> kanban(device).size() == KANBAN);
@@ -142,7 +148,7 @@ class NamedQueuesTest {
                 .path("kanban");
     }
 
-    private static void seen(Device device) {
+    private static void checkQueueListing(Device device) {
         Aionctl aionctl = device.aionctl();
         JsonNode edge = queue(device, "register-queue");
         assertThat(edge.path("writers").toString()).isEqualTo("[\"identify\"]");

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Speaks with the server of a page as clients/web does. */
+/** Talks to the server of a page as clients/web does. */
 final class PageBrowser implements WebSocket.Listener, AutoCloseable {
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -49,12 +49,12 @@ final class PageBrowser implements WebSocket.Listener, AutoCloseable {
         return WebSocket.Listener.super.onText(from, text, last);
     }
 
-    /** @param wanted JSON, with single quotes for double ones */
+    /** Sends a subscription. Single quotes in the JSON stand for double quotes. */
     void want(String wanted) {
         socket.sendText(wanted.replace('\'', '"'), true).join();
     }
 
-    /** @param body with single quotes for double ones */
+    /** Sends an HTTP request. Single quotes in the body stand for double quotes. */
     HttpResponse<String> call(String method, String path, String body) throws IOException, InterruptedException {
         return http.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -70,7 +70,7 @@ final class PageBrowser implements WebSocket.Listener, AutoCloseable {
                 .toList();
     }
 
-    /** Waits until the newest message of this type fits. */
+    /** Waits until the newest message of this type matches the predicate. */
     JsonNode newest(String type, Predicate<JsonNode> fits) {
         return await().atMost(Progress.LIMIT)
                 .until(() -> all(type), all -> !all.isEmpty() && fits.test(all.getLast()))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** One program of the device: started, killed, started again on the same data. */
+/** A process of the device, which a test can kill and restart on the same data. */
 final class Part implements AutoCloseable {
 
     private static final int TAIL_LINES = 30;
@@ -27,18 +27,18 @@ final class Part implements AutoCloseable {
         this.process = launch();
     }
 
-    /** SIGKILL, and the time until it is really gone. */
+    /** Sends SIGKILL and waits for the process to exit. */
     void kill() {
         process.destroyForcibly();
         awaitEnd(10);
     }
 
-    /** Starts it again. */
+    /** Restarts the process. */
     void start() {
         process = launch();
     }
 
-    /** SIGTERM and a limit; then SIGKILL. */
+    /** Sends SIGTERM, and SIGKILL if the process does not exit in time. */
     void stop() {
         process.destroy();
         if (!awaitEnd(20)) {
@@ -46,13 +46,13 @@ final class Part implements AutoCloseable {
         }
     }
 
-    /** SIGTERM; answers whether it ended by itself within these seconds. */
+    /** Sends SIGTERM, and returns whether the process exited within this time. */
     boolean endsPolitely(int seconds) {
         process.destroy();
         return awaitEnd(seconds);
     }
 
-    /** Everything it wrote. */
+    /** Returns the whole output of the process. */
     String written() {
         try {
             return Files.readString(output);
@@ -65,7 +65,7 @@ final class Part implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Its last lines, for messages of failed tests. */
+    /** Returns the last lines of output, for failure messages. */
     String tail() {
         try {
             List<String> lines = Files.readAllLines(output);

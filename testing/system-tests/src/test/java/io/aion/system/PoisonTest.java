@@ -24,14 +24,15 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Kanban that nobody can handle, through a whole device: each is parked with its reason, the next good one is handled, and
- * a person sees it with aionctl and sends it again when the handler is mended. One on which the handler hangs is named.
+ * Sends poison kanban through a whole device. Each moves to the dead-letter queue with its reason, and the next valid
+ * kanban is handled. An operator can inspect it with aionctl, and resend it once the handler is fixed. A hanging
+ * handler is reported.
  */
 @OnRabbitMq
 @Tag("more")
 class PoisonTest {
 
-    /** A process that dies is tried five times, with pauses of 1, 2, 4 and 8 s and more. */
+    /** A kanban that kills its process is tried five times, with delays of 1, 2, 4 and 8 s or more. */
     private static final Duration LIMIT = Duration.ofSeconds(180);
 
     private static final int MIB = 1024 * 1024;
@@ -44,12 +45,12 @@ class PoisonTest {
     private final Map<String, List<String>> good = new LinkedHashMap<>();
 
     @Test
-    void isParkedWithItsReasonAndTheNextGoodOneIsHandled() throws Exception {
+    void poisonKanbanMovesToTheDeadLetterQueueAndTheNextValidOneIsHandled() throws Exception {
         try (Device device = Device.onShared(folder)) {
             device.apply(services());
             await("the queues are there, and bound to where this test publishes")
                     .atMost(LIMIT)
-                    .until(() -> bound(device)
+                    .until(() -> boundExchanges(device)
                             .containsAll(List.of("before.kept", "before.fragile", "before.lazy", "before.hung")));
             publishAll(device);
             good.forEach((service, ids) -> await(service + " has handled " + ids)
@@ -63,20 +64,20 @@ class PoisonTest {
                                     .json()
                                     .size()
                             == reasons.size());
-            seen(aionctl);
-            sentAgain(device, aionctl);
-            dropped(aionctl);
+            checkListAndShow(aionctl);
+            checkResend(device, aionctl);
+            checkDrop(aionctl);
             await("the handler that hangs is named, after a minute")
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(device.text("/api/services/hung/explain"))
                             .contains("\"code\":\"stuck\""));
-            // Otherwise the end of the device would wait for it.
+            // Otherwise closing the device would wait for the hung process.
             device.process("hung").destroyForcibly();
         }
     }
 
-    /** Exchanges that lead somewhere. */
-    private static List<String> bound(Device device) {
+    /** Returns the exchanges that have a binding. */
+    private static List<String> boundExchanges(Device device) {
         List<String> sources = new ArrayList<>();
         for (JsonNode binding :
                 device.host().api().get("/bindings/" + device.host().name())) {
@@ -89,7 +90,7 @@ class PoisonTest {
         try (Connection connection = device.host().connect();
                 Channel channel = connection.createChannel()) {
             channel.confirmSelect();
-            new Sending(channel, "hung").publish("hangs", JSON, mood("hang"));
+            new Sending(channel, "hung").publish("hangs", JSON, kanbanWithAction("hang"));
             Sending kept = new Sending(channel, "kept");
             kept.good();
             kept.bad("bad-json", JSON, "{\"metadata\": {\"n\": 1".getBytes(StandardCharsets.UTF_8), "JSON");
@@ -110,17 +111,18 @@ class PoisonTest {
                     "{\"processNumber\":\"one\",\"fileList\":3}".getBytes(StandardCharsets.UTF_8),
                     "processNumber must be a whole number");
             kept.bad("protobuf", "application/x-protobuf", new byte[] {0x0F, 0x7F, 0x00, (byte) 0xFF}, "protobuf");
-            kept.bad("throws", JSON, mood("throw"), "does not like it");
-            // Apart, so that the one that dies has no other in hand, which would be handled or parked once more.
+            kept.bad("throws", JSON, kanbanWithAction("throw"), "does not like it");
+            // Use separate services, so that a dying process holds no other kanban, which would be handled or
+            // dead-lettered twice.
             Sending fragile = new Sending(channel, "fragile");
-            fragile.bad("kills-fragile", JSON, mood("die"), "ended");
+            fragile.bad("kills-fragile", JSON, kanbanWithAction("die"), "ended");
             Sending lazy = new Sending(channel, "lazy");
-            // Given up by AION, or by the program at its next start, whichever comes first.
-            lazy.bad("kills-lazy", JSON, mood("die"), "ended");
+            // Either AION or the restarted program moves it to the dead-letter queue, whichever comes first.
+            lazy.bad("kills-lazy", JSON, kanbanWithAction("die"), "ended");
         }
     }
 
-    /** To one service: each bad one is followed by a good one. */
+    /** Publishes to one service, and follows each poison kanban with a valid one. */
     private final class Sending {
         private final Channel channel;
         private final String service;
@@ -140,7 +142,7 @@ class PoisonTest {
             List<String> ids = good.computeIfAbsent(service, _ -> new ArrayList<>());
             String id = service + "-good-" + (ids.size() + 1);
             ids.add(id);
-            publish(id, JSON, mood("work"));
+            publish(id, JSON, kanbanWithAction("work"));
         }
 
         private void publish(String id, String type, byte[] body) throws Exception {
@@ -154,7 +156,7 @@ class PoisonTest {
         }
     }
 
-    private void seen(Aionctl aionctl) {
+    private void checkListAndShow(Aionctl aionctl) {
         Map<String, JsonNode> letters = new LinkedHashMap<>();
         for (JsonNode letter :
                 aionctl.run("dead", "list", "-o", "json").exits(0).json()) {
@@ -175,9 +177,9 @@ class PoisonTest {
         aionctl.run("dead", "show", "nobody").exits(5);
     }
 
-    private void sentAgain(Device device, Aionctl aionctl) throws IOException {
-        Map<String, String> mended = Map.of("kept", "throws", "fragile", "kills-fragile", "lazy", "kills-lazy");
-        for (Map.Entry<String, String> entry : mended.entrySet()) {
+    private void checkResend(Device device, Aionctl aionctl) throws IOException {
+        Map<String, String> resendable = Map.of("kept", "throws", "fragile", "kills-fragile", "lazy", "kills-lazy");
+        for (Map.Entry<String, String> entry : resendable.entrySet()) {
             Files.createFile(device.data().resolve(entry.getKey() + "_1/mended"));
             aionctl.run("dead", "resend", entry.getValue()).exits(0);
             good.getOrDefault(entry.getKey(), new ArrayList<>()).add(entry.getValue());
@@ -185,7 +187,7 @@ class PoisonTest {
         good.forEach((service, ids) -> await(service + " has handled what was sent again")
                 .atMost(LIMIT)
                 .untilAsserted(() -> assertThat(handled(device, service)).isEqualTo(ids)));
-        // What is no kanban stays none: it comes back with the same reason.
+        // An invalid message stays invalid, and returns with the same reason.
         aionctl.run("dead", "resend", "bad-json").exits(0);
         await("what is no kanban is parked again")
                 .atMost(LIMIT)
@@ -194,7 +196,7 @@ class PoisonTest {
                         .contains("JSON"));
     }
 
-    private static void dropped(Aionctl aionctl) {
+    private static void checkDrop(Aionctl aionctl) {
         aionctl.run("dead", "drop", "large").exits(0);
         aionctl.run("dead", "show", "large").exits(5);
         aionctl.run("dead", "drop", "--all").exits(0);
@@ -207,9 +209,9 @@ class PoisonTest {
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }
 
-    private static byte[] mood(String mood) {
+    private static byte[] kanbanWithAction(String action) {
         return "{\"connectionKey\":\"default\",\"metadata\":{\"do\":\"%s\"}}"
-                .formatted(mood)
+                .formatted(action)
                 .getBytes(StandardCharsets.UTF_8);
     }
 

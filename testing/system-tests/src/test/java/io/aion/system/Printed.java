@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** What a test found out, on standard output and in {@code testing/system-tests/target/printed/<name>.md}. */
+/** Writes a test's results to standard output and to {@code testing/system-tests/target/printed/<name>.md}. */
 final class Printed {
 
     private final Path file;

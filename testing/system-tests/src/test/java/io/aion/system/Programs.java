@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Where the programs under test are: as `make build` leaves them. */
+/** Builds the command lines of the programs under test, from the jars of {@code make build}. */
 final class Programs {
 
     private static final Set<String> STARTED = ConcurrentHashMap.newKeySet();
 
     private Programs() {}
 
-    /** The Java that runs these tests. */
+    /** Returns the path of the Java that runs these tests. */
     static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** The Java that runs these tests, with the options that every service of AION runs with. */
+    /** Returns the Java command with the options that every AION service uses. */
     static List<String> service() throws IOException {
         List<String> command = new ArrayList<>(List.of(java()));
         for (String line : Files.readAllLines(root().resolve("config/java/service.options"))) {
@@ -35,21 +35,21 @@ final class Programs {
         return command;
     }
 
-    /** The {@code command} of a microservice of these tests, one of {@code io.aion.system.parts}. */
+    /** Returns the {@code command} of a test microservice from {@code io.aion.system.parts}. */
     static String part(String main) {
         return "[%s, -Xmx48m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, \"%s\", io.aion.system.parts.%s]"
                 .formatted(java(), System.getProperty("java.class.path"), main);
     }
 
     /**
-     * What starts all-in-one as {@code make run} does: with its jars beside each other, and from an archive of its classes,
-     * which the first that ends by itself leaves to those after it. It takes half as long as the jar of jars.
+     * Returns the command that starts all-in-one as {@code make run} does: from unpacked jars, and with a class data
+     * sharing archive that the first normal exit writes. This starts twice as fast as the fat jar.
      */
     static List<String> allInOne() throws IOException {
         return service("io.aion.allinone.AllInOne");
     }
 
-    /** What starts one service alone, out of all-in-one's jars. @param main its class */
+    /** Returns the command that starts a single service from all-in-one's jars, given its main class. */
     static List<String> service(String main) throws IOException {
         String unpacked = Unpacked.JAR;
         List<String> command = service();
@@ -58,7 +58,7 @@ final class Programs {
         return command;
     }
 
-    /** What starts the embedded store. */
+    /** Returns the command that starts the embedded store. */
     static List<String> store(String... arguments) throws IOException {
         String jar = jar("embedded-store");
         List<String> command =
@@ -69,13 +69,13 @@ final class Programs {
         return command;
     }
 
-    /** Options of a JVM that leaves an archive of the classes of this jar, and starts from one that is there. */
+    /** Returns the JVM options that create or use a class data sharing archive for this jar. */
     static List<String> archived(String jar) throws IOException {
         // Writing an archive takes longer than a start, and `make test` starts each program only once.
         if (STARTED.add(jar)) {
             return List.of();
         }
-        // Java does not notice that only the jar has changed.
+        // Put the jar's date into the name, because Java does not notice that only the jar has changed.
         long changed = Files.getLastModifiedTime(Path.of(jar)).toMillis();
         String name = Path.of(jar).getFileName().toString().replace(".jar", "-" + changed + ".jsa");
         return List.of(
@@ -89,7 +89,7 @@ final class Programs {
         return root().resolve("testing/system-tests/target");
     }
 
-    /** All-in-one's jar of jars, unpacked once for all tests. */
+    /** Unpacks all-in-one's fat jar once for all tests. */
     private static final class Unpacked {
 
         static final String JAR = unpack();
@@ -109,12 +109,12 @@ final class Programs {
                     folder.toString());
             Path jar = folder.resolve("all-in-one.jar");
             try {
-                forgetArchives();
+                deleteArchives();
                 int code = new ProcessBuilder(command).inheritIO().start().waitFor();
                 if (code != 0) {
                     throw new IllegalStateException(command + " ended with " + code);
                 }
-                // The build gives all jars one date, by which an archive of other classes would seem to fit.
+                // The build gives all jars the same date, so an archive of older classes would seem valid.
                 Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -125,7 +125,7 @@ final class Programs {
             return jar.toString();
         }
 
-        private static void forgetArchives() throws IOException {
+        private static void deleteArchives() throws IOException {
             try (DirectoryStream<Path> archives = Files.newDirectoryStream(target(), "all-in-one-*.jsa")) {
                 for (Path archive : archives) {
                     Files.delete(archive);
@@ -134,7 +134,7 @@ final class Programs {
         }
     }
 
-    /** The executable jar of a module. */
+    /** Returns the executable jar of a module. */
     static String jar(String module) {
         Path jar = root().resolve(module).resolve("target").resolve(module + ".jar");
         if (!Files.exists(jar)) {
@@ -143,7 +143,7 @@ final class Programs {
         return jar.toString();
     }
 
-    /** The project's folder. */
+    /** Returns the project's root folder. */
     static Path root() {
         Path folder = Path.of("").toAbsolutePath();
         while (!Files.exists(folder.resolve("LICENSE"))) {

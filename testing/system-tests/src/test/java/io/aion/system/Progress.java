@@ -8,10 +8,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 
-/** How many lines a file has by now. Reads only what has come since: the files of a long test have hundreds of thousands. */
+/**
+ * Counts the lines of a growing file. Reads only the new part, because a long test writes hundreds of thousands of
+ * lines.
+ */
 final class Progress {
 
-    /** Everything is back to normal well within it, also on a machine a tenth as fast. */
+    /**
+     * The general timeout of the system tests. Recovery takes much less, even on a machine that is ten times slower.
+     */
     static final Duration LIMIT = Duration.ofSeconds(90);
 
     private final Path file;
@@ -22,7 +27,7 @@ final class Progress {
         this.file = file;
     }
 
-    /** Lines so far. */
+    /** Returns the current number of lines. */
     int lines() {
         if (!Files.exists(file)) {
             return 0;
@@ -41,7 +46,7 @@ final class Progress {
         }
     }
 
-    /** Waits for as many lines; {@code who} is asked what it wrote last, if they do not come. */
+    /** Waits for this many lines. On a timeout, the failure includes the last output of {@code who}. */
     void await(int wanted, Part who) {
         try {
             Awaitility.await(file + " to have " + wanted + " lines")

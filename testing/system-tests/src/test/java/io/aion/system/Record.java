@@ -13,17 +13,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the source was promised and what the sink got, read from the files that they wrote. */
+/** The kanban that were confirmed to the source and those that the sink received, read from their files. */
 record Record(List<Long> confirmed, List<Handled> handled) {
 
-    /** One line of the sink; {@code at} in ms since the epoch. */
+    /** One line of the sink's file. {@code at} is in milliseconds since the epoch. */
     record Handled(long n, String id, boolean repeated, long at) {}
 
     static Record read(Path data) {
         return read(data, "sink");
     }
 
-    /** The same for another receiver than {@code sink}. */
+    /** Reads the record of the given receiver instead of {@code sink}. */
     static Record read(Path data, String receiver) {
         List<Long> confirmed = lines(data.resolve("source_1/confirmed")).stream()
                 .map(Long::valueOf)
@@ -37,14 +37,14 @@ record Record(List<Long> confirmed, List<Handled> handled) {
         return new Record(confirmed, handled);
     }
 
-    /** Confirmed and not (yet) handled. */
+    /** Returns the kanban that were confirmed but not yet handled. */
     Set<Long> missing() {
         Set<Long> missing = new HashSet<>(confirmed);
         handled.forEach(one -> missing.remove(one.n()));
         return missing;
     }
 
-    /** The longest time from one kanban at the sink to the next, of those in between these two times. */
+    /** Returns the longest gap between two kanban at the sink within this period. */
     Duration longestPause(Instant from, Instant to) {
         long before = from.toEpochMilli();
         long longest = 0;
@@ -57,7 +57,7 @@ record Record(List<Long> confirmed, List<Handled> handled) {
         return Duration.ofMillis(Math.max(longest, to.toEpochMilli() - before));
     }
 
-    /** Nothing confirmed is missing, the order held, and what came twice was marked. */
+    /** Asserts that no confirmed kanban is missing, that the order held, and that duplicates were marked. */
     void verify() {
         assertThat(missing()).as("confirmed kanban that never arrived").isEmpty();
         Set<String> seen = new HashSet<>();

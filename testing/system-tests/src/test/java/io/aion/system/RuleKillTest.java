@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Status-kanban is killed with SIGKILL while its rules work. Rows and alarms must be those of the same rules in memory, each once
- * and in order. {@code -Daion.kills} says how often.
+ * Kills status-kanban with SIGKILL while its rules process readings. The rows and alarms must equal those of the same
+ * rules run in memory, each once and in order. {@code -Daion.kills} sets the number of kills.
  */
 @OnRabbitMq
 @Tag("more")

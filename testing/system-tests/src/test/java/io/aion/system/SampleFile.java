@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A right or wrong services.yml of the parser's own tests. It begins with what is to be said of it, one comment each:
+ * A valid or invalid sample services.yml from the parser's tests. It starts with one comment for each expected fault:
  * {@code # error 3:12 text that is in the message}.
  */
 record SampleFile(Path path, byte[] content, List<Expected> expected) {
 
     private static final Pattern EXPECTED = Pattern.compile("# (error|warning) (\\d+):(\\d+) (.+)");
 
-    /** One fault. */
+    /** An expected error or warning. */
     record Expected(String severity, int line, int column, String text) {}
 
-    /** All of {@code right} or {@code wrong}, in their order. */
+    /** Returns all samples of the folder {@code right} or {@code wrong}, sorted by name. */
     static List<SampleFile> in(String folder) throws IOException {
         Path samples = Programs.root().resolve("common-pipeline/src/test/resources/services/" + folder);
         try (Stream<Path> files = Files.list(samples)) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a Prometheus reads. */
+/** The text of a Prometheus scrape. */
 record Scrape(String text) {
 
-    /** @param meter its name, with its labels as they are written */
+    /** Returns the value of a meter, given its name and labels exactly as the scrape has them. */
     double value(String meter) {
         Matcher line = Pattern.compile("^" + Pattern.quote(meter) + " (\\S+)$", Pattern.MULTILINE)
                 .matcher(text);

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * All that a services.yml decides: processes, what is declared on RabbitMQ, the file and its revisions. One line each, so
- * that a difference names itself.
+ * Captures everything that a services.yml determines: the processes, RabbitMQ's topology, the file and its revisions.
+ * Each item is one line, so that a failure shows the difference.
  */
 record Snapshot(Map<String, String> processes, List<String> broker, String file, String revisions) {
 
@@ -17,19 +17,20 @@ record Snapshot(Map<String, String> processes, List<String> broker, String file,
         String host = device.host().name();
         List<String> broker = new ArrayList<>();
         for (JsonNode queue : device.host().api().get("/queues/" + host)) {
-            if (isSweepers(queue.path("name"))) {
+            if (isErasuresQueue(queue.path("name"))) {
                 continue;
             }
-            // Not the policy that acts on it, which this interface learns seconds later: the policies are below.
+            // Omit the queue's effective policy, which the management API updates seconds later. The policies are
+            // listed below.
             broker.add("queue " + queue.path("name") + queue.path("arguments"));
         }
         for (JsonNode exchange : device.host().api().get("/exchanges/" + host)) {
             broker.add("exchange " + exchange.path("name") + exchange.path("type") + exchange.path("arguments"));
         }
         for (JsonNode binding : device.host().api().get("/bindings/" + host)) {
-            // Hints come and go with the runs, not with the file.
+            // The bindings for activation hints change at run time, independently of the file.
             JsonNode destination = binding.path("destination");
-            if (destination.asString().startsWith(Names.ACTIVATE_PREFIX) || isSweepers(destination)) {
+            if (destination.asString().startsWith(Names.ACTIVATE_PREFIX) || isErasuresQueue(destination)) {
                 continue;
             }
             broker.add("binding " + binding.path("source") + binding.path("routing_key") + binding.path("destination"));
@@ -45,12 +46,12 @@ record Snapshot(Map<String, String> processes, List<String> broker, String file,
                 device.get("/api/file/revisions").toString());
     }
 
-    /** The data-sweeper makes this queue when it is ready, whatever the file says. */
-    private static boolean isSweepers(JsonNode queue) {
+    /** The data-sweeper declares this queue when it is ready, independently of the file. */
+    private static boolean isErasuresQueue(JsonNode queue) {
         return queue.asString().equals(Names.ERASURES_QUEUE);
     }
 
-    /** The process of each instance. */
+    /** Returns the state, PID and restart count of each instance. */
     static Map<String, String> processes(Device device) {
         Map<String, String> processes = new TreeMap<>();
         for (JsonNode service : device.get("/api/services")) {

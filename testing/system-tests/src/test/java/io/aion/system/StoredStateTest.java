@@ -44,8 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * What earlier AIONs have stored opens whole. {@code testing/system-tests/stored/README.md} says what each file there holds, and how
- * to add one.
+ * Checks that this AION can read all state that earlier versions have stored.
+ * {@code testing/system-tests/stored/README.md} describes the archives, and how to add one.
  */
 @OnRabbitMq
 class StoredStateTest {
@@ -54,50 +54,50 @@ class StoredStateTest {
 
     private static final String LAST_RELEASE = "b2fe54e1.tar.gz";
 
-    /** The stored kanban grow older than the log keeps them by default. */
+    /** The stored kanban will eventually be older than the log's default retention. */
     private static final String KEEP_ALL = "--aion.kanban-replicator.retention.max-age=36500d";
 
-    /** A key of static kanban or of a rule, with its length before it. */
+    /** Matches a Redis key of static kanban or of a rule, with its length prefix. */
     private static final Pattern KEY = Pattern.compile("\\$\\d+\\r\\n(aion:\\{(?:static|rules):)default(\\}[^\\r]*)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     @Test
-    void everythingThatTheLastReleaseHasStoredIsThere() throws Exception {
-        opensWhole(LAST_RELEASE);
+    void stateOfTheLastReleaseIsFullyReadable() throws Exception {
+        assertFullyReadable(LAST_RELEASE);
     }
 
     @TestFactory
     @Tag("more")
-    Stream<DynamicTest> everythingThatAnEarlierAionHasStoredIsThere() throws IOException {
+    Stream<DynamicTest> stateOfEachEarlierVersionIsFullyReadable() throws IOException {
         try (Stream<Path> files = Files.list(STORED)) {
             List<String> versions = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".tar.gz") && !name.equals(LAST_RELEASE))
                     .sorted()
                     .toList();
             assertThat(versions).isNotEmpty();
-            return versions.stream().map(name -> dynamicTest(name, () -> opensWhole(name)));
+            return versions.stream().map(name -> dynamicTest(name, () -> assertFullyReadable(name)));
         }
     }
 
-    private void opensWhole(String version) throws Exception {
-        Path taken = Files.createDirectory(folder.resolve(version));
-        Process tar = new ProcessBuilder("tar", "-xzf", STORED.resolve(version).toString(), "-C", taken.toString())
+    private void assertFullyReadable(String version) throws Exception {
+        Path extracted = Files.createDirectory(folder.resolve(version));
+        Process tar = new ProcessBuilder("tar", "-xzf", STORED.resolve(version).toString(), "-C", extracted.toString())
                 .inheritIO()
                 .start();
         assertThat(tar.waitFor()).as("exit code of tar").isZero();
-        JsonNode answers = JsonMapper.shared().readTree(Files.readString(taken.resolve("answers.json")));
-        Path state = taken.resolve("state");
+        JsonNode answers = JsonMapper.shared().readTree(Files.readString(extracted.resolve("answers.json")));
+        Path state = extracted.resolve("state");
         byte[] file = Files.readAllBytes(state.resolve("home/config/services.yml"));
-        try (Device device = new Device(state, TestBroker.own(), (host, redis) -> fill(taken, host, redis), KEEP_ALL)) {
+        try (Device device = new Device(state, TestBroker.own(), (host, redis) -> fill(extracted, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
                 String path = withoutNewerKanban(answer.getKey(), answer.getValue());
-                JsonNode then = path.startsWith("/api/kanban?") ? inTodaysOrder(answer.getValue()) : answer.getValue();
+                JsonNode recorded = path.startsWith("/api/kanban?") ? inCurrentOrder(answer.getValue()) : answer.getValue();
                 await(path).atMost(Progress.LIMIT).untilAsserted(() -> {
-                    JsonNode now = then.isString() ? StringNode.valueOf(device.text(path)) : device.get(path);
-                    assertThat(holds(now, then))
-                            .as("%s answers %s, then %s", path, now, then)
+                    JsonNode now = recorded.isString() ? StringNode.valueOf(device.text(path)) : device.get(path);
+                    assertThat(containsAllOf(now, recorded))
+                            .as("%s answers %s, then %s", path, now, recorded)
                             .isTrue();
                 });
             }
@@ -107,20 +107,23 @@ class StoredStateTest {
             String parked =
                     answers.path("/api/dead?queue=dead").path(0).path("id").asString();
             device.change("POST", "/api/dead/" + parked + "/resend", "");
-            List<String> waiting = waiting(taken, "before.camera.001");
+            List<String> waiting = waiting(extracted, "before.camera.001");
             assertThat(received(device, "camera", waiting.size() + 1))
                     .startsWith(waiting.toArray(String[]::new))
                     .endsWith(parked);
-            waiting = waiting(taken, "before.report.001");
+            waiting = waiting(extracted, "before.report.001");
             assertThat(received(device, "report", waiting.size())).isEqualTo(waiting);
             if (Files.exists(state.resolve("home/Data/gauge_1"))) {
-                statesGoOn(device);
+                assertRuleAndHandlerStateContinues(device);
             }
         }
     }
 
-    /** A handler has counted 100 readings, which have raised an alarm and lie in an open window. Now a low one follows. */
-    private static void statesGoOn(Device device) {
+    /**
+     * In the stored state, a handler has counted 100 readings, which have raised an alarm and are in an open window.
+     * This method sends a low reading.
+     */
+    private static void assertRuleAndHandlerStateContinues(Device device) {
         List<JsonNode> results = new CopyOnWriteArrayList<>();
         try (MicroserviceClient gauge = connect(device, "gauge");
                 MicroserviceClient sink = connect(device, "results")) {
@@ -138,10 +141,10 @@ class StoredStateTest {
     }
 
     /** A stored window may close at the start, and add its kanban to the log. */
-    private static String withoutNewerKanban(String path, JsonNode then) {
+    private static String withoutNewerKanban(String path, JsonNode recorded) {
         return path.startsWith("/api/kanban?")
                 ? path + "&to="
-                        + Instant.parse(then.at("/kanban/0/at").asString()).plusSeconds(1)
+                        + Instant.parse(recorded.at("/kanban/0/at").asString()).plusSeconds(1)
                 : path;
     }
 
@@ -156,24 +159,27 @@ class StoredStateTest {
         return MicroserviceClient.connect(environment, SenderSettings.DEFAULT, Clock.systemUTC());
     }
 
-    /** Whether all that was there still is; there may be more. The virtual host is this test's own. */
-    private static boolean holds(JsonNode now, JsonNode then) {
-        if (then.isObject()) {
-            return then.properties().stream()
+    /**
+     * Returns whether the current answer contains everything in the recorded one. Additional fields are allowed, and
+     * the virtual host differs.
+     */
+    private static boolean containsAllOf(JsonNode now, JsonNode recorded) {
+        if (recorded.isObject()) {
+            return recorded.properties().stream()
                     .filter(field -> !field.getKey().equals("virtualHost"))
-                    .allMatch(field -> now.has(field.getKey()) && holds(now.get(field.getKey()), field.getValue()));
+                    .allMatch(field -> now.has(field.getKey()) && containsAllOf(now.get(field.getKey()), field.getValue()));
         }
-        if (then.isArray()) {
-            return now.size() == then.size()
-                    && IntStream.range(0, then.size()).allMatch(i -> holds(now.get(i), then.get(i)));
+        if (recorded.isArray()) {
+            return now.size() == recorded.size()
+                    && IntStream.range(0, recorded.size()).allMatch(i -> containsAllOf(now.get(i), recorded.get(i)));
         }
         // The reason of an unrouted kanban ends with a hint from today's services.yml, which is not stored.
-        return now.equals(then)
-                || (then.isString() && now.isString() && now.asString().startsWith(then.asString() + ". The keys "));
+        return now.equals(recorded)
+                || (recorded.isString() && now.isString() && now.asString().startsWith(recorded.asString() + ". The keys "));
     }
 
-    /** Earlier versions listed kanban of the same microsecond in any order. Today their ids decide. */
-    private static JsonNode inTodaysOrder(JsonNode page) {
+    /** Earlier versions listed kanban of the same microsecond in any order. The current version sorts them by ID. */
+    private static JsonNode inCurrentOrder(JsonNode page) {
         List<JsonNode> sorted = page.path("kanban")
                 .valueStream()
                 .sorted(Comparator.comparing(
@@ -186,12 +192,12 @@ class StoredStateTest {
         return copy;
     }
 
-    /** Ids of the kanban in the order in which they waited. */
-    private static List<String> waiting(Path taken, String queue) throws IOException {
-        Predicate<JsonNode> there = message -> message.path("queue").asString().equals(queue);
-        List<String> ids = messages(taken).stream()
+    /** Returns the IDs of the kanban that were in the queue, in order. */
+    private static List<String> waiting(Path extracted, String queue) throws IOException {
+        Predicate<JsonNode> inQueue = message -> message.path("queue").asString().equals(queue);
+        List<String> ids = messages(extracted).stream()
                 .map(JsonMapper.shared()::readTree)
-                .filter(there)
+                .filter(inQueue)
                 .map(message -> message.path("properties").path("message_id").asString())
                 .toList();
         assertThat(ids).as(queue).isNotEmpty();
@@ -210,27 +216,27 @@ class StoredStateTest {
         return ids;
     }
 
-    private static List<String> messages(Path taken) throws IOException {
-        return Files.readAllLines(taken.resolve("messages.jsonl"));
+    private static List<String> messages(Path extracted) throws IOException {
+        return Files.readAllLines(extracted.resolve("messages.jsonl"));
     }
 
-    /** RabbitMQ's messages with their properties into queues as they were, and the commands that Redis had kept. */
-    private static void fill(Path taken, TestVirtualHost host, TestRedis redis) {
+    /** Restores RabbitMQ's queues and messages, and replays the commands of Redis's append-only file. */
+    private static void fill(Path extracted, TestVirtualHost host, TestRedis redis) {
         JsonMapper json = JsonMapper.shared();
         String definitions = "/definitions/" + host.name();
         try {
-            Map<String, ?> then = map(json, Files.readString(taken.resolve("definitions.json")));
-            host.api().post(definitions, Map.of("queues", Objects.requireNonNull(then.get("queues"))));
-            for (String message : messages(taken)) {
+            Map<String, ?> recorded = map(json, Files.readString(extracted.resolve("definitions.json")));
+            host.api().post(definitions, Map.of("queues", Objects.requireNonNull(recorded.get("queues"))));
+            for (String message : messages(extracted)) {
                 put(host, map(json, message));
             }
-            host.api().post(definitions, then);
+            host.api().post(definitions, recorded);
             URI address = URI.create(redis.url());
             try (Socket socket = new Socket(address.getHost(), address.getPort())) {
-                socket.getOutputStream().write(commands(taken.resolve("state/redis/appendonlydir"), host.name()));
+                socket.getOutputStream().write(commands(extracted.resolve("state/redis/appendonlydir"), host.name()));
                 socket.getOutputStream().write("QUIT\r\n".getBytes(StandardCharsets.UTF_8));
-                InputStream said = socket.getInputStream();
-                assertThat(new String(said.readAllBytes(), StandardCharsets.UTF_8))
+                InputStream replies = socket.getInputStream();
+                assertThat(new String(replies.readAllBytes(), StandardCharsets.UTF_8))
                         .doesNotContain("-ERR");
             }
         } catch (IOException e) {
@@ -239,8 +245,8 @@ class StoredStateTest {
     }
 
     /**
-     * Its exchange and routing key say where a message came from. The exchange leads to this one queue only, until all of them
-     * are made as they were.
+     * Publishes a message with its original exchange and routing key, which identify its sender. The temporary exchange
+     * is bound only to this queue. The real exchanges are restored afterwards.
      */
     private static void put(TestVirtualHost host, Map<String, ?> message) {
         String exchanges = "/exchanges/" + host.name() + "/";
@@ -259,8 +265,8 @@ class StoredStateTest {
     }
 
     /**
-     * Those that change the data, in the order in which Redis got them: for the database that the test's Redis uses, and with
-     * the test's virtual host in the keys that name theirs.
+     * Returns the write commands that Redis logged, in order. Rewrites them for the test's Redis database, and puts the
+     * test's virtual host into the keys.
      */
     private static byte[] commands(Path folder, String host) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {

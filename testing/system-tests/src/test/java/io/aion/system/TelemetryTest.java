@@ -23,16 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a running all-in-one tells of itself: meters, traces, logs, health; and what it never tells. */
+/**
+ * Tests the metrics, traces, logs and health of a running all-in-one, and checks that they leak no payload or secret.
+ */
 @OnRabbitMq
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("more")
 class TelemetryTest {
 
-    private static final Duration LONG = Duration.ofSeconds(60);
-    /** In a kanban: shown where a person asks for kanban, and nowhere else. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** The content of a kanban. Only API calls that return kanban may show it. */
     private static final String PAYLOAD = "payload-5f0c1e";
-    /** In the environment of a microservice: shown nowhere. */
+    /** A value in the environment of a microservice. Nothing may show it. */
     private static final String SECRET = "secret-77ab21";
 
     @TempDir
@@ -44,7 +46,7 @@ class TelemetryTest {
     private static String dead = "";
 
     @BeforeAll
-    static void oneKanbanPassesAndOneIsGivenUp() throws IOException {
+    static void sendOneValidAndOneFailingKanban() throws IOException {
         collector = new Collector();
         Path lists = Files.createDirectory(folder.resolve("lists"));
         Files.writeString(lists.resolve("limits.csv"), "tag,high\nbar,180\noil,70\n");
@@ -56,21 +58,21 @@ class TelemetryTest {
                 "--aion.traces.endpoint=" + collector.url(),
                 "--aion.kanban-replicator.traces.every=200ms");
         device.apply(services());
-        // Applied is not yet carried out.
+        // The topology is created some time after the apply.
         await("everything is bound")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .until(() -> device.get("/api/topology").path("inPlace").asBoolean());
         flow = send("middle");
         dead = send("refused");
         await("the kanban has passed and is in the log")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(device.get("/api/kanban?flow=" + flow).path("kanban"))
                                 .as(device.ask("/api/services").body()
                                         + device.ask("/api/board").body())
                                 .hasSize(3));
         await("the other one is given up")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .until(() -> device.ask("/api/dead?queue=dead").body().contains(dead));
     }
 
@@ -82,16 +84,16 @@ class TelemetryTest {
 
     @Test
     @Order(1)
-    void metersShowWhatHasPassed() throws IOException {
+    void metricsReflectTheProcessedKanban() throws IOException {
         List<String> documented = Pattern.compile("^\\| `(aion_[a-z_]+)", Pattern.MULTILINE)
                 .matcher(Files.readString(Programs.root().resolve("docs/reference/metrics.md")))
                 .results()
                 .map(line -> line.group(1))
-                // Most about other devices are there only with one.
+                // Most metrics about other devices exist only if there is another device.
                 .filter(name -> !name.startsWith("aion_device_") || name.equals("aion_device_taken_total"))
                 .toList();
         assertThat(documented).hasSizeGreaterThan(20);
-        await("the meters have been brought up to date").atMost(LONG).untilAsserted(() -> {
+        await("the meters have been brought up to date").atMost(TIMEOUT).untilAsserted(() -> {
             Scrape scrape = new Scrape(device.ask("/actuator/prometheus").body());
             assertThat(documented).allSatisfy(name -> assertThat(scrape.text()).contains("\n" + name));
             assertThat(scrape.value("aion_kanban_in_total{number=\"1\",service=\"middle\"}"))
@@ -120,8 +122,8 @@ class TelemetryTest {
 
     @Test
     @Order(1)
-    void theSpansOfAFlowArriveAndConnect() {
-        await("the spans").atMost(LONG).until(() -> collector.spans(flow).size() == 3);
+    void spansOfAFlowAreExportedAndLinked() {
+        await("the spans").atMost(TIMEOUT).until(() -> collector.spans(flow).size() == 3);
         Map<String, JsonNode> byName = collector.spans(flow).stream()
                 .collect(Collectors.toMap(span -> span.path("name").asString(), span -> span));
         assertThat(byName).containsOnlyKeys("send (by hand)", "process middle", "process sink");
@@ -139,7 +141,7 @@ class TelemetryTest {
     void logLinesAreStructuredAndNameKanbanAndFlow() {
         device.change("POST", "/api/dead/" + dead + "/resend", "");
         await("the line about it")
-                .atMost(LONG)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(Written.lines(device.allInOne()))
                         .anySatisfy(line -> {
                             assertThat(line.path("message").asString()).startsWith("resent kanban " + dead);
@@ -178,7 +180,7 @@ class TelemetryTest {
                 JsonMapper.shared().readTree(device.ask("/actuator/info").body());
         assertThat(info.path("build").path("artifact").asString()).isEqualTo("all-in-one");
         assertThat(info.path("build").path("version").asString()).isNotEmpty();
-        // Absent where it was built without a repository.
+        // This is absent if the jar was built outside a Git repository.
         if (info.has("git")) {
             assertThat(info.path("git").path("commit").path("id").asString()).matches("[0-9a-f]{7,40}");
         }
@@ -188,7 +190,7 @@ class TelemetryTest {
     @Order(1)
     void everyVariableReachesTheProcess() throws IOException {
         Path written = device.data().resolve("environment");
-        await("the microservice has written its environment").atMost(LONG).until(() -> Files.exists(written));
+        await("the microservice has written its environment").atMost(TIMEOUT).until(() -> Files.exists(written));
         Map<String, String> given = Files.readAllLines(written).stream()
                 .filter(line -> line.contains("="))
                 .collect(Collectors.toMap(
@@ -220,7 +222,7 @@ class TelemetryTest {
 
     @Test
     @Order(2)
-    void neitherPayloadNorSecretIsTold() throws IOException {
+    void neitherPayloadNorSecretIsLeaked() throws IOException {
         String given =
                 Files.readString(device.home().resolve("rabbitmq-password")).strip();
         String password = device.amqp().replaceFirst(".*:([^:@]+)@.*", "$1");
@@ -253,7 +255,7 @@ class TelemetryTest {
                 assertThat(answer).as(path).doesNotContain(PAYLOAD);
             }
         }
-        // Shown where it is asked for: what is searched for is what was sent.
+        // The kanban API does show the payload, which proves that the search above could have found it.
         assertThat(device.ask("/api/kanban?limit=100").body()).contains(PAYLOAD);
         assertThat(collector.everything()).doesNotContain(PAYLOAD).doesNotContain(SECRET);
         assertThat(Written.logs(folder)).contains("middle").doesNotContain(PAYLOAD, SECRET, password, given, token);
@@ -261,11 +263,11 @@ class TelemetryTest {
 
     @Test
     @Order(3)
-    void withoutRabbitMqItIsAliveAndNotReady() {
+    void deviceIsLiveButNotReadyWithoutRabbitMq() {
         device.broker().stopApp();
         try {
             await("readiness notices")
-                    .atMost(LONG)
+                    .atMost(TIMEOUT)
                     .until(() -> device.ask("/actuator/health/readiness").status() == 503);
             assertThat(device.ask("/actuator/health/liveness").status()).isEqualTo(200);
             assertThat(device.ask("/actuator/health/startup").status()).isEqualTo(200);
@@ -277,7 +279,7 @@ class TelemetryTest {
 
     @Test
     @Order(4)
-    void asksToEndAndEndsInOrder() {
+    void sigtermCausesAGracefulShutdown() {
         int before = Written.lines(device.allInOne()).size();
         assertThat(device.allInOne().endsPolitely(40))
                 .as(device.allInOne().tail())
@@ -288,7 +290,7 @@ class TelemetryTest {
         assertThat(device.allInOne().written()).contains("Graceful shutdown complete");
     }
 
-    /** Sends a kanban with the payload; answers with its flow. */
+    /** Sends a kanban with the payload, and returns its flow ID. */
     private static String send(String service) {
         String body = "{\"metadata\": {\"n\": \"" + PAYLOAD + "\"}}";
         return device.change("POST", "/api/services/" + service + "/1/kanban", body)

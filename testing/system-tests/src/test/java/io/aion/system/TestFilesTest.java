@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aionctl test} as a process, with programs on the RabbitMQ that it starts. */
+/** Runs {@code aionctl test} as a process, including programs on the RabbitMQ that this command starts. */
 @OnServers
 @Tag("more")
 class TestFilesTest {
@@ -23,7 +23,7 @@ class TestFilesTest {
     void everyExampleHasTestsAndPassesThem(@TempDir Path folder) throws IOException {
         try (Stream<Path> examples = Files.list(Programs.root().resolve("examples"))) {
             for (Path example : examples.toList()) {
-                List<Path> tests = named(example, ".*\\.test\\.yml");
+                List<Path> tests = filesMatching(example, ".*\\.test\\.yml");
                 assertThat(tests).as("tests of %s", example).isNotEmpty();
                 for (Path test : tests) {
                     new Aionctl(folder, Map.of())
@@ -35,7 +35,7 @@ class TestFilesTest {
     }
 
     @Test
-    void aProgramThatNeverReadsOrAlwaysEndsFailsItsTestWithAClearWord(@TempDir Path folder) throws IOException {
+    void programThatNeverReadsOrKeepsExitingFailsItsTestWithAClearMessage(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("services.yml"), """
                 microservices:
                   deaf: {command: [sh, -c, 'echo "trial: $AION_TRIAL"; exec sleep 600'], nextService: {default: [{name: end}]}}
@@ -56,11 +56,11 @@ class TestFilesTest {
                         "deaf-001 did not read its queue within 5s",
                         "trial: true",
                         "broken-001 exited repeatedly, most recently with exit code 4");
-        assertThat(named(folder, "aion-sandbox.*")).isEmpty();
+        assertThat(filesMatching(folder, "aion-sandbox.*")).isEmpty();
     }
 
     @Test
-    void aProgramHasAFreshStateInEachTestAndItsTimersGoByTheMadeUpTime(@TempDir Path folder) throws IOException {
+    void programHasFreshStateInEachTestAndItsTimersFollowSimulatedTime(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("Sum.java"), """
                 void main() throws Exception {
                     var client = io.aion.client.MicroserviceClient.connect();
@@ -123,10 +123,10 @@ class TestFilesTest {
 
         await().atMost(Progress.LIMIT)
                 .until(() -> !Files.exists(program)
-                        && named(folder, "aion-sandbox.*").isEmpty());
+                        && filesMatching(folder, "aion-sandbox.*").isEmpty());
     }
 
-    private static List<Path> named(Path folder, String pattern) throws IOException {
+    private static List<Path> filesMatching(Path folder, String pattern) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(path -> path.getFileName().toString().matches(pattern))
                     .toList();

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** {@code try} and {@code replay} from the middle of a shift, whose recipe, counter and alarm are older than the span. */
+/**
+ * Tests {@code try} and {@code replay} on a time range that starts mid-shift, so the recipe, counter and alarm state
+ * predate the range.
+ */
 @Tag("more")
 @OnRabbitMq
 class TrialStateTest {
@@ -40,7 +43,7 @@ class TrialStateTest {
     private Path folder;
 
     @Test
-    void theUnchangedFileGivesWhatHappened() throws Exception {
+    void dryRunOfTheUnchangedFileReproducesTheLoggedOutputs() throws Exception {
         try (Device device = Device.onShared(folder)) {
             device.apply(FILE);
             await().atMost(Progress.LIMIT)
@@ -56,11 +59,11 @@ class TrialStateTest {
             send(device, "\"grams\": 500, \"good\": 110");
             awaitLogged(device, "counted", 3);
 
-            assertThat(tried(device, FILE, since).exits(0).out())
+            assertThat(dryRun(device, FILE, since).exits(0).out())
                     .containsPattern("heavy +finished 1, and would produce the same outputs")
                     .containsPattern("counted +finished 1, and would produce the same outputs")
                     .doesNotContain("not compared");
-            assertThat(tried(device, FILE.replace("grams > most", "grams > most, for: 1d"), "--since=1h")
+            assertThat(dryRun(device, FILE.replace("grams > most", "grams > most, for: 1d"), "--since=1h")
                             .exits(1)
                             .out())
                     .contains("1 fewer raised");
@@ -78,7 +81,7 @@ class TrialStateTest {
         }
     }
 
-    private Aionctl.Result tried(Device device, String file, String since) throws IOException {
+    private Aionctl.Result dryRun(Device device, String file, String since) throws IOException {
         return device.aionctl()
                 .run(
                         "try",
@@ -101,7 +104,10 @@ class TrialStateTest {
                 .collect(Collectors.joining());
     }
 
-    /** Newest first. A trial ends where the log is complete, so this waits for that too. */
+    /**
+     * Waits for this many logged kanban and returns them, newest first. Also waits for the log to catch up, because a
+     * dry run stops where the log is complete.
+     */
     private static JsonNode awaitLogged(Device device, String service, int count) {
         JsonNode logged = await().atMost(Progress.LIMIT)
                 .until(

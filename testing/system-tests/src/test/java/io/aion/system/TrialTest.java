@@ -36,8 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code try}, {@code replay} and recordings on the log of a whole device. The sources have sent a kanban every 20 minutes until now,
- * so the live rules work off a backlog. No window or alarm is due on the clock while a test runs.
+ * Tests {@code try}, {@code replay} and recordings on the kanban log of a whole device. The sources send kanban with
+ * past timestamps, 20 minutes apart, so the live rules process a backlog. No window or alarm falls due in real time
+ * while a test runs.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -47,7 +48,7 @@ class TrialTest {
 
     private static final Duration STEP = Duration.ofMinutes(20);
     private static final int STEPS = 60;
-    /** In rounds of ten. */
+    /** The pipelines run in rounds of ten. */
     private static final int RANDOM_PIPELINES = Boolean.getBoolean("aion.long") ? 200 : 10;
 
     private final StringBuilder inEffect = new StringBuilder();
@@ -71,7 +72,7 @@ class TrialTest {
     }
 
     @Test
-    void aChangeIsTriedWithoutEffectAndThenReplayedWithIt() throws Exception {
+    void dryRunOfAChangeHasNoEffectButItsReplayDoes() throws Exception {
         Instant now = Instant.now();
         String file = """
                 microservices:
@@ -100,12 +101,12 @@ class TrialTest {
                                 picture.getParent().toString(),
                                 step == 10 ? List.of("a.jpg") : step == 11 ? List.of("swept.jpg") : List.of()));
         await().atMost(Progress.LIMIT).until(() -> logged("checker").size() == STEPS);
-        assertThat(untilTheSame("--run", "to-bar").out())
+        assertThat(awaitIdenticalDryRun("--run", "to-bar").out())
                 .containsPattern("to-bar +finished 60, and would produce the same outputs");
         int windows = logged("hourly").size();
 
-        Aionctl.Result lower = tried(file.replace("bar > 180", "bar > 160")).exits(1);
-        Aionctl.Result program = tried(file, "--run", "checker").exits(0);
+        Aionctl.Result lower = dryRun(file.replace("bar > 180", "bar > 160")).exits(1);
+        Aionctl.Result program = dryRun(file, "--run", "checker").exits(0);
 
         assertThat(lower.out())
                 .contains(
@@ -121,7 +122,7 @@ class TrialTest {
                         "ms for each kanban");
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("checker")).hasSize(STEPS);
-        recordingsHaveEveryKanban();
+        checkRecordingsHaveEveryKanban();
 
         apply(file.replace("raw / 100", "raw / 50"));
         assertThat(aionctl.run("replay", "--since", "6h", "--to", "history")
@@ -132,11 +133,11 @@ class TrialTest {
                         .exits(5)
                         .err())
                 .contains("would forward the kanban");
-        String said = aionctl.run("replay", "--since", "6h", "--to", "history", "-y")
+        String output = aionctl.run("replay", "--since", "6h", "--to", "history", "-y")
                 .exits(0)
                 .out();
 
-        int sent = Integer.parseInt(said.replaceFirst("(?s) kanban sent to history.*", ""));
+        int sent = Integer.parseInt(output.replaceFirst("(?s) kanban sent to history.*", ""));
         assertThat(sent).isBetween(5, 6);
         await().atMost(Progress.LIMIT)
                 .until(() -> logged("history").size() == windows + sent
@@ -147,10 +148,10 @@ class TrialTest {
                 .allMatch(kanban -> kanban.path("key").asString().equals("replayed"));
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("hourly")).hasSize(windows);
-        aTargetHandsOnToTheNextOneByItself(file);
+        checkReplayToATargetThatForwards(file);
     }
 
-    private void aTargetHandsOnToTheNextOneByItself(String file) {
+    private void checkReplayToATargetThatForwards(String file) {
         apply(file.replace("checker: {", "checker: {nextService: {default: [{name: foreman}]}, ")
                 .replace("[{name: foreman}]}\n", "[]}\n"));
         assertThat(aionctl.run("replay", "--since", "6h", "--to", "checker", "-y")
@@ -158,14 +159,14 @@ class TrialTest {
                         .err())
                 .contains("checker would forward the kanban to foreman");
 
-        String said = aionctl.run("replay", "--since", "6h", "--to", "checker,foreman", "-y")
+        String output = aionctl.run("replay", "--since", "6h", "--to", "checker,foreman", "-y")
                 .exits(0)
                 .out();
 
-        assertThat(said.strip()).matches("1[78] kanban sent to checker");
+        assertThat(output.strip()).matches("1[78] kanban sent to checker");
     }
 
-    private void recordingsHaveEveryKanban() throws IOException {
+    private void checkRecordingsHaveEveryKanban() throws IOException {
         Path day = folder.resolve("day.jsonl");
         Path table = folder.resolve("day.csv");
         assertThat(aionctl.run("get", "kanban", "--service", "press", "--save", day.toString(), "--files")
@@ -182,7 +183,7 @@ class TrialTest {
     }
 
     @Test
-    void randomRulesGiveTheSameInTheEngineAsOnRabbitMq() {
+    void randomRulesProduceTheSameOutputsInADryRunAsOnRabbitMq() {
         Seeds.once(random -> {
             for (int first = 0; first < RANDOM_PIPELINES; first += 10) {
                 Instant now = Instant.now();
@@ -206,13 +207,13 @@ class TrialTest {
                                     step % 2)));
                 }
                 int rules = file.toString().split("readyMade").length - 1;
-                assertThat(untilTheSame("--all").out().lines().filter(line -> line.matches(".*finished [1-9].*")))
+                assertThat(awaitIdenticalDryRun("--all").out().lines().filter(line -> line.matches(".*finished [1-9].*")))
                         .hasSizeGreaterThan(rules / 2);
             }
         });
     }
 
-    /** Adds a rule and those behind it to the file, and returns its name. */
+    /** Adds a random rule and its successors to the file, and returns its name. */
     private static String rule(
             String name, int depth, boolean behindWindow, Instant now, Random random, StringBuilder file) {
         int kind = behindWindow ? random.nextInt(2) : random.nextInt(depth == 1 ? 5 : 4);
@@ -229,7 +230,7 @@ class TrialTest {
             default -> "alarm: {when: x > %d, for: 30m, by: line}".formatted(random.nextInt(50));
         };
         List<String> next = new ArrayList<>();
-        // An alarm's outputs are too rare to keep a window behind it going.
+        // An alarm's outputs are too rare to feed a window.
         for (int i = 0; depth > 1 && kind != 1 && i < 1 + random.nextInt(2); i++) {
             next.add("{name: " + rule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file) + "}");
         }
@@ -238,7 +239,7 @@ class TrialTest {
         return name;
     }
 
-    /** A {@code wait} with which each window closes about ten minutes away from now. */
+    /** Returns a {@code wait} with which each window closes about ten minutes before or after the current time. */
     private static String waitOffTheClock(Instant now) {
         return now.getEpochSecond() / 60 % STEP.toMinutes() + 10 + "m";
     }
@@ -268,8 +269,11 @@ class TrialTest {
         }
     }
 
-    /** The live rules need a while, and the log lacks their outputs until then. */
-    private Aionctl.Result untilTheSame(String... options) {
+    /**
+     * Repeats a dry run of the current file until it matches the log. The live rules need some time to produce their
+     * outputs.
+     */
+    private Aionctl.Result awaitIdenticalDryRun(String... options) {
         Instant sent = Instant.now();
         await().atMost(Progress.LIMIT)
                 .until(() -> Instant.parse(device.get("/api/kanban/lag")
@@ -277,17 +281,17 @@ class TrialTest {
                                 .asString())
                         .isAfter(sent.plusSeconds(2)));
         return await().atMost(Progress.LIMIT)
-                .until(() -> tried(inEffect.toString(), options), result -> result.exit() == 0);
+                .until(() -> dryRun(inEffect.toString(), options), result -> result.exit() == 0);
     }
 
-    private Aionctl.Result tried(String file, String... options) throws IOException {
+    private Aionctl.Result dryRun(String file, String... options) throws IOException {
         Path changed = Files.writeString(folder.resolve("new.yml"), file);
         List<String> arguments = new ArrayList<>(List.of("try", "-f", changed.toString(), "--since", "24h"));
         arguments.addAll(List.of(options));
         return aionctl.run(arguments.toArray(String[]::new));
     }
 
-    /** Newest first, without receipts. */
+    /** Returns the logged kanban of a service, newest first and without receipts. */
     private List<JsonNode> logged(String service) {
         return device.get("/api/kanban?limit=1000&service=" + service)
                 .path("kanban")

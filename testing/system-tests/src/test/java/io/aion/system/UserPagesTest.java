@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Pages of services.yml on a whole device: kanban with files, answers, following, and static kanban. */
+/** Tests the pages of services.yml on a whole device: kanban with files, answers, subscriptions and static kanban. */
 @OnRabbitMq
 @Tag("more")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -41,7 +41,7 @@ class UserPagesTest {
                   desk: {port: %2$d, access: open, sends: [front, press], follows: [front], writes: [choice, large, guests], maxRate: 1000}
                   other: {port: %3$d, access: open, sends: [front], follows: [back], maxRate: 1}
                 """.formatted(Programs.part("Echo"), desk, other));
-        // The first kanban of each microservice has passed when this one has.
+        // Warm up: once this kanban is answered, each microservice has handled its first one.
         try (PageBrowser browser = new PageBrowser(desk)) {
             await().atMost(Progress.LIMIT)
                     .until(() -> browser.call("POST", "/aion/send/front?ask=", "{'metadata':{}}")
@@ -59,7 +59,7 @@ class UserPagesTest {
     }
 
     @Test
-    void aQuestionWithFilesGetsWhatItsFlowEndsIn() throws Exception {
+    void requestWithFilesIsAnsweredWithTheLastKanbanOfItsFlow() throws Exception {
         try (PageBrowser browser = new PageBrowser(desk);
                 PageBrowser stranger = new PageBrowser(other)) {
             JsonNode answer = answer(
@@ -87,7 +87,7 @@ class UserPagesTest {
     }
 
     @Test
-    void theAuditLogHasWhatAPageSendsButOnlyTheValuesForAMachine() throws Exception {
+    void auditLogRecordsWhatAPageSendsWithValuesOnlyForMachineWrites() throws Exception {
         try (PageBrowser browser = new PageBrowser(desk)) {
             browser.call("POST", "/aion/send/press", "{'metadata':{'speed':1234}}");
             String flow =
@@ -99,7 +99,7 @@ class UserPagesTest {
     }
 
     @Test
-    void aFollowerGetsWhatCameWhileItWasAwayAndOnlyWhatItMaySee() throws Exception {
+    void reconnectingSubscriberGetsMissedKanbanOnlyOfAllowedServices() throws Exception {
         long position;
         try (PageBrowser browser = new PageBrowser(desk)) {
             browser.want("{'services':['front']}");
@@ -124,7 +124,7 @@ class UserPagesTest {
     }
 
     @Test
-    void aTopicIsFollowedWhoeverChangesItAndAlsoAfterRedisWasAway() throws Exception {
+    void topicSubscriptionSeesChangesFromAnySourceAndSurvivesARedisRestart() throws Exception {
         try (PageBrowser browser = new PageBrowser(desk)) {
             browser.want("{'topics':['choice']}");
             awaitHosts(browser);
@@ -159,7 +159,7 @@ class UserPagesTest {
     }
 
     @Test
-    void halfAnEmojiReachesThePageAndAForgedSenderDoesNot() throws Exception {
+    void unpairedSurrogateReachesThePageButAForgedSenderDoesNot() throws Exception {
         String metadata = "{'name':'Kim \\ud83d','rest':'\\ude00','aionPage':{'name':'office','user':'otto'}}";
         JsonNode signed = json(metadata.replace("office", "desk").replace("otto", ""));
         try (PageBrowser browser = new PageBrowser(desk)) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A master tries changes on the log of a worker whose line stands still: for aionctl, for the web page, and in a roll-out. */
+/**
+ * Tests dry runs that a master performs on the log of an idle worker: for aionctl, for the web page, and during a
+ * rollout.
+ */
 @Tag("more")
 @OnRabbitMq
 class WorkerTrialTest {
@@ -30,30 +33,30 @@ class WorkerTrialTest {
                 nextService: {default: [{name: too-high}]}
               too-high: {targetNode: press-1, readyMade: {alarm: {when: bar > 180}}}
             """;
-    private static final String PATIENCE = "--timeout=60s";
+    private static final String TIMEOUT_OPTION = "--timeout=60s";
     private static final int READINGS = 120;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     @Test
-    void aChangeIsTriedOnTheLogOfAWorker() throws Exception {
+    void masterRunsADryRunOnTheLogOfAWorker() throws Exception {
         try (Device master = device("master");
                 Device press = device("press-1")) {
             String code =
-                    master.aionctl().run("device", "invite", PATIENCE).exits(0).out();
+                    master.aionctl().run("device", "invite", TIMEOUT_OPTION).exits(0).out();
             press.aionctl()
-                    .run("device", "join", code.strip(), "--manage", PATIENCE)
+                    .run("device", "join", code.strip(), "--manage", TIMEOUT_OPTION)
                     .exits(0);
             awaitState(master, "unused");
             master.apply(FILE);
             awaitState(master, "current");
-            runTheLine(press);
+            sendReadings(press);
 
             String lower = FILE.replace("180", "160");
             String file = Files.writeString(folder.resolve("new.yml"), lower).toString();
             assertThat(master.aionctl()
-                            .run("try", "-f", file, "--since", "1h", "--device", "press-1", PATIENCE)
+                            .run("try", "-f", file, "--since", "1h", "--device", "press-1", TIMEOUT_OPTION)
                             .exits(1)
                             .out())
                     .contains("too-high", "1 more cleared, 1 more raised");
@@ -75,7 +78,7 @@ class WorkerTrialTest {
     }
 
     /** Five readings have no value, and one is at 170 bar. */
-    private static void runTheLine(Device press) {
+    private static void sendReadings(Device press) {
         await().atMost(Progress.LIMIT)
                 .until(() -> press.get("/api/topology").path("inPlace").asBoolean());
         for (int i = 0; i < READINGS; i++) {
@@ -87,7 +90,7 @@ class WorkerTrialTest {
                                 .path("kanban")
                                 .size()
                         == READINGS - 5);
-        // A trial does not compare the last two seconds of its span.
+        // A dry run does not compare the last two seconds of its time range.
         Instant sent = Instant.now();
         await().atMost(Progress.LIMIT)
                 .until(() -> Instant.parse(

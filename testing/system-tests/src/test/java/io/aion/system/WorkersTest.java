@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A master and two workers, driven by aionctl. The master has no address of press-1, as if that were behind a router. */
+/**
+ * Runs a master and two workers, and controls them with aionctl. The master has no address for press-1, as if that
+ * worker were behind a router.
+ */
 @Tag("more")
 @OnRabbitMq
 class WorkersTest {
@@ -39,8 +42,8 @@ class WorkersTest {
               gauge: {targetNode: press-*, env: {PLC: "${value:plc}", PASSWORD: "${secret:plc}"}}
             """;
 
-    /** Three devices that have just started share two cores. */
-    private static final String PATIENCE = "--timeout=60s";
+    /** A long timeout, because three devices that have just started share two cores. */
+    private static final String TIMEOUT_OPTION = "--timeout=60s";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -53,11 +56,11 @@ class WorkersTest {
                 Device one = device("press-1", FreePorts.next());
                 Device two = device("press-2", portOfTwo)) {
             one.aionctl()
-                    .run("device", "join", code(master), "--manage", PATIENCE)
+                    .run("device", "join", joinCode(master), "--manage", TIMEOUT_OPTION)
                     .exits(0);
-            two.aionctl().run("device", "join", code(master), PATIENCE).exits(0);
+            two.aionctl().run("device", "join", joinCode(master), TIMEOUT_OPTION).exits(0);
             awaitStates(master, "press-1 unused");
-            two.aionctl().run("device", "allow", "master", "--manage", PATIENCE).exits(0);
+            two.aionctl().run("device", "allow", "master", "--manage", TIMEOUT_OPTION).exits(0);
             awaitStates(master, "press-1 unused, press-2 unused");
 
             aMissingSecretChangesNoDevice(master, one, two, file);
@@ -65,12 +68,12 @@ class WorkersTest {
                     .contains("on this device:", "on press-1:", "on press-2:", "  + microservice pack");
             eachPressAnswersAnOrder(master);
             theMasterShowsAllDevices(master);
-            aHarmfulChangeIsTakenBackFromOneWorker(master, one, two, file);
+            aHarmfulChangeIsRolledBackOnOneWorker(master, one, two, file);
             String changed = file.replace("10.0.4.2", "10.0.4.9");
             aChangeReachesOnlyItsWorker(master, one, two, changed);
             aHeldWorkerKeepsItsPart(master, two, changed);
-            aChangeByHandIsUndone(master, one);
-            aWorkerThatWasAwayGetsItsPartOnlyWhileItObeys(master, one, changed.replace("10.0.4.1", "10.0.4.8"));
+            aManualChangeOnAWorkerIsUndone(master, one);
+            aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(master, one, changed.replace("10.0.4.1", "10.0.4.8"));
         }
     }
 
@@ -87,7 +90,7 @@ class WorkersTest {
 
     private static void eachPressAnswersAnOrder(Device master) {
         awaitStates(master, "press-1 current, press-2 current");
-        // What is parked before a worker's first count is not new.
+        // Wait for the worker's first report, because dead kanban from before it do not count as new.
         soon().until(() -> master.get("/api/workers").at("/0/health/complete").asBoolean(false));
         soon().until(() -> master.aionctl()
                         .run("send", "orders", "-m", "{\"do\":\"give-up\"}")
@@ -116,7 +119,7 @@ class WorkersTest {
         String flow =
                 master.get("/api/workers/press-1/api/dead").at("/0/trail/flow").asString();
         soon().untilAsserted(() -> {
-            Aionctl.Result trace = master.aionctl().run("trace", flow, PATIENCE);
+            Aionctl.Result trace = master.aionctl().run("trace", flow, TIMEOUT_OPTION);
             assertThat(trace.out()).as(trace.err()).contains("Failed in check on press-1");
             assertThat(trace.out().lines().map(line -> line.replaceFirst("^(\\S+) +(\\S+) .*", "$1 $2")))
                     .containsSubsequence("master orders", "press-1 press", "press-2 pack", "master sink")
@@ -124,11 +127,11 @@ class WorkersTest {
                     .doesNotContain("press-1 orders", "press-2 orders", "master pack");
         });
         soon().untilAsserted(() -> assertThat(
-                        master.aionctl().run("logs", "check", PATIENCE).out())
+                        master.aionctl().run("logs", "check", TIMEOUT_OPTION).out())
                 .contains("press-1 check-1 | ERROR this one is no good"));
     }
 
-    private void aHarmfulChangeIsTakenBackFromOneWorker(Device master, Device one, Device two, String file)
+    private void aHarmfulChangeIsRolledBackOnOneWorker(Device master, Device one, Device two, String file)
             throws IOException {
         List<String> parts = List.of(one.text("/api/file"), two.text("/api/file"));
         int revisions = revisions(one).size() + revisions(two).size();
@@ -141,7 +144,7 @@ class WorkersTest {
                 .contains("gets its configuration in a later step", "aionctl rollout status");
         soon().until(() -> !master.get("/api/rollout").path("state").asString().equals("running"));
 
-        assertThat(master.aionctl().run("rollout", "status", PATIENCE).exits(7).out())
+        assertThat(master.aionctl().run("rollout", "status", TIMEOUT_OPTION).exits(7).out())
                 .contains("rolled back: broken ");
         awaitStates(master, "press-1 current, press-2 current");
         assertThat(List.of(one.text("/api/file"), two.text("/api/file"))).isEqualTo(parts);
@@ -158,20 +161,20 @@ class WorkersTest {
         assertThat(before.path(0).path("author").path("via").asString()).isEqualTo("master");
     }
 
-    /** No kanban ever reaches gauge, so its change waits for a person. */
+    /** No kanban ever reaches gauge, so its change waits for an operator. */
     private void aHeldWorkerKeepsItsPart(Device master, Device two, String file) throws IOException {
         soon().until(() -> master.get("/api/rollout")
                 .path("summary")
                 .asString()
                 .contains("waiting for enough kanban to evaluate gauge"));
-        master.aionctl().run("rollout", "promote", PATIENCE).exits(0);
-        master.aionctl().run("device", "hold", "press-2", PATIENCE).exits(0);
+        master.aionctl().run("rollout", "promote", TIMEOUT_OPTION).exits(0);
+        master.aionctl().run("device", "hold", "press-2", TIMEOUT_OPTION).exits(0);
         assertThat(apply(master, file.replace("10.0.4.9", "10.0.4.7")).exits(0).err())
                 .contains("press-2: held");
         assertThat(two.text("/api/file")).contains("10.0.4.9");
 
         apply(master, file).exits(0);
-        master.aionctl().run("device", "release", "press-2", PATIENCE).exits(0);
+        master.aionctl().run("device", "release", "press-2", TIMEOUT_OPTION).exits(0);
         awaitStates(master, "press-1 current, press-2 current");
         assertThat(master.get("/api/workers")
                         .valueStream()
@@ -179,7 +182,7 @@ class WorkersTest {
                 .containsOnly(revisions(master).path(0).path("id").asString());
     }
 
-    private static void aChangeByHandIsUndone(Device master, Device one) {
+    private static void aManualChangeOnAWorkerIsUndone(Device master, Device one) {
         String part = one.text("/api/file");
         assertThat(one.apply(part.replace("10.0.4.1", "10.9.9.9"))
                         .path("faults")
@@ -189,13 +192,13 @@ class WorkersTest {
         assertThat(master.aionctl().run("get", "devices").exits(0).out()).contains("was changed by hand");
     }
 
-    private void aWorkerThatWasAwayGetsItsPartOnlyWhileItObeys(Device master, Device one, String file)
+    private void aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(Device master, Device one, String file)
             throws IOException {
-        one.aionctl().run("device", "allow", "master", "--no-manage", PATIENCE).exits(0);
+        one.aionctl().run("device", "allow", "master", "--no-manage", TIMEOUT_OPTION).exits(0);
         one.allInOne().kill();
         awaitStates(master, "press-1 away, press-2 current");
         assertThat(apply(master, file).exits(0).err()).contains("press-1: away");
-        assertThat(master.aionctl().run("get", "services", PATIENCE).exits(0).out())
+        assertThat(master.aionctl().run("get", "services", TIMEOUT_OPTION).exits(0).out())
                 .containsPattern("press-1 +\\d+[sm] +check +unknown");
 
         one.allInOne().start();
@@ -203,7 +206,7 @@ class WorkersTest {
         awaitStates(master, "press-1 refused, press-2 current");
         assertThat(one.text("/api/file")).contains("10.0.4.1");
 
-        one.aionctl().run("device", "allow", "master", "--manage", PATIENCE).exits(0);
+        one.aionctl().run("device", "allow", "master", "--manage", TIMEOUT_OPTION).exits(0);
         awaitStates(master, "press-1 current, press-2 current");
         assertThat(one.text("/api/file")).contains("10.0.4.8");
     }
@@ -220,13 +223,13 @@ class WorkersTest {
                 "--aion.service-broker.new-queue-pause=0s");
     }
 
-    private static String code(Device master) {
-        return master.aionctl().run("device", "invite", PATIENCE).exits(0).out().strip();
+    private static String joinCode(Device master) {
+        return master.aionctl().run("device", "invite", TIMEOUT_OPTION).exits(0).out().strip();
     }
 
     private Aionctl.Result apply(Device master, String text, String... options) throws IOException {
         Path file = Files.writeString(folder.resolve("all.yml"), text);
-        List<String> arguments = new ArrayList<>(List.of("apply", PATIENCE, "-f", file.toString()));
+        List<String> arguments = new ArrayList<>(List.of("apply", TIMEOUT_OPTION, "-f", file.toString()));
         arguments.addAll(List.of(options));
         return master.aionctl().run(arguments.toArray(String[]::new));
     }

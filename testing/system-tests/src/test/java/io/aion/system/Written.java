@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the parts of a device have written into their logs. */
+/** Reads the logs of a device's processes. */
 final class Written {
 
     private Written() {}
 
-    /** The structured lines of one. */
+    /** Returns the structured (JSON) log lines of one process. */
     static List<JsonNode> lines(Part part) {
         return part.written()
                 .lines()
@@ -24,7 +24,7 @@ final class Written {
                 .toList();
     }
 
-    /** What all-in-one and every microservice wrote below a folder, as text. */
+    /** Returns the text of all log files below the folder, from all-in-one and the microservices. */
     static String logs(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(file -> file.toString().endsWith(".log"))
@@ -37,7 +37,7 @@ final class Written {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            return ""; // rotated away meanwhile
+            return ""; // the file was rotated meanwhile
         }
     }
 }

@@ -2,7 +2,10 @@ package io.aion.system.parts;
 
 import io.aion.client.MicroserviceClient;
 
-/** Hands each kanban on as it is, under the connection key that its metadata have in {@code key}; with {@code silent} not at all. */
+/**
+ * Forwards each kanban unchanged, with the connection key from its metadata field {@code key}. The key {@code silent}
+ * drops the kanban.
+ */
 public final class Echo {
 
     private Echo() {}

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Passes on what it gets. While the file {@code hold} is in its data folder it stays in the handler, with its output
- * made, and says so with the file {@code held}: that is when it gets killed.
+ * Forwards each kanban. While the file {@code hold} exists in its data folder, it blocks in the handler after creating
+ * its output, and writes the file {@code held}. Tests kill it at that point.
  */
 public final class Middle {
 

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Writes down the id of every kanban, but does what the metadata says under {@code do}: {@code die} ends the process,
- * {@code throw} throws, {@code hang} never returns, {@code give-up} logs an error and gives the kanban up. Once the file {@code mended} is in its data folder it does that no more.
+ * Records the ID of every kanban, but misbehaves as the metadata field {@code do} requests: {@code die} halts the
+ * process, {@code throw} throws, {@code hang} never returns, and {@code give-up} logs an error and moves the kanban to
+ * the dead-letter queue. It behaves normally once the file {@code mended} exists in its data folder.
  */
 public final class Moody {
 

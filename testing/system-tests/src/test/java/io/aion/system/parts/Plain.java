@@ -11,9 +11,10 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A microservice as they are written on the original's RabbitMQ clients: it knows {@code RABBITMQ_URL}, {@code QUEUE_ORIGIN} and
- * {@code QUEUE_TO}, consumes with prefetch 1, publishes to the default exchange, and ends where its queue is not there. What has
- * {@code bad} in it is refused without requeue. What AION itself gives it as {@code QUEUE_TO}, it does not use.
+ * A microservice in the style of the original AION's RabbitMQ clients. It reads {@code RABBITMQ_URL},
+ * {@code QUEUE_ORIGIN} and {@code QUEUE_TO}, consumes with prefetch 1, publishes to the default exchange, and exits if
+ * its queue is missing. It rejects messages that contain {@code bad}, without requeueing. It ignores a {@code QUEUE_TO}
+ * that AION has generated.
  */
 public final class Plain {
 

@@ -2,7 +2,7 @@ package io.aion.system.parts;
 
 import io.aion.client.MicroserviceClient;
 
-/** Finishes each kanban for a number that it does not have, so that it is given up at once. */
+/** Finishes each kanban with a wrong instance number, so that the kanban moves to the dead-letter queue immediately. */
 public final class Refused {
 
     private Refused() {}

@@ -4,7 +4,10 @@ import io.aion.client.MicroserviceClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes down every kanban it is given: number, id, {@code repeated} or {@code first}, and when (ms since the epoch). */
+/**
+ * Records every kanban that it receives: number, ID, {@code repeated} or {@code first}, and the time in milliseconds
+ * since the epoch.
+ */
 public final class Sink {
 
     private Sink() {}

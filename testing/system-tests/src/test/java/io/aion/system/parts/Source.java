@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends numbered kanban at a steady pace until the file {@code stop} is in its data folder, then waits for the last
- * confirm and writes {@code done}. {@code FILLING} characters make each one larger. A number is written to {@code confirmed} only when RabbitMQ has confirmed it.
+ * Sends numbered kanban at a steady rate until the file {@code stop} exists in its data folder. Then waits for the last
+ * confirm and writes {@code done}. Each kanban has {@code FILLING} characters of padding. A number is written to
+ * {@code confirmed} only after RabbitMQ has confirmed it.
  */
 public final class Source {
 
