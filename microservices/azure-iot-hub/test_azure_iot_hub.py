@@ -1,4 +1,4 @@
-"""Against the stand-in of test_stand_in.py."""
+"""Tests the Azure IoT Hub connector against the stand-in hub in test_stand_in.py."""
 
 import contextlib
 import json
@@ -14,8 +14,8 @@ from tests.contract import FIELDS, Contract, Counterpart
 
 @pytest.fixture
 def hub(certificate):
-    with contextlib.closing(Hub(certificate)) as made:
-        yield made
+    with contextlib.closing(Hub(certificate)) as stand_in:
+        yield stand_in
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ def start(device, hub, certificate):
 
 
 def take_call(device):
-    """The metadata of the next kanban, and a function that sends a later kanban of its flow back."""
+    """Returns the metadata of the next kanban, and a function that replies with a kanban in the same flow."""
     _, properties, body = until(lambda: (got := device.channel.basic_get("out", auto_ack=True))[0] and got)
 
     def reply(metadata):
@@ -48,7 +48,7 @@ class TestContract(Contract):
             yield Counterpart("azure-iot-hub", settings, proxy, arrived)
 
 
-def test_cuts_lose_no_message_for_the_device_and_repeat_none(device, hub, start):
+def test_dropped_connections_neither_lose_nor_repeat_cloud_to_device_messages(device, hub, start):
     hub.cut_every = 7
     for n in range(80):
         hub.send(json.dumps({"n": n}), f"%24.mid=m-{n}")
@@ -56,7 +56,7 @@ def test_cuts_lose_no_message_for_the_device_and_repeat_none(device, hub, start)
     assert [device.take()["metadata"]["n"] for _ in range(80)] == list(range(80)) and hub.cuts >= 10
 
 
-def test_properties_stay_text_and_what_is_too_large_goes_to_dead(device, hub, start):
+def test_properties_are_sent_as_text_and_oversized_messages_are_dead_lettered(device, hub, start):
     start(messages=True, json={"text": "{text}"}, properties={"line": "{line}"})
     large = device.put({"text": "x" * 256 * 1024, "line": 1})
     device.put({"text": "x" * 255 * 1024, "line": "a&$.mid=1/#+ ä"}, id="00000000-03e9-7000-8000-000000000000")
@@ -80,7 +80,7 @@ def test_properties_stay_text_and_what_is_too_large_goes_to_dead(device, hub, st
     }
 
 
-def test_a_method_is_answered_by_what_its_flow_sends_back(device, hub, start):
+def test_direct_method_is_answered_by_the_first_reply_in_its_flow(device, hub, start):
     start(methods=["reboot"])
     first, second, third = (hub.call("reboot", payload) for payload in ({"delay": 5}, None, 7))
     (asked, reply_first), (nothing, reply_second), (_, reply_third) = (take_call(device) for _ in range(3))
@@ -97,7 +97,7 @@ def test_a_method_is_answered_by_what_its_flow_sends_back(device, hub, start):
     assert hub.call("explode", {}).result(WAIT_SECONDS) == (404, {"error": "this device has no method 'explode'"})
 
 
-def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, hub, start):
+def test_twin_delivers_all_desired_properties_and_accepts_reported_properties(device, hub, start):
     hub.desire({"speed": 1, "limits": {"low": 0}})
     start(desired=True)
     assert device.take()["metadata"] == {"speed": 1, "limits": {"low": 0}, "azure": {"version": 2}}
@@ -118,7 +118,7 @@ def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, h
     assert id == bad and "with 400" in reason
 
 
-def test_a_wrong_key_has_one_sentence_and_loses_nothing(device, hub, start):
+def test_wrong_key_is_logged_once_and_loses_no_kanban(device, hub, start):
     device.put({"n": 1})
     start(connectionString=WITH_KEY.replace(KEY, KEY.replace("A", "B")))
     device.await_outage_report("check the key")
@@ -129,14 +129,14 @@ def test_a_wrong_key_has_one_sentence_and_loses_nothing(device, hub, start):
     assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
 
 
-def test_a_clock_that_is_behind_has_one_sentence_and_stops_nothing(device, hub, start):
+def test_slow_clock_is_logged_once_and_delivery_continues(device, hub, start):
     hub.clock_ahead, hub.cut_every = 3 * 86_400, 2
     start()
     device.await_handled([device.put({"n": n}) for n in range(3)][-1])
     assert hub.cuts and device.log.count("clock is behind") == 1
 
 
-def test_a_used_up_quota_has_one_sentence_and_growing_pauses(device, hub, start):
+def test_exhausted_quota_is_logged_once_and_retried_with_backoff(device, hub, start):
     hub.quota_used = True
     device.put({"n": 1})
     start()
@@ -147,14 +147,14 @@ def test_a_used_up_quota_has_one_sentence_and_growing_pauses(device, hub, start)
     assert device.log.count("daily quota") == 1 and device.count("dead") == 0
 
 
-def test_a_certificate_signs_in_over_websocket(device, hub, start, certificate):
+def test_connector_authenticates_with_a_certificate_over_websocket(device, hub, start, certificate):
     pem = {"certificate": certificate[0].read_text(), "privateKey": certificate[1].read_text()}
     device.put({"n": 1})
     start(connectionString=f"HostName={HOST};DeviceId={DEVICE};x509=true\n", url=f"wss://{HOST}:{hub.port}", **pem)
     assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
 
 
-def test_the_connection_string_of_the_hub_ends_it_with_a_sentence(device, start):
+def test_connector_exits_with_an_error_when_given_the_hubs_connection_string(device, start):
     start(connectionString=f"HostName={HOST};SharedAccessKeyName=iothubowner;SharedAccessKey={KEY}")
     assert device.process.wait(WAIT_SECONDS) == 1
     assert "is not the connection string of a device" in device.log and KEY not in device.log

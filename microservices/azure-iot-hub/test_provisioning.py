@@ -1,4 +1,7 @@
-"""A stand-in for the Device Provisioning Service, from Microsoft's page "Communicate with DPS using the MQTT protocol"."""
+"""Tests registration against a stand-in for the Device Provisioning Service (DPS).
+
+The stand-in follows Microsoft's page "Communicate with DPS using the MQTT protocol".
+"""
 
 import contextlib
 import json
@@ -20,7 +23,7 @@ ASSIGNED = {"status": "assigned", "substatus": "initialAssignment", "assignedHub
 
 
 class Dps(Hub):
-    """Gives each registration the next of `states`, and repeats the last. A number refuses it with that status."""
+    """Answers each registration with the next entry of `states`, and repeats the last entry. A number is the status code of a refusal."""
 
     def __init__(self, certificate):
         super().__init__(certificate)
@@ -30,8 +33,8 @@ class Dps(Hub):
         client, rest = text(body[10:])
         user, rest = text(rest)
         resource, token = f"{SCOPE}/registrations/{REGISTRATION}", text(rest)[0]
-        proven = self._signed(token, resource) if token else stream.writer.get_extra_info("peercert")
-        if not (proven and client == REGISTRATION and user.split("&")[0] == f"{resource}/api-version=2019-03-31"):
+        authenticated = self._signed(token, resource) if token else stream.writer.get_extra_info("peercert")
+        if not (authenticated and client == REGISTRATION and user.split("&")[0] == f"{resource}/api-version=2019-03-31"):
             stream.send(CONNACK, b"\0\5")
             raise Close
         self._drop()
@@ -60,14 +63,14 @@ class Dps(Hub):
 
 @pytest.fixture
 def dps(certificate):
-    with contextlib.closing(Dps(certificate)) as made:
-        yield made
+    with contextlib.closing(Dps(certificate)) as stand_in:
+        yield stand_in
 
 
 @pytest.fixture
 def hub(certificate):
-    with contextlib.closing(Hub(certificate)) as made:
-        yield made
+    with contextlib.closing(Hub(certificate)) as stand_in:
+        yield stand_in
 
 
 @pytest.fixture
@@ -77,7 +80,7 @@ def settings(dps, hub, certificate):
 
 
 @pytest.mark.parametrize("way", ["key", "certificate", "websocket"])
-def test_microsofts_library_registers_with_it(dps, certificate, monkeypatch, way):
+def test_microsofts_library_registers_with_the_stand_in(dps, certificate, monkeypatch, way):
     connect = paho.Client.connect
     monkeypatch.setattr(paho.Client, "connect", lambda client, host, port, **options: connect(client, HOST, dps.port, **options))
     monkeypatch.setenv("no_proxy", "*")
@@ -91,7 +94,7 @@ def test_microsofts_library_registers_with_it(dps, certificate, monkeypatch, way
     assert (state.assigned_hub, state.device_id) == (HOST, DEVICE)
 
 
-def test_it_registers_again_when_its_hub_refuses_it_but_not_after_a_restart(device, dps, hub, settings):
+def test_connector_registers_again_after_the_hub_refuses_it_but_not_after_a_restart(device, dps, hub, settings):
     dps.states = [429, ASSIGNED | {"assignedHub": "127.0.0.2", "deviceId": "earlier"}, ASSIGNED]
     for n in range(2):
         sent = device.put({"n": n})
@@ -103,7 +106,7 @@ def test_it_registers_again_when_its_hub_refuses_it_but_not_after_a_restart(devi
     assert "refuses the device 'earlier'" in device.log and KEY not in device.log
 
 
-def test_a_certificate_registers_over_websocket(device, dps, hub, settings, certificate):
+def test_connector_registers_with_a_certificate_over_websocket(device, dps, hub, settings, certificate):
     del settings["symmetricKey"]
     pem = {"certificate": certificate[0].read_text(), "privateKey": certificate[1].read_text()}
     device.channel.queue_bind("out", "after.a", "message.1")
@@ -122,7 +125,7 @@ def test_a_certificate_registers_over_websocket(device, dps, hub, settings, cert
         (KEY, ASSIGNED | {"assignedHub": None}, "malformed"),
     ],
 )
-def test_a_failed_registration_has_a_reason_and_a_pause(dps, settings, tmp_path, key, state, said):
+def test_failed_registration_reports_the_reason_and_is_not_retried_immediately(dps, settings, tmp_path, key, state, said):
     dps.states = [state]
     (file := tmp_path / "assignment").write_text('{"0ne')
     service = provisioning.Provisioning(settings, Identity(settings, key), file)
@@ -133,7 +136,7 @@ def test_a_failed_registration_has_a_reason_and_a_pause(dps, settings, tmp_path,
 
 
 @pytest.mark.parametrize(("state", "device_id"), [(ASSIGNED, DEVICE), (401, "earlier")])
-def test_an_unreachable_hub_is_replaced_only_late_and_only_by_another(dps, settings, tmp_path, monkeypatch, state, device_id):
+def test_unreachable_hub_is_replaced_only_after_a_delay_and_a_successful_registration(dps, settings, tmp_path, monkeypatch, state, device_id):
     dps.states = [state]
     (file := tmp_path / "assignment").write_text(json.dumps({f"{SCOPE}/registrations/{REGISTRATION}": [HOST, "earlier"]}))
     service = provisioning.Provisioning(settings, Identity(settings, KEY), file)

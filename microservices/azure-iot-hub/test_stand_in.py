@@ -1,7 +1,7 @@
-"""A stand-in for Azure IoT Hub, and the proof that Microsoft's own library works against it.
+"""A stand-in for Azure IoT Hub, with tests that show that Microsoft's own library works against it.
 
-It follows Microsoft's pages "Communicate with an IoT hub using the MQTT protocol", "Create and read IoT Hub messages", and those on
-direct methods and device twins. That the hub disconnects over a message beyond its quota is from the issues of Microsoft's libraries.
+The stand-in follows Microsoft's pages "Communicate with an IoT hub using the MQTT protocol", "Create and read IoT Hub messages", and the pages on
+direct methods and device twins. Issue reports for Microsoft's libraries show that the hub disconnects when a message exceeds the quota.
 """
 
 import asyncio
@@ -35,11 +35,11 @@ CALLS, ANSWERS, CHANGES = "$iothub/methods/POST/", "$iothub/twin/res/", "$iothub
 
 
 class Close(Exception):
-    """The hub's only way to refuse a packet."""
+    """Closes the connection, which is the hub's only way to refuse a packet."""
 
 
 def text(data):
-    """A string of MQTT, and what follows it."""
+    """Returns a length-prefixed MQTT string and the remaining bytes."""
     end = 2 + int.from_bytes(data[:2])
     return data[2:end].decode(), data[end:]
 
@@ -108,7 +108,7 @@ class Stream:
 
 
 class Hub:
-    """Knows one device, by KEY or by the certificate. Its methods without an underscore are the back end's."""
+    """Serves one device, which authenticates with KEY or the certificate. The public methods act as the cloud back end."""
 
     def __init__(self, certificate):
         self.events = queue.Queue()
@@ -132,11 +132,11 @@ class Hub:
         threading.Thread(target=self._loop.run_forever, daemon=True).start()
 
     def send(self, body, bag=""):
-        """A cloud-to-device message."""
+        """Sends a cloud-to-device message."""
         self._loop.call_soon_threadsafe(lambda: (self.waiting.append((f"{TO_DEVICE}%24.to=%2Fdevices%2F{DEVICE}&{bag}", body)), self._push()))
 
     def call(self, name, payload):
-        """Calls a direct method once the device listens. The result is status and payload of the answer."""
+        """Calls a direct method once the device has subscribed. Returns a future of the response's status and payload."""
         until(lambda: self._stream and CALLS + "#" in self.filters)
         request = f"{next(self._numbers):x}"
         answer = self._calls[request] = Future()
@@ -180,8 +180,8 @@ class Hub:
             raise Close
         client, rest = text(body[10:])
         user, rest = text(rest)
-        proven = self._signed(text(rest)[0]) if body[7] & 0x40 else stream.writer.get_extra_info("peercert")
-        if not (proven and client == DEVICE and user.startswith(f"{HOST}/{DEVICE}/?api-version=")):
+        authenticated = self._signed(text(rest)[0]) if body[7] & 0x40 else stream.writer.get_extra_info("peercert")
+        if not (authenticated and client == DEVICE and user.startswith(f"{HOST}/{DEVICE}/?api-version=")):
             self.refused.append(time.monotonic())
             stream.send(CONNACK, b"\0\5")
             raise Close
@@ -260,12 +260,12 @@ class Hub:
 
 @pytest.fixture
 def hub(certificate, monkeypatch):
-    with contextlib.closing(Hub(certificate)) as made:
+    with contextlib.closing(Hub(certificate)) as stand_in:
         # Microsoft's library has no setting for the port.
         connect = paho.Client.connect
-        monkeypatch.setattr(paho.Client, "connect", lambda client, host, port, **options: connect(client, HOST, made.port, **options))
+        monkeypatch.setattr(paho.Client, "connect", lambda client, host, port, **options: connect(client, HOST, stand_in.port, **options))
         monkeypatch.setenv("no_proxy", "*")
-        yield made
+        yield stand_in
 
 
 @contextlib.contextmanager
@@ -278,37 +278,37 @@ def connected(client):
 
 
 @pytest.mark.parametrize("way", ["key", "certificate", "websocket"])
-def test_microsofts_library_works_against_it(hub, certificate, way):
+def test_microsofts_library_works_against_the_stand_in(hub, certificate, way):
     options = {"server_verification_cert": certificate[0].read_text(), "websockets": way == "websocket"}
     if way == "certificate":
         client = IoTHubDeviceClient.create_from_x509_certificate(X509(*map(str, certificate)), HOST, DEVICE, **options)
     else:
         client = IoTHubDeviceClient.create_from_connection_string(WITH_KEY, **options)
     with connected(client):
-        got = queue.Queue()
-        client.on_message_received = client.on_twin_desired_properties_patch_received = client.on_method_request_received = got.put
+        received = queue.Queue()
+        client.on_message_received = client.on_twin_desired_properties_patch_received = client.on_method_request_received = received.put
         message = Message('{"n": 1}', message_id="m-1", content_type="application/json")
         message.custom_properties["line"] = "a&b c"
         client.send_message(message)
         assert hub.events.get(timeout=WAIT_SECONDS) == ({"$.mid": "m-1", "$.ct": "application/json", "line": "a&b c"}, {"n": 1})
 
         hub.send("hello", "%24.mid=m-2&empty=&line=a%20b")
-        message = got.get(timeout=WAIT_SECONDS)
+        message = received.get(timeout=WAIT_SECONDS)
         assert (message.data, message.message_id, message.custom_properties) == (b"hello", "m-2", {"empty": "", "line": "a b"})
 
         answer = hub.call("reboot", {"delay": 5})
-        call = got.get(timeout=WAIT_SECONDS)
+        call = received.get(timeout=WAIT_SECONDS)
         client.send_method_response(MethodResponse.create_from_method_request(call, 201, [call.name, call.payload]))
         assert answer.result(WAIT_SECONDS) == (201, ["reboot", {"delay": 5}])
 
         hub.desire({"speed": 3})
-        assert got.get(timeout=WAIT_SECONDS) == {"speed": 3, "$version": 2}
+        assert received.get(timeout=WAIT_SECONDS) == {"speed": 3, "$version": 2}
         client.patch_twin_reported_properties({"speed": 2})
         assert client.get_twin() == {"desired": {"speed": 3, "$version": 2}, "reported": {"speed": 2, "$version": 2}}
 
 
 @pytest.mark.parametrize(("key", "clock_ahead"), [(KEY.replace("A", "B"), 0), (KEY, 7200)])
-def test_it_refuses_microsofts_library_with_a_wrong_key_or_clock(hub, certificate, key, clock_ahead):
+def test_stand_in_refuses_microsofts_library_with_a_wrong_key_or_clock(hub, certificate, key, clock_ahead):
     hub.clock_ahead = clock_ahead
     options = {"server_verification_cert": certificate[0].read_text(), "connection_retry": False}
     with (

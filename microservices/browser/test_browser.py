@@ -1,4 +1,4 @@
-"""Against a WebSocket client that speaks as aion-camera.js does. tests/in_chromium.py has the script itself."""
+"""Tests the browser connector with a WebSocket client that imitates aion-camera.js. tests/in_chromium.py tests the script itself."""
 
 import asyncio
 import contextlib
@@ -36,7 +36,7 @@ def opened(port, path):
 
 
 async def greeting(url, **options):
-    """The first message, or the close code. The client with threads can lose its request over TLS 1.3."""
+    """Returns the type of the first message, or the close code. Uses asyncio, because the threaded client can lose its request over TLS 1.3."""
     async with client.connect(url, open_timeout=WAIT_SECONDS, **options) as browser:
         try:
             return json.loads(await browser.recv())["type"]
@@ -45,11 +45,11 @@ async def greeting(url, **options):
 
 
 def heard(browser):
-    """The next message: a picture, or what its JSON says."""
+    """Returns the next message other than a keep-alive: a picture's bytes, or a JSON message's metadata or type."""
     end = time.monotonic() + WAIT_SECONDS
     while isinstance(message := browser.recv(end - time.monotonic()), str):
-        if (said := json.loads(message))["type"] != "alive":
-            return said.get("metadata", said["type"])
+        if (parsed := json.loads(message))["type"] != "alive":
+            return parsed.get("metadata", parsed["type"])
     return message
 
 
@@ -67,7 +67,7 @@ def payload_file(device, kanban, name):
 
 
 def put_frame(device, picture, **metadata):
-    """Sends it a kanban with this frame in a file. Returns the id and the file."""
+    """Sends the connector a kanban whose frame is stored in a file. Returns the id and the file."""
     file = device.home / "Data" / "camera_1" / "payload" / ids.first_id(time.time_ns() // 1000)
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_bytes(picture)
@@ -85,7 +85,7 @@ def cache(monkeypatch, tmp_path):
         yield client
 
 
-def test_a_frame_is_asked_for_only_while_the_pipeline_has_room(cache, device):
+def test_frames_are_requested_only_while_the_pipeline_has_capacity(cache, device):
     began = time.time(), time.monotonic()
     with sender(start(device, camera="back", framesPerSecond=30)) as browser:
         for number in (b"1", b"2", b"3"):
@@ -98,7 +98,7 @@ def test_a_frame_is_asked_for_only_while_the_pipeline_has_room(cache, device):
 
         browser.send(b"F" + JPEG + b"unasked")
         with contextlib.suppress(TimeoutError):
-            # Only the window's patience, on a machine that stood still, may lead to another request.
+            # Another request is allowed only if the test machine stalled until the payload window timed out.
             assert json.loads(browser.recv(0.5))["type"] == "alive" or time.monotonic() - facts[0]["clock"] > 10
         assert cache.dbsize() == 3 or time.monotonic() - facts[0]["clock"] > 10
 
@@ -132,7 +132,7 @@ def test_a_covered_lens_is_an_outage_and_sends_no_frames_even_after_a_restart(de
         assert sent() == cloth
 
 
-def test_a_handled_frame_makes_room_and_bad_messages_do_no_harm(device):
+def test_released_frame_frees_capacity_and_invalid_messages_are_ignored(device):
     with sender(start(device, camera="front", framesPerSecond=30)) as browser:
         for number in range(5):
             assert heard(browser) == "frame"
@@ -145,7 +145,7 @@ def test_a_handled_frame_makes_room_and_bad_messages_do_no_harm(device):
     assert "is unreleased" not in device.log and "Traceback" not in device.log
 
 
-def test_sound_comes_in_wav_files_without_gaps_and_a_second_browser_waits_for_its_turn(device):
+def test_sound_arrives_as_gapless_wav_files_and_a_second_browser_waits_for_its_turn(device):
     device.channel.queue_bind("out", "after.a", "sound.1")
     port, samples = start(device, microphone=True, soundLength=500), bytes(range(256)) * 125
     with sender(port) as first, sender(port, answer="wait") as second:
@@ -174,7 +174,7 @@ def test_live_video_starts_with_the_newest_frame_and_a_slow_browser_skips_frames
     assert device.count("dead") == 0 and "has no payload 'frame'" in device.log
 
 
-def test_aions_page_finds_each_frame_in_the_cache_while_it_watches(cache, device):
+def test_each_frame_is_cached_while_the_web_page_is_watching(cache, device):
     cache.set("aion:watched:a_1", "")
     start(device)
     ids_seen = set()
@@ -197,7 +197,7 @@ def test_hand_on_keeps_metadata_and_payload(device):
 
 
 def test_only_allowed_origins_with_the_token_connect_over_tls(device, certificate):
-    pem = certificate[1].read_text() + certificate[0].read_text()  # one secret for both, as pages have it
+    pem = certificate[1].read_text() + certificate[0].read_text()  # the key and certificate share one secret, as in the manual
     port = start(device, token="sesame", origins=["https://Desk.example:443/"], certificate=pem, privateKey=pem)
     trust = ssl.create_default_context(cafile=certificate[0])
     for path, origin, expected in (
@@ -214,7 +214,7 @@ def test_only_allowed_origins_with_the_token_connect_over_tls(device, certificat
     assert "https://desk.example:8443" in device.log and "sesame" not in device.log
 
 
-def test_without_a_token_it_takes_only_callers_of_localhost_and_serves_only_its_files(device):
+def test_without_a_token_only_localhost_is_accepted_and_only_public_files_are_served(device):
     port = start(device, camera="back")
     for host, expected in (("localhost", "start"), ("rebound.example", 4401)):
         to_loopback = socket.create_connection(("127.0.0.1", port))
@@ -227,7 +227,7 @@ def test_without_a_token_it_takes_only_callers_of_localhost_and_serves_only_its_
         get(f"http://127.0.0.1:{port}/settings.json")
 
 
-def test_a_held_frame_outlasts_live_video_and_says_its_age(device):
+def test_held_frame_outlasts_the_live_video_timeout_and_reports_its_age(device):
     def age():
         with opened(port, "/watch") as browser:
             assert heard(browser) == "start"

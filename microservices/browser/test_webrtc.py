@@ -1,4 +1,4 @@
-"""WHIP and WHEP, against aiortc as a client and against GStreamer. tests/in_chromium.py has a browser."""
+"""Tests WHIP and WHEP with aiortc and GStreamer as clients. tests/in_chromium.py tests them with a browser."""
 
 import array
 import asyncio
@@ -30,14 +30,14 @@ def only_loopback(monkeypatch):
 
 
 def call(port, method, path, body=None, **headers):
-    """Status, headers and text of the answer."""
+    """Sends an HTTP request and returns the status, headers and text of the response."""
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=WAIT_SECONDS)) as connection:
         connection.request(method, path, body, {"Content-Type": "application/sdp"} | {name.replace("_", "-"): one for name, one in headers.items()})
         response = connection.getresponse()
         return response.status, response.headers, response.read().decode()
 
 
-def filled(colour, width=320, height=240):
+def solid_frame(colour, width=320, height=240):
     frame = av.VideoFrame(width, height, "rgb24")
     plane = frame.planes[0]
     plane.update((bytes(colour) * width).ljust(plane.line_size, b"\0") * height)
@@ -47,7 +47,7 @@ def filled(colour, width=320, height=240):
 def picture(colour, codec="mjpeg", width=320, height=240):
     encoder = av.CodecContext.create(codec, "w")
     encoder.width, encoder.height, encoder.pix_fmt = width, height, "yuvj420p" if codec == "mjpeg" else "rgb24"
-    return bytes(encoder.encode(filled(colour, width, height))[0])
+    return bytes(encoder.encode(solid_frame(colour, width, height))[0])
 
 
 def colour_of(frame):
@@ -64,7 +64,7 @@ def next_frame(device):
 
 
 def next_pitch(device):
-    """Of the next sound, in Hz."""
+    """Returns the pitch of the next sound, in Hz."""
     file = payload_file(device, device.take("sounds"), "sound")
     with wave.open(io.BytesIO(file.read_bytes())) as sound:
         assert sound.getparams()[:4] == (1, 2, 16_000, 8_000)
@@ -80,14 +80,14 @@ def bind(device, queue, key):
 
 class OrangeVideo(VideoStreamTrack):
     async def recv(self):
-        frame = filled(ORANGE)
+        frame = solid_frame(ORANGE)
         frame.pts, frame.time_base = await self.next_timestamp()
         return frame
 
 
 @contextlib.asynccontextmanager
 async def client(*tracks, codec=None):
-    """A track is sent, and the name of a kind is asked for."""
+    """Yields a peer that sends each given track. The string "audio" or "video" requests a track of that kind instead."""
     peer = RTCPeerConnection(RTCConfiguration(iceServers=[]))
     for track in tracks:
         transceiver = peer.addTransceiver(track, "recvonly" if isinstance(track, str) else "sendonly")
@@ -101,7 +101,7 @@ async def client(*tracks, codec=None):
 
 
 async def connect(peer, port, path):
-    """Returns the address of the session."""
+    """Negotiates a session and returns its URL."""
     await peer.setLocalDescription(await peer.createOffer())
     status, headers, answer = await asyncio.to_thread(call, port, "POST", path, peer.localDescription.sdp)
     assert status == 201, answer
@@ -110,16 +110,16 @@ async def connect(peer, port, path):
 
 
 def offer_of(*tracks):
-    async def made():
+    async def create_offer():
         async with client(*tracks) as peer:
             await peer.setLocalDescription(await peer.createOffer())
             return peer.localDescription.sdp
 
-    return asyncio.run(made())
+    return asyncio.run(create_offer())
 
 
 def udp_sockets(device):
-    """The local addresses of its process, as /proc writes them."""
+    """Returns the local addresses of the connector's UDP sockets, in the format of /proc."""
     own = set()
     for link in Path(f"/proc/{device.process.pid}/fd").iterdir():
         with contextlib.suppress(FileNotFoundError):
@@ -128,7 +128,7 @@ def udp_sockets(device):
     return [row[1] for row in rows if f"socket:[{row[9]}]" in own]
 
 
-def test_gstreamer_sends_h264_and_a_tone_that_become_the_same_kanban_as_a_pages(device):
+def test_h264_and_audio_from_gstreamer_produce_the_same_kanban_as_a_web_page(device):
     if not any(Path("/usr/lib").glob("*/girepository-1.0/GstWebRTC-1.0.typelib")):
         pytest.skip(f"left out: there is no GStreamer (sudo apt-get install {GSTREAMER})")
     bind(device, "sounds", "sound")
@@ -147,13 +147,13 @@ def test_gstreamer_sends_h264_and_a_tone_that_become_the_same_kanban_as_a_pages(
             for datagram in (b"", b"\x00\x01", b"\x00\x01\x00\x04\x21\x12\xa4\x42" + bytes(12) + b"\x00\x24\x00\x00", b"\x80" * 99):
                 stray.sendto(datagram, ("127.0.0.1", port))
         until(lambda: abs(next_pitch(device) - 440) <= 4, "the tone")
-        # So it has asked no STUN server either.
+        # This also shows that the connector has not contacted a STUN server.
         assert udp_sockets(device) == [f"0100007F:{port:04X}"]
         device.stop()
     assert "Traceback" not in device.log
 
 
-def test_a_data_channel_and_the_websocket_give_the_same_kanban_and_a_sender_has_the_turn_until_its_delete(device):
+def test_data_channel_and_websocket_produce_the_same_kanban_and_a_sender_keeps_its_turn_until_delete(device):
     bind(device, "messages", "message")
     port, messages = start(device, camera="back", messages=True), ['{"button": "größer", "browser": 1}', "text", b"\xff\x00"]
 
@@ -184,9 +184,9 @@ def test_a_data_channel_and_the_websocket_give_the_same_kanban_and_a_sender_has_
 
 
 @pytest.mark.parametrize("settings", [{"microphone": True}, {"camera": "back"}], ids=["video is not wanted", "the pipeline has no room"])
-def test_tracks_that_nobody_reads_take_no_memory(device, settings):
+def test_unread_tracks_do_not_accumulate_in_memory(device, settings):
     class Flood(VideoStreamTrack):
-        """Frames of 3 MB each, once decoded."""
+        """Sends frames that take 3 MB each when decoded."""
 
         sent = 0
 
@@ -195,7 +195,7 @@ def test_tracks_that_nobody_reads_take_no_memory(device, settings):
             encoder = av.CodecContext.create("libvpx", "w")
             encoder.width, encoder.height, encoder.pix_fmt = 1920, 1080, "yuv420p"
             encoder.options = {"deadline": "realtime", "lag-in-frames": "0"}
-            self.key_frame = bytes(encoder.encode(filled(ORANGE, 1920, 1080))[0])
+            self.key_frame = bytes(encoder.encode(solid_frame(ORANGE, 1920, 1080))[0])
 
         async def recv(self):
             packet = av.Packet(self.key_frame)
@@ -214,10 +214,10 @@ def test_tracks_that_nobody_reads_take_no_memory(device, settings):
     assert asyncio.run(growth(start(device, **settings))) < 60
 
 
-def test_viewers_get_the_newest_frame_at_once_in_either_codec_and_bad_pictures_do_no_harm(device):
+def test_viewers_get_the_newest_frame_immediately_in_either_codec_and_invalid_pictures_are_skipped(device):
     port = start(device)
 
-    async def sees(track, colour):
+    async def await_colour(track, colour):
         while colour_of(frame := await track.recv()) != pytest.approx(colour, abs=6):
             pass
         return frame.width, frame.height
@@ -229,17 +229,17 @@ def test_viewers_get_the_newest_frame_at_once_in_either_codec_and_bad_pictures_d
                 put_frame(device, picture(ORANGE))
                 await connect(peer, port, "/whep")
                 tracks.append(peer.getReceivers()[-1].track)
-                assert await sees(tracks[-1], ORANGE) == (320, 240)
+                assert await await_colour(tracks[-1], ORANGE) == (320, 240)
             for bad in (b"no picture", b"\xff\xd8 nor this", b""):
                 put_frame(device, bad)
             put_frame(device, picture((0, 90, 255), "png", 161, 99))
-            assert [await sees(track, (0, 90, 255)) for track in tracks] == [(160, 98)] * 3
+            assert [await await_colour(track, (0, 90, 255)) for track in tracks] == [(160, 98)] * 3
 
     asyncio.run(watch())
     assert "Traceback" not in device.log
 
 
-def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
+def test_each_rejected_offer_gets_a_one_line_reason_and_the_next_offer_succeeds(device):
     port = start(device, camera="back", token="sesame", origins=["https://desk.example"])
     video, token = offer_of(OrangeVideo()), {"Authorization": "Bearer sesame"}
     av1 = video.replace("VP8/", "AV1/").replace("H264/", "VP9/")
@@ -266,7 +266,7 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
         other_program.bind(("127.0.0.1", port))
         assert f"The UDP port {port} can't be opened" in call(port, "POST", "/whip", video, **token)[2]
 
-    # As through a NodePort.
+    # The Host header imitates a request through a NodePort.
     status, headers, answer = call(port, "POST", "/whip", video, Host="127.0.0.7:30088", Origin="https://desk.example", **token)
     assert (status, headers["Content-Type"], headers["Access-Control-Expose-Headers"]) == (201, "application/sdp", "Location")
     assert re.findall(r"udp \d+ (.*) typ (\w+)", answer) == [(f"127.0.0.1 {port}", "host"), ("127.0.0.7 30088", "host")]
@@ -278,7 +278,7 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
 
     watch = offer_of("video")
     sessions = [call(port, "POST", "/whep?token=sesame", watch)[1]["Location"] for _ in range(32)]
-    # A machine that stands still for long has ended the first ones by then.
+    # If the test machine stalled for long, the first sessions have already timed out.
     assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "no WebRTC traffic" in device.log
     call(port, "DELETE", sessions[-1])
     with opened(port, "/watch?token=sesame") as page:
@@ -286,10 +286,10 @@ def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
     assert "no video codec" in device.log and "sesame" not in device.log and "Traceback" not in device.log
 
 
-def test_a_device_that_cannot_get_the_packages_of_webrtc_runs_with_the_websocket(device, tmp_path, monkeypatch):
+def test_connector_falls_back_to_the_websocket_without_the_webrtc_packages(device, tmp_path, monkeypatch):
     home = tmp_path / "ready-made"
     (home / "wheels").mkdir(parents=True)
-    # The environment of an earlier AION: the tests' own, without the mark of these packages, and without aiortc.
+    # Imitates the environment of an earlier AION: copies the tests' environment, and removes aiortc and its installation marker.
     own = Path(os.environ["AION_READY_MADE_HOME"]) / "environment"
     subprocess.run(["cp", "-as", own.resolve(), home / "environment"], check=True)
     subprocess.run("rm -r installed/browser/optional-requirements.txt lib/*/site-packages/aiortc*", shell=True, cwd=home / "environment", check=True)
@@ -302,7 +302,7 @@ def test_a_device_that_cannot_get_the_packages_of_webrtc_runs_with_the_websocket
         assert heard(page) == "frame"
 
 
-def test_a_viewer_that_asks_for_no_key_frame_gets_them_anyway(device):
+def test_viewer_gets_key_frames_without_requesting_them(device):
     port = start(device)
 
     async def watch():
@@ -314,6 +314,6 @@ def test_a_viewer_that_asks_for_no_key_frame_gets_them_anyway(device):
                 key_frames += (await relay.getReceivers()[0].track.recv()).key_frame
                 if key_frames == 3:
                     return True
-                await asyncio.sleep(0.1)  # the camera's pace
+                await asyncio.sleep(0.1)  # the camera's frame interval
 
     assert asyncio.run(asyncio.wait_for(watch(), WAIT_SECONDS))

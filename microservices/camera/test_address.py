@@ -16,11 +16,11 @@ class AddressTest(unittest.TestCase):
                     self.assertEqual((password, "/live"), (unquote(parts.password or ""), parts.path))
                     self.assertEqual(f"rtsp://***@{host}/live?channel=1", shown(address))
 
-    def test_a_host_may_have_a_plain_name(self) -> None:
+    def test_host_name_needs_no_domain(self) -> None:
         self.assertEqual("rtsp://me:123%2Fa@camera/live", encode_credentials("rtsp://me:123/a@camera/live"))
         self.assertEqual("rtsp://me:a%23b@camera", encode_credentials("rtsp://me:a#b@camera"))
 
-    def test_a_valid_address_stays(self) -> None:
+    def test_valid_address_is_unchanged(self) -> None:
         for rest in "me:a%2Fb@10.0.0.2/live", "me:a@camera/a@b", "10.0.0.2:554/a@b", "camera:554/a?user=me@example.com", "me@camera/a", "camera":
             self.assertEqual(f"rtsp://{rest}", encode_credentials(f"rtsp://{rest}"))
 

@@ -1,4 +1,4 @@
-"""Against GStreamer's RTSP server, and a video file."""
+"""Tests the camera connector against GStreamer's RTSP server, an HTTP server and a video file."""
 
 import contextlib
 import http.server
@@ -20,7 +20,7 @@ from stream_clock import StreamClock
 from tests.contract import SourceContract, odd_readings, put_all, warnings
 
 PASSWORD = "ses/a@me#1"
-PYTHON = "/usr/bin/python3"  # which has Debian's GStreamer
+PYTHON = "/usr/bin/python3"  # this interpreter has Debian's GStreamer bindings
 IDLE = float(os.environ.get("AION_TEST_CAMERA_IDLE", "3"))  # seconds
 
 
@@ -39,7 +39,7 @@ def camera():
 
 
 def next_frame(device):
-    """Takes it out of the pipeline. Returns its metadata and its picture."""
+    """Takes the next frame out of the pipeline. Returns its metadata and its picture."""
     metadata = device.take()["metadata"]
     file = device.data / "payload" / metadata["aion-payloads"]["frame"]["key"]
     picture = cv2.imread(str(file), cv2.IMREAD_GRAYSCALE)
@@ -47,14 +47,14 @@ def next_frame(device):
     return metadata, picture
 
 
-def age(device, then=lambda: None):
-    """Milliseconds by which the frame is older than its trigger."""
-    asked = int(time.monotonic() * 1000)
+def age(device, after_trigger=lambda: None):
+    """Triggers a frame and returns how many milliseconds older it is than the trigger. The frame's stripes encode its capture time."""
+    triggered_at = int(time.monotonic() * 1000)
     device.put({"part": "007"})
-    then()
+    after_trigger()
     metadata, picture = next_frame(device)
     assert metadata["part"] == "007"
-    return asked % 2**32 - sum(int(picture[32, 16 * bit + 8] > 127) << bit for bit in range(32))
+    return triggered_at % 2**32 - sum(int(picture[32, 16 * bit + 8] > 127) << bit for bit in range(32))
 
 
 class TestSourceContract(SourceContract):
@@ -64,7 +64,7 @@ class TestSourceContract(SourceContract):
         return lambda messages: put_all(device, map(json.loads, messages))
 
 
-def test_triggers_outlast_an_outage_and_a_kill_in_their_order(device, camera):
+def test_triggers_survive_an_outage_and_a_kill_in_order(device, camera):
     settings = {"url": camera.url, "maxAge": 3600}
     camera.send_signal(signal.SIGSTOP)
     sent = put_all(device, odd_readings())
@@ -85,30 +85,30 @@ def test_a_trigger_gets_a_fresh_frame_also_after_idling_and_after_a_backlog(devi
     ages = [age(device) for _ in range(10)]
     device.process.send_signal(signal.SIGSTOP)
     time.sleep(2)
-    ages.append(age(device, then=lambda: device.process.send_signal(signal.SIGCONT)))
+    ages.append(age(device, after_trigger=lambda: device.process.send_signal(signal.SIGCONT)))
     print(f"after {IDLE:.0f} s: at most {max(ages)} ms old, median {statistics.median(ages)}; {memory:.0f} to {device.resident_mib:.0f} MiB")
     assert max(ages) <= 200 and device.resident_mib < memory + 10
 
 
-def test_a_camera_that_freezes_gets_one_sentence_and_gives_no_old_frame(device, camera):
+def test_frozen_camera_is_logged_once_and_yields_no_stale_frame(device, camera):
     device.start("camera", {"url": camera.url, "maxAge": 3600})
     age(device)
     camera.send_signal(signal.SIGSTOP)
     device.await_outage_report("has stopped sending pictures")
     device.put({}, ids.first_id(int((time.time() - 3599) * 1e6)))
     assert "no fresh frame" in device.take_dead()[1]
-    assert age(device, then=lambda: camera.send_signal(signal.SIGCONT)) <= 200
+    assert age(device, after_trigger=lambda: camera.send_signal(signal.SIGCONT)) <= 200
     device.await_log("works again")
     assert sum(one.startswith("the camera") and "stopped sending" in one for one in warnings(device)) == 1 and "admin" not in device.log
 
 
-def test_a_wrong_password_is_told_but_not_shown(device, camera):
+def test_wrong_password_is_reported_without_revealing_the_credentials(device, camera):
     device.start("camera", {"url": camera.url.replace("#1", "#2")})
     device.await_outage_report("address, user and password")
     assert len(warnings(device)) == 1 and "admin" not in device.log
 
 
-def test_a_file_plays_again_and_again_at_a_rate(device, tmp_path):
+def test_video_file_loops_at_the_configured_rate(device, tmp_path):
     film = cv2.VideoWriter(str(tmp_path / "a.avi"), cv2.VideoWriter.fourcc(*"MJPG"), 25, (128, 64))
     for number in range(5):
         film.write(cv2.circle(np.full((64, 128, 3), 200, np.uint8), (20 * number, 32), 9, (0, 0, 0), -1))
@@ -120,7 +120,7 @@ def test_a_file_plays_again_and_again_at_a_rate(device, tmp_path):
 
 
 @pytest.mark.parametrize("share", [0.3, 0.7, 0.98])
-def test_the_times_of_a_stream_show_a_slow_link(share):
+def test_stream_timestamps_reveal_a_slow_link(share):
     clock = StreamClock()
     for frame in range(100):
         clock.capture_time(frame / 25, 50 + frame / 25)
@@ -130,7 +130,7 @@ def test_the_times_of_a_stream_show_a_slow_link(share):
     assert clock.is_lagging
 
 
-def test_a_drifting_clock_is_trusted_but_no_stream_that_begins_slow_or_with_a_backlog():
+def test_drifting_clock_is_trusted_unless_the_stream_starts_slow_or_with_a_backlog():
     for pace, trusted in ((1.001, True), (0.999, True), (1.4, False), (0.5, False)):
         clock = StreamClock()
         for frame in range(20_000):
@@ -140,7 +140,7 @@ def test_a_drifting_clock_is_trusted_but_no_stream_that_begins_slow_or_with_a_ba
 
 @pytest.mark.parametrize("path", ["snapshot", "uneven", "lagging"])
 def test_a_camera_over_http_gives_fresh_frames(device, path):
-    over = threading.Event()
+    finished = threading.Event()
 
     class Pictures(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
@@ -153,7 +153,7 @@ def test_a_camera_over_http_gives_fresh_frames(device, path):
                 for count in range(1, 10_000):
                     self.wfile.write(b"\r\n--next\r\n")
                     self.picture(began + count / 100 if path == "lagging" else time.monotonic())
-                    if over.wait(0.1 if count % 5 else 0.3):  # its pace is the input
+                    if finished.wait(0.1 if count % 5 else 0.3):  # the uneven frame rate is the test's input
                         break
 
         def picture(self, at):
@@ -161,10 +161,10 @@ def test_a_camera_over_http_gives_fresh_frames(device, path):
             jpeg = cv2.imencode(".jpg", stripes)[1].tobytes()
             self.wfile.write(b"Content-Type: image/jpeg\r\nContent-Length: %d\r\n\r\n" % len(jpeg) + jpeg)
 
-    with http.server.ThreadingHTTPServer(("127.0.0.1", port := free_port()), Pictures) as server, contextlib.ExitStack() as ending:
-        # Closing then waits for the handlers. One that is inside OpenCV when Python ends would abort the process.
+    with http.server.ThreadingHTTPServer(("127.0.0.1", port := free_port()), Pictures) as server, contextlib.ExitStack() as cleanup:
+        # Makes closing wait for the handlers. A handler that is inside OpenCV when Python exits would abort the process.
         server.daemon_threads = False
-        ending.callback(over.set)
+        cleanup.callback(finished.set)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "maxAge": 3600})
         assert max(age(device) for _ in range(8)) <= 0

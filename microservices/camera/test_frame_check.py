@@ -1,4 +1,4 @@
-"""Frozen and blank pictures."""
+"""Tests the detection of frozen, blank and covered pictures."""
 
 import functools
 import http.server
@@ -38,7 +38,7 @@ def shot(number, scene=SCENE, noise=1, clock=0):
         pytest.param(lambda n: shot(n, SCENE + 255), 1, BLANK_FAULT, id="dazzled"),
     ],
 )
-def test_half_a_minute_of_frames(frame, keyframes, fault):
+def test_frozen_and_blank_pictures_are_detected_within_half_a_minute(frame, keyframes, fault):
     check = FrameCheck(SceneMemory())
     for second in range(30):
         check.see(frame(second), second % keyframes == 0, second)
@@ -47,7 +47,7 @@ def test_half_a_minute_of_frames(frame, keyframes, fault):
     assert not check.fault
 
 
-def test_one_picture_passes_one_part_and_a_blind_camera_is_a_trouble(device, tmp_path, monkeypatch):
+def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_alert(device, tmp_path, monkeypatch):
     def show(picture):
         cv2.imwrite(str(tmp_path / "next.png"), picture)
         (tmp_path / "next.png").replace(tmp_path / "a.png")
@@ -92,7 +92,7 @@ def test_one_picture_passes_one_part_and_a_blind_camera_is_a_trouble(device, tmp
         pytest.param(SCENE, CLOTH, "", id="smooth parts of two colours"),
     ],
 )
-def test_a_scene_changes_for_long(before, after, fault):
+def test_lasting_scene_change_is_a_fault_only_if_the_lens_is_covered(before, after, fault):
     check, frames = FrameCheck(SceneMemory()), [shot(0, before, 5), shot(1, after, 5)]
     for second in range(400):
         check.see(frames[second >= 5], False, second)

@@ -1,4 +1,4 @@
-"""On a real folder."""
+"""Tests the folder connector on a real folder."""
 
 import json
 import os
@@ -11,7 +11,7 @@ from tests.contract import SourceContract
 
 
 def write(file, content=b"x", modified=None):
-    """In one step, as the folder sees it."""
+    """Writes the file atomically, so that the connector never sees a partial file."""
     file.parent.mkdir(parents=True, exist_ok=True)
     unfinished = file.with_name("new.part")
     unfinished.write_bytes(content)
@@ -27,7 +27,7 @@ class TestSourceContract(SourceContract):
         return lambda messages: write(tmp_path / "inbox" / "readings", b"\n".join(messages))
 
 
-def test_each_file_begins_one_flow_oldest_first_also_across_a_restart(device, tmp_path):
+def test_each_file_starts_one_flow_oldest_first_even_across_a_restart(device, tmp_path):
     inbox = tmp_path / "inbox"
     settings = {"path": str(inbox), "settle": 100, "pattern": "*.csv", "subfolders": True}
     write(inbox / "z" / "OLD.CSV", b"old", 1_000_000_000)
@@ -43,14 +43,14 @@ def test_each_file_begins_one_flow_oldest_first_also_across_a_restart(device, tm
     assert copy.read_bytes() == b"old" and copy.is_relative_to(device.data)
     assert device.take()["metadata"]["name"] == "\\x89\\xb7.csv"
     device.stop()
-    write(inbox / "z" / "OLD.CSV", b"changed", 13_000_000_000)  # its nanoseconds have more than 64 bits
+    write(inbox / "z" / "OLD.CSV", b"changed", 13_000_000_000)  # this time needs more than 64 bits in nanoseconds
     device.start("folder", settings)
     assert device.take()["metadata"]["size"] == 7
     device.stop()
     assert device.count("out") == 0
 
 
-def test_a_folder_that_was_away_repeats_nothing(device, tmp_path):
+def test_files_are_not_resent_after_the_folder_was_unavailable(device, tmp_path):
     share = tmp_path / "share"
     write(share / "a")
     device.start("folder", {"path": str(share), "settle": 100})
@@ -68,7 +68,7 @@ def test_a_folder_that_was_away_repeats_nothing(device, tmp_path):
     assert device.take()["metadata"]["name"] == "c"
 
 
-def test_a_file_that_grows_holds_up_no_other_and_goes_whole(device):
+def test_growing_file_does_not_block_others_and_is_sent_complete(device):
     inbox = device.data / "inbox"
     device.start("folder", {"path": "inbox", "settle": 2000, "remove": True})
     until(inbox.exists)
@@ -82,7 +82,7 @@ def test_a_file_that_grows_holds_up_no_other_and_goes_whole(device):
 
 
 def test_a_file_stays_while_it_cannot_be_copied(device):
-    write(device.data / "received")  # a file where the folder of the copies belongs
+    write(device.data / "received")  # a file takes the place of the folder for copies
     write(device.data / "inbox" / "a")
     device.start("folder", {"path": "inbox", "settle": 100, "remove": True})
     device.await_log("'a' can't be copied")
@@ -106,7 +106,7 @@ def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
     until(lambda: not list(inbox.iterdir()))
 
 
-def test_notes_of_the_first_release_count_and_other_content_is_new_with_the_same_time_and_size(device):
+def test_first_release_database_is_honoured_and_new_content_is_detected_despite_equal_time_and_size(device):
     file = device.data / "inbox" / "result"
     write(file, b"good", 1_000_000_000)
     write(file.with_name("later"))
@@ -120,7 +120,7 @@ def test_notes_of_the_first_release_count_and_other_content_is_new_with_the_same
     assert Path(device.take()["fileList"][0]).read_bytes() == b"poor"
 
 
-def test_rows_of_csv_a_refused_file_and_a_file_that_grows(device):
+def test_csv_rows_are_sent_from_a_growing_file_and_an_invalid_file_is_rejected(device):
     inbox = device.data / "inbox"
     write(inbox / "bad.csv", b"part;mm\n1;2,5\n2;2,5;3\n", 1_000_000_000)
     write(inbox / "lot.csv", "測定結果\r\n\r\n部品;mm\r\n007;10,5\r\n".encode("shift_jis"))
@@ -147,8 +147,8 @@ def test_json_lines_keep_their_values(device):
     until(lambda: os.listdir(device.data / "inbox") == ["bad"])
 
 
-def test_after_a_kill_within_a_file_each_row_comes_and_a_repeated_one_has_its_id(device):
-    # The full queue holds the program within the file.
+def test_kill_in_mid_file_loses_no_row_and_repeated_rows_keep_their_ids(device):
+    # The full queue stalls the connector in the middle of the file.
     device.channel.queue_declare("narrow", durable=True, arguments={"x-max-length": 300, "x-overflow": "reject-publish"})
     device.channel.queue_bind("narrow", "after.a", "default.1")
     device.channel.queue_unbind("out", "after.a", "default.1")
@@ -171,7 +171,7 @@ def append(file, content):
         logger.write(content)
 
 
-def test_rows_come_while_a_logger_never_pauses(device):
+def test_rows_are_sent_while_a_logger_writes_continuously(device):
     file, written = device.data / "inbox" / "day.csv", []
     write(file, b"n,rpm\n")
     device.start("folder", {"path": "inbox", "settle": 1000, "format": "csv"})
@@ -180,7 +180,7 @@ def test_rows_come_while_a_logger_never_pauses(device):
 
 
 @pytest.mark.parametrize("encoding", ["cp932", "utf-16-le"])
-def test_half_a_row_waits_a_torn_one_is_named_and_columns_keep_their_types(device, encoding):
+def test_partial_row_waits_and_a_torn_row_is_logged_and_columns_keep_their_types(device, encoding):
     file, settings = device.data / "inbox" / "a.csv", {"path": "inbox", "settle": 500, "format": "csv"}
     write(file, b"")
     device.start("folder", settings)
@@ -199,7 +199,7 @@ def test_half_a_row_waits_a_torn_one_is_named_and_columns_keep_their_types(devic
     device.await_log("skipped: line 4 has 3 values for 2 columns")
 
 
-def test_a_last_line_without_an_end_comes_also_if_its_file_is_replaced(device):
+def test_unterminated_last_line_is_sent_even_if_its_file_is_replaced(device):
     file = device.data / "inbox" / "result.csv"
     write(file, b"n,mm\n1,5\n2,6")
     device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
@@ -210,7 +210,7 @@ def test_a_last_line_without_an_end_comes_also_if_its_file_is_replaced(device):
     assert device.take()["metadata"]["n"] == 4
 
 
-def test_a_loggers_times_get_the_plants_offset_also_in_the_hour_that_comes_twice(device, monkeypatch):
+def test_local_times_get_the_plants_utc_offset_even_in_the_repeated_dst_hour(device, monkeypatch):
     monkeypatch.setenv("AION_TIME_ZONE", "Europe/Berlin")
     write(device.data / "inbox" / "a.csv", b"at,n\n2026/10/25 2:45,1\n25.10.2026 02:15:00,2\n2026-10-25 02:50,3\n03/04/2026 10:00,4\n")
     device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})

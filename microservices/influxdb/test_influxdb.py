@@ -1,4 +1,4 @@
-"""Against Debian's InfluxDB and VictoriaMetrics."""
+"""Tests the InfluxDB connector against Debian's InfluxDB and VictoriaMetrics."""
 
 import base64
 import json
@@ -14,16 +14,16 @@ from conftest import WAIT_SECONDS, Proxy, every_nth, free_port, is_listening, re
 from tests import contract
 from tests.contract import FIELDS, Counterpart
 
-SIGN_IN = {"username": "aion", "password": "sesame"}
+CREDENTIALS = {"username": "aion", "password": "sesame"}
 ODD = 'a b,c=d\\e "温度"'
 
 
-def ask(port, path, **form):
+def post(port, path, **form):
     headers = {"Authorization": "Basic " + base64.b64encode(b"aion:sesame").decode()}
     with urllib.request.urlopen(
         urllib.request.Request(f"http://127.0.0.1:{port}{path}", urlencode(form).encode(), headers), timeout=WAIT_SECONDS
-    ) as got:
-        return [json.loads(line) for line in got]
+    ) as response:
+        return [json.loads(line) for line in response]
 
 
 @pytest.fixture(scope="module")
@@ -42,23 +42,23 @@ def influxd(tmp_path_factory):
         auth-enabled = true
     """)
     with server([require_program("influxd", "influxdb"), "-config", folder / "config"], lambda: is_listening(port)):
-        ask(port, "/query", q="CREATE USER aion WITH PASSWORD 'sesame' WITH ALL PRIVILEGES")
+        post(port, "/query", q="CREATE USER aion WITH PASSWORD 'sesame' WITH ALL PRIVILEGES")
         yield port
 
 
 @pytest.fixture
 def influx(influxd):
     name = f"d{secrets.token_hex(4)}"
-    ask(influxd, "/query", q=f"CREATE DATABASE {name}")
+    post(influxd, "/query", q=f"CREATE DATABASE {name}")
 
     def points():
-        """Without the fields that a point lacks."""
-        found = ask(influxd, "/query", db=name, epoch="ns", q="SELECT * FROM /./")[0]["results"][0].get("series", [])
+        """Returns all stored points, without their null fields."""
+        found = post(influxd, "/query", db=name, epoch="ns", q="SELECT * FROM /./")[0]["results"][0].get("series", [])
         rows = [dict(zip(one["columns"], row, strict=True), measurement=one["name"]) for one in found for row in one["values"]]
         return [{name: value for name, value in row.items() if value is not None} for row in rows]
 
     with Proxy(influxd) as proxy:
-        yield SimpleNamespace(proxy=proxy, points=points, settings={"url": f"http://127.0.0.1:{proxy.port}/write?db={name}", **SIGN_IN})
+        yield SimpleNamespace(proxy=proxy, points=points, settings={"url": f"http://127.0.0.1:{proxy.port}/write?db={name}", **CREDENTIALS})
 
 
 def machine(name, second, **facts):
@@ -66,16 +66,16 @@ def machine(name, second, **facts):
 
 
 class TestContract:
-    """The other two of the contract assume that a text may have line ends, and that a part of a batch counts."""
+    """Reuses only the contract's outage test. The other two assume that text may contain line breaks, and that a partial batch counts."""
 
-    test_outage = contract.Contract.test_kanban_outlast_an_outage_and_a_kill_with_one_sentence
+    test_outage = contract.Contract.test_kanban_survive_an_outage_and_a_kill_and_the_outage_is_logged_once
 
     @pytest.fixture
     def counterpart(self, influx):
         settings = influx.settings | {"fields": list(FIELDS), "integers": ["whole"], "time": "n"}
         return Counterpart("influxdb", settings, influx.proxy, influx.points, exactly_once=True)
 
-    def test_a_value_arrives_as_it_is_or_its_kanban_goes_to_dead_alone(self, device, counterpart):
+    def test_values_arrive_unchanged_and_only_invalid_kanban_are_dead_lettered(self, device, counterpart):
         readings = contract.odd_readings()
         bad = {device.put({"text": readings.pop(1)["text"]}): "'text' has a line break", device.put({"none": 1}): "no field"}
         sent = contract.put_all(device, readings[:3])
@@ -88,7 +88,7 @@ class TestContract:
         assert all(words in reasons[id] for id, words in bad.items()), reasons
 
 
-def test_an_odd_field_costs_only_itself_and_is_reported_once(device, influx):
+def test_invalid_field_is_dropped_alone_and_reported_once(device, influx):
     device.start("influxdb", influx.settings)
     device.await_handled(device.put({"heat": 0, "温度 <a>": 1, "on": True} | machine("p", 0)))
     sent = [device.put({"heat": n, "温度 <a>": "high", "on": 1, "note": "a\r\nb", "time": 1} | machine("p", n)) for n in range(1, 20)]
@@ -98,21 +98,21 @@ def test_an_odd_field_costs_only_itself_and_is_reported_once(device, influx):
     assert id == sent[0] and "line break" in reason and reason.count("type conflict") == 2 and device.count("dead") == 0
 
 
-def test_machines_stay_apart_behind_a_rule(device, influx):
+def test_machines_keep_separate_tags_after_passing_through_a_rule(device, influx):
     origins = [{"source": "press"}, {"source": "saw"}, {"source": "ovens", "unit": "1"}, {"source": "meters", "unit": "1"}]
     for n, origin in enumerate(origins):
         device.put({"n": n} | machine(None, 1, **origin))
     device.start("influxdb", influx.settings)
-    device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}}})  # of a compute
-    device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # of a window
+    device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}}})  # as a compute rule sends it
+    device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # as a window rule sends it
     found = {point["n"]: [value for name, value in point.items() if name.startswith("machine")] for point in influx.points()}
     assert found == {0: ["press"], 1: ["saw"], 2: ["1", "ovens"], 3: ["1", "meters"], 4: ["press"], 5: []}
 
 
-def test_flows_of_one_millisecond_all_stay_and_repeats_and_a_partial_write_add_nothing(device, influx):
+def test_flows_in_the_same_millisecond_are_all_stored_and_retries_add_no_duplicates(device, influx):
     requests, second = [], every_nth(2, b"POST /write")
     influx.proxy.cut_after = lambda data: b"POST /write" in data and (requests.append(1) or (len(requests) < 5 and second(data)))
-    # Fixed ids, because two in a million have the same nanosecond.
+    # The ids are fixed, because two in a million random ids map to the same nanosecond.
     sent = [device.put({"n": "text" if n == 70 else n}, f"019c0000-0000-7000-8000-{n:012}") for n in range(200)]
     device.start("influxdb", influx.settings)
     id, reason = device.take_dead()
@@ -122,7 +122,7 @@ def test_flows_of_one_millisecond_all_stay_and_repeats_and_a_partial_write_add_n
     assert influx.proxy.cuts == 2 and len(requests) < 100
 
 
-def test_readings_of_machines_and_wrong_settings_that_lose_none(device, influx):
+def test_machine_readings_are_stored_and_wrong_settings_lose_none(device, influx):
     device.put({"heat": 20, "zones": [1.5, None], "on": True, "a b,c=d": ODD + "\\"} | machine(ODD, 1))
     device.put({"heat": 20.5} | machine(ODD, 2))
     device.put({"heat": 30} | machine("p2", 2))
@@ -147,13 +147,13 @@ def test_readings_of_machines_and_wrong_settings_that_lose_none(device, influx):
     assert {device.take_dead()[0] for _ in bad} == bad
 
 
-def test_against_victoria_metrics(device, tmp_path):
+def test_readings_are_stored_in_victoria_metrics(device, tmp_path):
     port, now = free_port(), int(time.time())
     command = [require_program("victoria-metrics", "victoria-metrics"), f"-httpListenAddr=127.0.0.1:{port}", f"-storageDataPath={tmp_path}/victoria"]
 
     def series():
-        ask(port, "/internal/force_flush")
-        found = ask(port, "/api/v1/export", **{"match[]": '{machine!=""}'})
+        post(port, "/internal/force_flush")
+        found = post(port, "/api/v1/export", **{"match[]": '{machine!=""}'})
         return {(one["metric"]["__name__"], one["metric"]["machine"]): dict(zip(one["timestamps"], one["values"], strict=True)) for one in found}
 
     with server(command, lambda: is_listening(port)):

@@ -1,4 +1,4 @@
-"""The real model, from Hugging Face, on the plates of examples/inspection."""
+"""Tests the inspect connector with the real model from Hugging Face, on the simulated plates of examples/inspection."""
 
 import base64
 import contextlib
@@ -56,7 +56,7 @@ def teachings(device, columns):
         return database.execute(f"select {columns} from teachings order by number").fetchall()
 
 
-def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path):
+def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path):
     fill(tmp_path / "pictures" / "007", map(plate, range(8)))
     device.start("inspect", {"pictures": str(tmp_path / "pictures"), "product": "{kind}"})
     assert judged(device, plate(21), kind="007", part=5)["metadata"].items() >= {"good": True, "part": 5}.items()
@@ -70,7 +70,7 @@ def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path
     assert down > 0.6 and right < 0.4
 
     press, now = {"teach": "good", "shown": reject["metadata"], "aionPage": {"name": "station", "user": "kim"}}, time.time_ns() // 1000
-    for began in now, now + 1000:  # a second press that came before the question is no answer
+    for began in now, now + 1000:  # a second press made before the question does not confirm it
         device.put(press, ids.first_id(began), fileList=reject["fileList"])
         assert device.take_dead()[1].endswith("If the part is really good, press again")
     device.await_handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
@@ -86,7 +86,7 @@ def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path
     assert [device.take_dead()[0] for _ in refused] == refused and device.resident_mib < 500
 
 
-def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tmp_path):
+def test_nothing_passes_before_training_and_folder_changes_retrain_the_model(device, tmp_path):
     settings, pictures = {"pictures": str(folder := tmp_path / "pictures"), "pixels": 112}, [plate(number) for number in range(6)]
     fill(folder, [*pictures[:4], pictures[0], pictures[4][:999]])
     device.start("inspect", settings)
@@ -103,9 +103,9 @@ def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tm
     assert not judged(device, pictures[0])["metadata"]["good"]
 
 
-def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts_back(device, tmp_path):
+def test_teaching_a_flaw_as_good_needs_confirmation_and_undo_restores_earlier_verdicts(device, tmp_path):
     fill(tmp_path / "pictures", map(plate, range(7)))
-    (earlier := device.data / ".taught" / "good").mkdir(parents=True)  # as a release without the table has left it
+    (earlier := device.data / ".taught" / "good").mkdir(parents=True)  # the layout of a release without the teachings table
     (earlier / file_name(plate(7))).write_bytes(plate(7))
     device.start("inspect", {"pictures": str(tmp_path / "pictures"), "tolerance": 200, "pixels": 168})
     scratch, next_scratch = plate(100, "scratch"), plate(101, "scratch")
@@ -116,7 +116,7 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     put(device, scratch, teach="good", sure=False)
     assert "differs from all good ones" in device.take_dead()[1] and judged(device, next_scratch)["metadata"] == before
     put(device, scratch, teach="bad")
-    put(device, scratch, teach="good")  # as a program does that knows no question
+    put(device, scratch, teach="good")  # like a program that does not support confirmation
     put(device, scratch, teach="good", sure=True)
     assert judged(device, scratch)["metadata"]["good"] and judged(device, next_scratch)["metadata"]["score"] < before["score"]
     assert f"{file_name(scratch)} was taught as good despite its anomaly score" in device.log
@@ -135,7 +135,7 @@ def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts
     until(lambda: all(undone for (undone,) in teachings(device, "undone")))
 
 
-def test_the_format_changes_no_verdict_and_blank_or_equal_pictures_teach_nothing(device, tmp_path):
+def test_image_format_changes_no_verdict_and_blank_or_duplicate_pictures_are_not_learned(device, tmp_path):
     formats = [
         ("PPM", lambda values: (values * 257).astype(np.uint16)),
         ("PNG", lambda values: (values * 16).astype(np.uint16)),
@@ -164,7 +164,7 @@ def test_the_format_changes_no_verdict_and_blank_or_equal_pictures_teach_nothing
     assert "the picture is blank" in device.take_dead()[1]
 
 
-def test_two_flaws_among_the_good_pictures_and_a_repeated_picture_are_troubles(device, tmp_path):
+def test_flawed_training_pictures_and_a_repeated_picture_raise_health_alerts(device, tmp_path):
     fill(folder := tmp_path / "pictures", [*map(plate, range(10)), plate(100, "scratch"), plate(102, "scratch")])
     device.start("inspect", {"pictures": str(folder), "tolerance": 200, "pixels": 168})
     device.await_outage_report("teach them: 10.png, 11.png")
@@ -190,7 +190,7 @@ def painted(png, box):
     return file.getvalue()
 
 
-def test_a_mask_leaves_the_belt_out_and_a_faint_flaw_gets_the_question(device, tmp_path):
+def test_mask_excludes_the_belt_and_teaching_a_faint_flaw_needs_confirmation(device, tmp_path):
     for product in "masked", "whole":
         fill(tmp_path / "pictures" / product, map(plate, range(8)))
     (masks := tmp_path / "masks").mkdir()
@@ -220,7 +220,7 @@ def test_the_assessment_shows_what_would_pass(tmp_path):
     assert report.count("<circle") == 2 * 12 and report.count("&lt;cracks&gt;/2.png</figcaption>") == 2 and "/0.png</figcaption>" not in report
 
 
-def test_a_wrong_model_ends_it_with_the_cure(device, tmp_path):
+def test_invalid_model_exits_with_advice_on_the_fix(device, tmp_path):
     (tmp_path / "model.safetensors").write_bytes((2).to_bytes(8, "little") + b"{}")
     device.start("inspect", {"pictures": "pictures", "model": str(tmp_path)})
     assert device.process.wait(WAIT_SECONDS) == 1 and "replace it with the file from facebook/dinov2-small" in device.log
@@ -233,7 +233,7 @@ def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it()
     assert good.max() < limit_for(good, [limit - 0.05]) < limit - 0.05
 
 
-def test_only_the_last_rejects_stay(tmp_path):
+def test_only_the_most_recent_rejects_are_kept(tmp_path):
     (notes := tmp_path / "notes.txt").write_text("the user's own file")
     kept = [save_reject(tmp_path, plain(shade), b"") for shade in range(MAX_REJECTS + 9)]
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS + 1 and all(map(os.path.exists, (notes, *kept[-1])))

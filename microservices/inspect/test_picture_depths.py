@@ -1,4 +1,4 @@
-"""`readymade.model_input.picture`, which `model` uses too. It lies here because only these two ready-mades have Pillow."""
+"""Tests `readymade.model_input.picture`. The tests are here because only `inspect` and `model`, which both use it, have Pillow."""
 
 import io
 import struct
@@ -30,7 +30,7 @@ def colour_png(values):
 
 
 def tiff(values, dtype, deflated):
-    """Of the kinds that Pillow can't write."""
+    """Builds a TIFF file of a kind that Pillow can't write."""
     order, (_, _, samples), data = dtype[0], np.atleast_3d(values).shape, values.astype(dtype).tobytes()
     data = zlib.compress(data) if deflated else data
     tags = {256: 16, 257: 12, 258: 8 * int(dtype[2]), 259: 8 if deflated else 1, 262: values.ndim - 1, 273: 8 + 2 + 9 * 12 + 4}
@@ -67,6 +67,6 @@ def test_a_dim_picture_stays_dim():
 
 
 @pytest.mark.parametrize("odd", [np.nan, np.inf, -1000, 1e6])
-def test_values_that_are_no_brightness_are_refused(odd):
+def test_values_outside_the_brightness_range_are_rejected(odd):
     with pytest.raises(aion.GiveUp, match="save it with values from 0 to 1"):
         picture(saved(np.where(GREYS == 0, odd, GREYS).astype(np.float32)))

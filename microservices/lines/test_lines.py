@@ -1,4 +1,4 @@
-"""On real sockets and pseudo-terminals."""
+"""Tests the lines connector on real sockets and pseudo-terminals."""
 
 import contextlib
 import os
@@ -16,7 +16,7 @@ from tests.contract import SourceContract, warnings
 
 @pytest.fixture
 def connected(device):
-    """Starts it with these settings, unless it runs, and returns its next connection."""
+    """Yields a function that starts the connector with the given settings, if it is not running, and accepts its next connection."""
 
     def accept(**settings):
         if not device.process:
@@ -39,22 +39,22 @@ class TestSourceContract(SourceContract):
 
 def in_pieces(lines, forms):
     print("seed", seed := int(os.environ.get("AION_SEED") or random.getrandbits(32)))
-    chance, at = random.Random(seed), 0
-    data = "".join(chance.choice(forms).format(line) for line in lines).encode()
+    rng, at = random.Random(seed), 0
+    data = "".join(rng.choice(forms).format(line) for line in lines).encode()
     while at < len(data):
-        yield data[at : (at := at + chance.randint(1, 40))]
+        yield data[at : (at := at + rng.randint(1, 40))]
 
 
 LINES = [f"{n:05}品\x1d" for n in range(10_000)]
 
 
 @pytest.mark.parametrize("forms", [("{}\r", "{}\n", "{}\r\n"), ("\2{}\3", "\2{}\3\r\n", "\2{}\3\2", "\2{}\3\3")])
-def test_any_pieces_give_the_same_lines(forms):
+def test_splitter_returns_the_same_lines_for_any_chunking(forms):
     splitter = LineSplitter("\2" in forms[0], lambda reason, _: pytest.fail(reason))
     assert [line.decode() for piece in in_pieces(LINES, forms) for line in splitter.feed(piece)] == LINES
 
 
-def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
+def test_ten_thousand_lines_arrive_once_complete_and_in_order(device, connected):
     reader = connected()
     for piece in in_pieces(LINES, ["{}\r\n"]):
         reader.sendall(piece)
@@ -63,7 +63,7 @@ def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
     assert device.count("out") == 0
 
 
-def test_half_a_line_is_never_a_value(device, connected):
+def test_partial_lines_are_discarded(device, connected):
     reader = connected()
     reader.sendall(b"x" * 3 * MAX_LINE_BYTES + b"\n007\n12")
     device.await_log("has no terminator after 5 s")
@@ -74,7 +74,7 @@ def test_half_a_line_is_never_a_value(device, connected):
     assert sum("no terminator within" in one for one in warnings(device)) == 1
 
 
-def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected):
+def test_values_cannot_inject_commands_and_expired_kanban_are_not_sent(device, connected):
     printer = connected(send="LOT {lot};GO", framing="stx-etx", encoding="shift_jis", maxAge=3600)
     refused = [device.put({"lot": lot}) for lot in ("1\r\nRST", "1\3\2RST", "1;RST", "1^XZ", "한")] + [device.put({"lot": 1}, ids.first_id(10**15))]
     device.await_handled(device.put({"lot": "007-品"}))
@@ -82,16 +82,16 @@ def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected
     assert [device.take_dead()[0] for _ in refused] == refused
 
 
-def test_a_null_of_a_broken_sensor_is_not_sent(device, connected):
+def test_null_from_a_faulty_sensor_is_not_sent(device, connected):
     valve = connected(send="SET {bar},{note?}", maxAge=3600)
     refused = [device.put({"bar": None, "machine": {key: {"bar": "it is NaN"}}}) for key in ("faults", "derivedFaults")]
-    # A doubtful number, an ordinary null and a broken tag that the command does not use are no reason to refuse.
+    # The connector accepts an uncertain number, an ordinary null, and a faulty tag that the command does not use.
     device.await_handled(device.put({"bar": 5, "note": None, "oil": None, "machine": {"faults": {"bar": "uncertain", "oil": "it is NaN"}}}))
     assert valve.recv(99) == b"SET 5,\r\n"
     assert [device.take_dead()[0] for _ in refused] == refused
 
 
-def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path):
+def test_scale_is_polled_again_after_its_adapter_was_unplugged(device, tmp_path):
     pattern = r"ST,(?<lot>\d+),(?<grams>[-+ \d.]+) g"
     device.start("lines", {"serial": str(tmp_path / "tty"), "dataBits": 7, "ask": "Q", "every": 50, "pattern": pattern, "numbers": ["grams"]})
     for outages, (shown, grams) in enumerate((("+0012.50", 12.5), ("-   7", -7)), 1):
@@ -109,20 +109,20 @@ def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path)
     device.await_log("does not match 'pattern'")
 
 
-def test_a_text_that_meets_a_pulled_cable_goes_to_dead_and_never_arrives_later(device, connected):
+def test_command_sent_into_an_unplugged_cable_is_dead_lettered_and_never_arrives_later(device, connected):
     marker = connected(send="MARK {n}", maxAge=3600)
     device.await_handled(device.put({"n": 1}))
-    repeating = unplug(marker)
+    is_retransmitting = unplug(marker)
     device.put({"n": 2}, ids.first_id(int((time.time() - 3597) * 1e6)))
     assert "none of the command" in device.take_dead()[1]
     marker = connected()
-    assert not repeating()
+    assert not is_retransmitting()
     device.put({"n": 3})
     assert marker.recv(99) == b"MARK 3\r\n"
 
 
 @pytest.mark.parametrize("byte", [b"\f", b"\0", b"\3", b"\6"])
-def test_a_lone_control_byte_costs_no_line(byte):
+def test_lone_control_byte_loses_no_line(byte):
     splitter = LineSplitter(False, lambda reason, _: pytest.fail(reason))
     assert splitter.feed(b"A\r\n" + byte) == [b"A"]
     splitter.discard_partial("has paused")

@@ -1,4 +1,4 @@
-"""Against cm-ethernetip and cpppo."""
+"""Tests the Logix connector against two PLC simulators: cm-ethernetip and cpppo."""
 
 import asyncio
 import contextlib
@@ -25,18 +25,18 @@ from tag_list import address_parser
 from tests.contract import warnings
 from tests.machine_contract import EXTREMES, Machine, MachineContract
 
-ENDS = EXTREMES | {"SINT": (-128, 127), "USINT": (0, 255), "BOOL": (True, False)}
+LIMITS = EXTREMES | {"SINT": (-128, 127), "USINT": (0, 255), "BOOL": (True, False)}
 CODES = dict(zip(("BOOL", "SINT", "INT", "DINT", "LINT", "USINT", "UINT", "UDINT", "ULINT", "REAL", "LREAL"), range(0xC1, 0xCC), strict=True))
 
 
-def at(port):
+def settings_for(port):
     return {"host": "127.0.0.1", "port": port, "slot": 0}
 
 
 def exchange(port, read, write=()):
     """Writes the pairs of address and value, and then reads the addresses."""
     unit = Unit("", {one: one for one in read}, parse_writables({one: one for one, _ in write}))
-    with contextlib.closing(LogixConnection(at(port))) as connection:
+    with contextlib.closing(LogixConnection(settings_for(port))) as connection:
         for address, value in write:
             connection.prepare(unit, address, value)()
         return list(connection.read(unit, 0)[0].values.values())
@@ -54,7 +54,7 @@ def plc():
 @pytest.fixture(params=["cm-ethernetip", "cpppo"])
 def port(request, plc):
     if request.param == "cpppo":
-        port, tags = free_port(), [*(f"A_{kind}={kind}[3]" for kind in ENDS), "Motor.Speed=INT", "Text=SSTRING"]
+        port, tags = free_port(), [*(f"A_{kind}={kind}[3]" for kind in LIMITS), "Motor.Speed=INT", "Text=SSTRING"]
         with server([Path(sys.executable).with_name("enip_server"), "--no-udp", "--address", f"127.0.0.1:{port}", *tags], lambda: is_listening(port)):
             yield port
     else:
@@ -75,15 +75,15 @@ class TestContract(MachineContract):
             return {"text": text[:length].decode("latin-1"), "whole": whole, "fraction": fraction}
 
         with Proxy(plc.port) as proxy:
-            yield Machine("logix", at(proxy.port), {tag.name: tag.name for tag in tags}, proxy, stored, only_latin_1=True)
+            yield Machine("logix", settings_for(proxy.port), {tag.name: tag.name for tag in tags}, proxy, stored, only_latin_1=True)
 
 
-def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
-    exchange(port, [], [(f"A_{kind}[{place}]", 1) for kind in ENDS for place in (0, 2)])
+def test_each_type_round_trips_its_limits_without_changing_neighbouring_elements(port):
+    exchange(port, [], [(f"A_{kind}[{place}]", 1) for kind in LIMITS for place in (0, 2)])
     for end, text in enumerate(("", "é" * 82)):
-        values = {f"A_{kind}[1]": ends[end] for kind, ends in ENDS.items()} | {"Text": text, "Motor.Speed * 0.1": 21.3}
+        values = {f"A_{kind}[1]": ends[end] for kind, ends in LIMITS.items()} | {"Text": text, "Motor.Speed * 0.1": 21.3}
         assert exchange(port, values, values.items()) == list(values.values())
-        assert exchange(port, ["Motor.Speed", *(f"A_{kind}[0..2]" for kind in ENDS)]) == [213, *([1, ends[end], 1] for ends in ENDS.values())]
+        assert exchange(port, ["Motor.Speed", *(f"A_{kind}[0..2]" for kind in LIMITS)]) == [213, *([1, ends[end], 1] for ends in LIMITS.values())]
     for wrong in (("A_SINT[1]", 128), ("A_DINT[1]", 1.5), ("Text", "x" * 83), ("A_INT[1].16", True), ("A_INT[3]", 1)):
         with pytest.raises(ValueRefusedError):
             exchange(port, [], [wrong])
@@ -91,7 +91,7 @@ def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
     assert "no such tag" in missing.reason and speed == 213
 
 
-def test_bits_long_arrays_and_structures(plc):
+def test_connector_handles_bits_long_arrays_and_structures(plc):
     word, flags = plc.tags.add_tag("Word", data_types.DINT), plc.tags.add_tag("Flags", data_types.DWORD, 2)
     word.tag_type = CODES["UDINT"]
     word.set_data(b"\3\0\0\0")
@@ -108,32 +108,32 @@ def test_bits_long_arrays_and_structures(plc):
     assert good == [list(range(999)), "007", ["", "b"]] and "name its members" in timer.reason and beyond.reason
 
 
-def test_a_missing_tag_gets_one_sentence_and_is_read_once_it_is_there(device, plc):
+def test_missing_tag_is_logged_once_and_read_when_it_appears(device, plc):
     plc.tags.add_tag("Good", data_types.DINT)
-    device.start("logix", at(plc.port) | {"read": {"good": "Good", "late": "Late"}, "every": 20})
+    device.start("logix", settings_for(plc.port) | {"read": {"good": "Good", "late": "Late"}, "every": 20})
     assert {(one["good"], one["late"]) for one in (device.take()["metadata"] for _ in range(3))} == {(0, None)}
     plc.tags.add_tag("Late", data_types.DINT)
     device.take_where(lambda values: values["late"] == 0)
     assert len(warnings(device)) == 1
 
 
-def test_a_connection_that_ends_within_an_answer():
+def test_connection_closed_in_mid_response_raises_an_error():
     def answer_half():
         with listener.accept()[0] as connection:
             connection.sendall(connection.recv(99)[:10])
 
     with socket.create_server(("127.0.0.1", port := free_port())) as listener, pytest.raises(ConnectionError):
         threading.Thread(target=answer_half).start()
-        Client(at(port))
+        Client(settings_for(port))
 
 
-def test_a_look_lists_the_tags_of_the_simulator():
+def test_look_lists_the_tags_of_the_simulator():
     with simulator("logix") as port:
-        said = subprocess.check_output([sys.executable, Path(__file__).with_name("look.py"), "--host=127.0.0.1", f"--port={port}"], text=True)
-    assert 'Running: Running # false Values[0]: Values[0] # 0.0 Order: Order # ""' in " ".join(said.split())
+        output = subprocess.check_output([sys.executable, Path(__file__).with_name("look.py"), "--host=127.0.0.1", f"--port={port}"], text=True)
+    assert 'Running: Running # false Values[0]: Values[0] # 0.0 Order: Order # ""' in " ".join(output.split())
 
 
-def test_an_export_of_studio_5000(tmp_path):
+def test_studio_5000_export_is_read_as_a_tag_list(tmp_path):
     header = "TYPE,SCOPE,NAME,DESCRIPTION,DATATYPE,SPECIFIER,ATTRIBUTES\n"
     rows = (
         f'TAG,,Zones,"","REAL[4]","","(RADIX := Float, Constant := false)"\nCOMMENT,,Zones,"top",,"Zones[0]"\n{header}TAG,Main,Step,"","DINT","",""\n'
@@ -142,7 +142,7 @@ def test_an_export_of_studio_5000(tmp_path):
     assert addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), address_parser) == {"Zones": "Zones[0..3]", "Step": "Program:Main.Step"}
 
 
-def test_programs_share_names_and_comments_and_add_on_instructions_are_no_tags(tmp_path, caplog):
+def test_export_qualifies_shared_tag_names_and_skips_comments_and_add_on_instructions(tmp_path, caplog):
     rows = "TAG,Valve:AOI,Open,BOOL\nTAG,Filler,Step,DINT\nTAG,Filler,Open,BOOL\nTAG,Capper,Step,DINT\n" + "COMMENT,,Step,\n" * 5_001
     (tmp_path / "a.csv").write_text(f"TYPE,SCOPE,NAME,DATATYPE\n{rows}")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), address_parser)

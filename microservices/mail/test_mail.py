@@ -1,4 +1,4 @@
-"""Against aiosmtpd."""
+"""Tests the mail connector against an aiosmtpd server."""
 
 import base64
 import contextlib
@@ -76,7 +76,7 @@ class TestContract(Contract):
             yield Counterpart("mail", settings | {"subject": "{n}"}, proxy, arrived)
 
 
-def test_text_stays_text(device):
+def test_kanban_text_cannot_inject_headers_or_smtp_commands(device):
     subjects = ["a\r\nBcc: evil@example.com", "=?utf-8?q?a=0D=0ABcc:_evil@example.com?=", "プレス停止 " * 20 + "!"]
     subjects.append("1号機\u3000180\xa0bar 👨\u200d🔧")
     text = "é\n.\nMAIL FROM:<a@b>\n" + "x" * 2000
@@ -90,7 +90,7 @@ def test_text_stays_text(device):
     assert device.take_dead() == (two, "the entry '{to?}' of 'to' does not resolve to a single mail address for this kanban")
 
 
-def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):
+def test_temporary_refusal_is_retried_and_permanent_refusal_is_dead_lettered(device):
     with smtp(data_size_limit=5000) as (mails, settings, _):
         settings |= {"to": ["shift@example.com", "{to?}"]}
         unknown, spam, large = device.put({"to": "nobody@example.com"}), device.put({"a": "lottery"}), device.put({"a": "x" * 6000})
@@ -104,7 +104,7 @@ def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):
     assert "recipient table); the other recipients got" in dead[unknown] and "554 5.7.1 Spam" in dead[spam] and "552" in dead[large]
 
 
-def test_it_attaches_only_files_of_the_data_folder(device):
+def test_only_files_in_the_data_folder_are_attached(device):
     folder = device.home / "Data" / "sensor_1"
     folder.mkdir(parents=True)
     (folder / '写真\n"1".jpg').write_bytes(b"\xff\xd8")
@@ -142,7 +142,7 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, cer
 
 
 @pytest.mark.filterwarnings("ignore:Session.login_data")
-def test_it_signs_in_with_a_token_and_gets_a_new_one_after_a_refusal(device, certificate):
+def test_connector_authenticates_with_a_token_and_renews_it_after_a_refusal(device, certificate):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*certificate)
     with (
@@ -157,7 +157,7 @@ def test_it_signs_in_with_a_token_and_gets_a_new_one_after_a_refusal(device, cer
     assert device.log.count("Invalid client secret") == device.log.count("may send as aion@example.com") == 1 and "se&same" not in device.log
 
 
-def test_an_upload_may_take_longer_than_any_time_limit(monkeypatch):
+def test_slow_upload_may_take_longer_than_the_timeouts(monkeypatch):
     limit, mail = 1.0, b"x" * 3_000_000 + b"\r\n"
     for name in ("TIMEOUT_SECONDS", "DATA_TIMEOUT_SECONDS"):
         monkeypatch.setattr(connections, name, limit)
@@ -179,7 +179,7 @@ def test_an_upload_may_take_longer_than_any_time_limit(monkeypatch):
             assert server.data(mail) == (250, b"taken")
 
 
-def test_a_table_keeps_its_texts_and_times_are_the_plants(device, monkeypatch):
+def test_table_preserves_text_and_shows_times_in_the_plants_time_zone(device, monkeypatch):
     monkeypatch.setenv("AION_TIME_ZONE", "Asia/Tokyo")
     rows = [{"品名": "<b>007", "n": -1.5, "at": "2026-03-04T00:30:00.000Z"}, {"品名": "=1+1", "seconds": {"run": 7}}]
     with smtp() as (mails, settings, _):
@@ -196,16 +196,16 @@ def test_a_table_keeps_its_texts_and_times_are_the_plants(device, monkeypatch):
 
 
 def subjects(mails):
-    """Of each kanban in these mails."""
+    """Returns, for each mail, the subjects of the kanban that it contains."""
     tables = [[part.get_content().splitlines() for part in one.mail.iter_attachments()] for one in mails]
     return [
         [row["subject"] for row in csv.DictReader(table[0])] if table else [one.mail["Subject"]] for one, table in zip(mails, tables, strict=True)
     ]
 
 
-def test_a_flood_is_two_mails_through_a_kill_and_an_outage(device):
+def test_flood_is_gathered_into_two_mails_across_a_kill_and_an_outage(device):
     flood = [f"tag {n} is high" for n in range(2_100)]  # more than a quorum queue hands to a consumer
-    device.channel = device.channel.connection.channel()  # without a confirm for each
+    device.channel = device.channel.connection.channel()  # a channel without publisher confirms
     with smtp() as (mails, settings, proxy):
         settings |= {"subject": "{alarm}", "gather": 3600}
         device.start("mail", settings)
@@ -218,7 +218,7 @@ def test_a_flood_is_two_mails_through_a_kill_and_an_outage(device):
         device.stop()
         assert subjects(mails) == [flood[:1]]
         with proxy.refusing():
-            device.start("mail", settings | {"gather": 1})  # so the mail is overdue with its next kanban
+            device.start("mail", settings | {"gather": 1})  # the next kanban makes the gathered mail overdue
             device.put({"alarm": "the end"})
             device.await_outage_report("127.0.0.1")
             device.kill()
@@ -229,7 +229,7 @@ def test_a_flood_is_two_mails_through_a_kill_and_an_outage(device):
     assert mails[1].mail["Subject"] == "2101 messages, the last: the end" and len(text.splitlines()) < 210 and "{" not in text
 
 
-def test_recipients_are_gathered_apart_and_a_refused_mail_waits_in_dead_alone(device):
+def test_mails_are_gathered_per_recipient_and_only_the_refused_mail_is_dead_lettered(device):
     with smtp() as (mails, settings, _):
         for name, to in ("a1", "a"), ("b1", "b"), ("a2", "a"), ("lottery", "b"), ("a3", "a"):
             device.put({"name": name, "to": to})
@@ -247,7 +247,7 @@ def test_recipients_are_gathered_apart_and_a_refused_mail_waits_in_dead_alone(de
     assert (subjects(mails), mails[0].to) == ([["lottery"]], ["b@example.com"])
 
 
-def test_a_gathered_mail_is_titled_by_its_raised_alarm_and_a_lost_snapshot_stops_no_mail(device):
+def test_gathered_mail_is_titled_by_its_raised_alarm_and_a_missing_snapshot_blocks_no_mail(device):
     with smtp() as (mails, settings, _):
         settings |= {"subject": "{alarm.state}: {alarm.text}", "attach": True}
         device.start("mail", settings | {"gather": 3600})

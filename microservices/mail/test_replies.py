@@ -1,10 +1,10 @@
-"""Refusals as Postfix, Exim, Sendmail, Gmail, Microsoft 365 and others word them."""
+"""Tests the classification of SMTP refusals, as worded by Postfix, Exim, Sendmail, Gmail, Microsoft 365 and others."""
 
 import pytest
 from replies import RECIPIENT_RETRY_SECONDS, Reply, is_too_large, should_give_up_mail, should_give_up_recipient
 from smtp import ehlo_name
 
-OF_THE_RECIPIENT = [
+RECIPIENT_ERRORS = [
     "550 5.1.1 <gone@plant.example>: Recipient address rejected: User unknown in relay recipient table",
     "550 5.1.1 Unknown user; the sender should check the address",
     "554 5.7.1 <sender@typo.example>: Relay access denied",
@@ -12,7 +12,7 @@ OF_THE_RECIPIENT = [
     "552 5.2.2 Mailbox quota exceeded",
     "550 5.4.1 Recipient address rejected: Access denied",
 ]
-OF_THE_SETTINGS = [
+SETTINGS_ERRORS = [
     "554 5.7.1 <old@plant.example>: Sender address rejected: Access denied",
     "550 5.1.0 <old@plant.example>: Sender address rejected: User unknown in local recipient table",
     "553 5.1.8 <a@b>... Domain of address old@plant.example does not exist",
@@ -30,10 +30,10 @@ def reply(line):
     return Reply(int(line[:3]), line[4:].encode())
 
 
-@pytest.mark.parametrize("line", OF_THE_RECIPIENT + OF_THE_SETTINGS)
-def test_a_refused_recipient_stops_only_mails_that_would_fare_alike(line):
+@pytest.mark.parametrize("line", RECIPIENT_ERRORS + SETTINGS_ERRORS)
+def test_refused_recipient_is_given_up_unless_the_refusal_would_affect_every_mail(line):
     assert should_give_up_recipient(reply(line), others_accepted=True, from_kanban=False, refused_for=0)
-    assert should_give_up_recipient(reply(line), others_accepted=False, from_kanban=True, refused_for=0) == (line in OF_THE_RECIPIENT)
+    assert should_give_up_recipient(reply(line), others_accepted=False, from_kanban=True, refused_for=0) == (line in RECIPIENT_ERRORS)
     assert not should_give_up_recipient(reply(line), others_accepted=False, from_kanban=False, refused_for=0) and not is_too_large(reply(line))
 
 
@@ -46,7 +46,7 @@ def test_a_refused_recipient_stops_only_mails_that_would_fare_alike(line):
         ("451 4.3.0 Temporary lookup failure", [False, True], [False, False]),
     ],
 )
-def test_a_recipient_that_is_refused_for_now_holds_others_up_for_a_limited_time(line, beside_others, alone):
+def test_temporarily_refused_recipient_delays_others_for_a_limited_time(line, beside_others, alone):
     for others, wanted in ((True, beside_others), (False, alone)):
         assert [should_give_up_recipient(reply(line), others, True, seconds) for seconds in (0, RECIPIENT_RETRY_SECONDS)] == wanted
 
@@ -71,16 +71,16 @@ def test_a_recipient_that_is_refused_for_now_holds_others_up_for_a_limited_time(
         ("550 5.7.1 Not allowed, see https://example.com/sender-quota", True),
     ],
 )
-def test_only_a_refusal_of_the_content_ends_a_mail(line, ends):
+def test_mail_is_given_up_only_if_its_content_is_refused(line, ends):
     assert should_give_up_mail(reply(line)) == ends
 
 
 @pytest.mark.parametrize("line", ["552 Exceeded storage allocation", "550 5.3.4 Rejected", "554 Message too large"])
-def test_servers_have_many_ways_to_say_that_a_mail_is_too_large(line):
+def test_size_refusals_are_recognised_in_several_wordings(line):
     assert is_too_large(reply(line))
 
 
-def test_it_greets_with_a_full_name_or_with_its_address():
+def test_ehlo_uses_the_fully_qualified_name_or_the_ip_address():
     assert ehlo_name("press7.plant.example", "10.0.0.7") == "press7.plant.example"
     assert {ehlo_name(name, "10.0.0.7") for name in ("press7", "localhost.localdomain", "press_7.lan", "プレス.lan")} == {"[10.0.0.7]"}
     assert ehlo_name("press7", "fe80::1%eth0") == "[IPv6:fe80::1]"

@@ -1,4 +1,4 @@
-"""Against virtual-plc and the simulator of aslmp, with plc-comm-slmp as a second client."""
+"""Tests the Mitsubishi connector against virtual-plc and the aslmp simulator. plc-comm-slmp serves as an independent client."""
 
 import contextlib
 import functools
@@ -25,7 +25,7 @@ from tests.machine_contract import EXTREMES, Machine, MachineContract
 from virtual_plc import FaultPlan, Server
 
 
-def at(port, series="Q"):
+def settings_for(port, series="Q"):
     return {"host": "127.0.0.1", "port": port, "series": series}
 
 
@@ -41,7 +41,7 @@ def words(port, device, count):
 def exchange(port, address, *written, series="Q"):
     """Writes the value, if there is one, and reads the address."""
     unit = Unit("", {"v": address}, parse_writables({"v": address}))
-    with contextlib.closing(MitsubishiConnection(at(port, series), unit)) as connection:
+    with contextlib.closing(MitsubishiConnection(settings_for(port, series), unit)) as connection:
         for value in written:
             connection.prepare(unit, "v", value)()
         return connection.read(unit, 0)[0].values["v"]
@@ -73,10 +73,10 @@ class TestContract(MachineContract):
 
         with virtual() as port, Proxy(port) as proxy:
             addresses = {"text": "D100 STRING[40]", "whole": "D120 LINT", "fraction": "D124 LREAL"}
-            yield Machine("mitsubishi", at(proxy.port), addresses, proxy, stored, only_latin_1=True)
+            yield Machine("mitsubishi", settings_for(proxy.port), addresses, proxy, stored, only_latin_1=True)
 
 
-def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
+def test_each_type_round_trips_its_limits_without_changing_neighbouring_words(port):
     cases = [(kind, value, struct.pack(f"<{STRUCT_CODES[kind]}", value)) for kind, ends in EXTREMES.items() for value in ends]
     for kind, value, data in [*cases, ("STRING[7]", "表ｱ①07", b"\x95\x5c\xb1\x87\x4007\0"), ("INT * 0.1", 21.3, b"\xd5\0")]:
         with other_client(port) as client:
@@ -90,7 +90,7 @@ def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
             exchange(port, f"W20 {kind}", value)
 
 
-def test_the_series_decides_which_output_is_y20(port):
+def test_series_determines_whether_y20_is_octal_or_hexadecimal(port):
     for series, place in (("FX5", 16), ("Q", 32)):
         assert exchange(port, "Y20", True, series=series) is True
         with other_client(port) as client:
@@ -101,7 +101,7 @@ def test_the_series_decides_which_output_is_y20(port):
         exchange(port, "Y18", series="iQ-F")
 
 
-def test_answers_in_pieces_and_a_plc_that_closes_or_is_silent_as_with_ascii(monkeypatch):
+def test_connection_handles_fragmented_responses_closed_connections_and_silence(monkeypatch):
     with virtual({"times": 9, "action": {"type": "partial_send", "chunks": [1, 9, 2], "pause": 0.01}}) as port:
         assert exchange(port, "D0 DINT", 0x11223344) == 0x11223344
     with virtual({"match": {"command": 0x1401}, "action": {"type": "close_after_response"}}) as port:
@@ -111,10 +111,10 @@ def test_answers_in_pieces_and_a_plc_that_closes_or_is_silent_as_with_ascii(monk
         exchange(port, "D0")
 
 
-def test_ascii_and_a_refused_write_get_one_sentence_each_and_it_goes_on(device):
+def test_ascii_mode_and_a_refused_write_are_each_reported_once_and_the_connector_continues(device):
     running = {"match": {"command": 0x1401}, "action": {"type": "bad_end_code", "code": 0x55}}
     with virtual({"times": 3, "action": {"type": "bad_end_code", "code": 0xC050}}, running) as port:
-        device.start("mitsubishi", at(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
+        device.start("mitsubishi", settings_for(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
         device.take()
         device.put({"n": 1})
         assert "accepts no writes in RUN mode" in device.take_dead()[1]
@@ -123,13 +123,13 @@ def test_ascii_and_a_refused_write_get_one_sentence_each_and_it_goes_on(device):
         assert sum("is set to ASCII" in one for one in warnings(device)) == 1
 
 
-def test_a_missing_device_among_good_ones_and_a_look(device):
+def test_missing_device_does_not_affect_others_and_look_shows_a_value(device):
     with simulator("mitsubishi") as port:
-        device.start("mitsubishi", at(port) | {"read": {"last": "D8191", "beyond": "D8192"}})
+        device.start("mitsubishi", settings_for(port) | {"read": {"last": "D8191", "beyond": "D8192"}})
         found = device.take()["metadata"]
         assert (found["last"], found["beyond"]) == (0, None) and "C056" in found["machine"]["faults"]["beyond"]
         exchange(port, "D10 REAL", 21.3)
-        look = [sys.executable, Path(__file__).with_name("look.py"), *(f"--{key}={value}" for key, value in at(port).items()), "D10"]
+        look = [sys.executable, Path(__file__).with_name("look.py"), *(f"--{key}={value}" for key, value in settings_for(port).items()), "D10"]
         assert "real: D10 REAL # 21.3" in " ".join(subprocess.check_output(look, text=True).split())
 
 
@@ -140,13 +140,13 @@ def test_a_missing_device_among_good_ones_and_a_look(device):
         "ラベル名\tデータ型\tデバイス\na\tARRAY [1..3] OF INT\tD0\nb\t文字列(8)\tD4\nc\tビット\tX8\n",
     ],
 )
-def test_a_list_of_labels(tmp_path, caplog, content):
+def test_label_list_is_read_as_addresses(tmp_path, caplog, content):
     (tmp_path / "a.csv").write_text(content, "utf-16")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "FX5"))
     assert found == {"a": "D0 INT[3]", "b": "D4 STRING[8]"} and "there is no X8" in caplog.text
 
 
-def test_device_comments_with_timers_counters_and_the_same_words(tmp_path):
+def test_device_comment_list_handles_timers_counters_and_duplicate_comments(tmp_path):
     (tmp_path / "a.csv").write_text("Oven\nDevice Name\tComment\nT0\ttime\nST2\ttime\nC1\ttrays\n")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "Q"))
     assert found == {"time": "TN0", "T0_time": "TN0", "ST2_time": "STN2", "trays": "CN1"}
@@ -157,7 +157,7 @@ def test_keyence_has_the_first_character_in_the_high_byte(port):
     assert struct.unpack("<2H", words(port, "D50", 2)) == (0x4142, 0x4300)
 
 
-def test_each_part_triggers_once_with_its_own_number(device):
+def test_each_part_is_reported_once_with_its_own_number(device):
     answers = itertools.count()
 
     def scan(_):
@@ -167,7 +167,7 @@ def test_each_part_triggers_once_with_its_own_number(device):
 
     with virtual() as port, other_client(port) as plc, Proxy(port) as proxy:
         proxy.before_answer = scan
-        device.start("mitsubishi", at(proxy.port) | {"read": {"ready": "M0", "part": "D0"}, "every": 10, "onlyChanges": True})
+        device.start("mitsubishi", settings_for(proxy.port) | {"read": {"ready": "M0", "part": "D0"}, "every": 10, "onlyChanges": True})
         assert [device.take_where(lambda values: values["ready"])["part"] for _ in range(6)] == list(range(6))
         device.stop()
 

@@ -1,4 +1,4 @@
-"""What the bytes at an address mean."""
+"""Tests how the bytes at a Modbus address are decoded and encoded."""
 
 import pytest
 from addresses import parse_point
@@ -21,7 +21,7 @@ KEYS = schema_of(__file__)
         ("40001 STRING[3] BADC", "42410043", "ABC"),
     ],
 )
-def test_it_is_the_same_in_both_directions(address, data, value):
+def test_value_round_trips_through_decode_and_encode(address, data, value):
     assert accepts(KEYS["read"]["additionalProperties"], address) and accepts(KEYS["write"]["additionalProperties"], address)
     assert parse_point(address, "ABCD").decode(bytes.fromhex(data)) == value
     assert parse_point(address, "ABCD").layout.encode(value).hex() == data
@@ -41,12 +41,12 @@ def test_an_array_keeps_the_elements_that_are_numbers():
         ("40001 UINT * 0.5 - 40", -41, "without its offset and divided by 0.5, -2 does not fit"),
     ],
 )
-def test_a_value_that_would_change_is_refused(address, value, reason):
+def test_value_that_cannot_be_stored_exactly_is_refused(address, value, reason):
     with pytest.raises(ValueRefusedError, match=reason):
         parse_point(address, "ABCD").layout.encode(value)
 
 
-def test_the_schema_refuses_what_cannot_work():
+def test_schema_rejects_invalid_addresses():
     wrong = {
         "read": ["40000", "4001", "20001", "00001 INT", "40001.16", "40001 BYTE", "40001 BOOL", "40001 STRING", "40001 * 0", "40001 INT 0..5"],
         "write": ["30001", "discrete 1", "40001.3", "40001 STRING[2] 0..5", "40001 INT 0..", "40001 INT[2]", "coil 0 BOOL[2]"],
@@ -56,7 +56,7 @@ def test_the_schema_refuses_what_cannot_work():
         assert [one for one in addresses if accepts(KEYS[key]["additionalProperties"], one)] == []
 
 
-def test_a_unit_takes_the_same_addresses():
-    apart = dict.fromkeys(("description", "headers", "cells", "misfit", "needs"))  # the outer `read` describes all tag lists
+def test_unit_schema_accepts_the_same_addresses_as_the_top_level():
+    ignored = dict.fromkeys(("description", "headers", "cells", "misfit", "needs"))  # the outer `read` describes all tag lists
     for key in ("read", "write"):
-        assert KEYS["units"]["items"]["properties"][key] | apart == KEYS[key] | apart
+        assert KEYS["units"]["items"]["properties"][key] | ignored == KEYS[key] | ignored

@@ -1,4 +1,4 @@
-"""Units on one wire, as libmodbus answers for them. The wire ends in a pseudo-terminal or a TCP port, and can have the faults of a real one."""
+"""Simulates Modbus units on one wire, using libmodbus. The wire ends in a pseudo-terminal or a TCP port, and can imitate real faults."""
 
 import contextlib
 import ctypes
@@ -23,7 +23,7 @@ class Mapping(ctypes.Structure):
 
 
 class Wire:
-    """Holding register 0 of each unit has its id, and each further one its own address."""
+    """A wire with the given units. Holding register 0 of each unit contains the unit id, and every other one contains its own address."""
 
     def __init__(self, units, rtu=True):
         library = ctypes.util.find_library("modbus") or pytest.skip("left out: there is no libmodbus (sudo apt-get install libmodbus5)")
@@ -57,7 +57,7 @@ class Wire:
         self.unplug()
 
     def plug(self, path):
-        """Makes a serial port at this path."""
+        """Creates a serial port at this path."""
         ours, theirs = os.openpty()
         tty.setraw(theirs)
         os.symlink(os.ttyname(theirs), path)
@@ -72,7 +72,7 @@ class Wire:
         return str(path)
 
     def listen(self):
-        """Returns the port of a gateway that takes one connection at a time."""
+        """Starts a gateway that accepts one connection at a time, and returns its port."""
         listener = socket.create_server(("127.0.0.1", 0))
 
         def serve():
@@ -115,7 +115,7 @@ class Wire:
                 continue
             answer = self._answer(unit, frame)
             time.sleep(self.delay(*request))
-            # In two pieces, as USB adapters hand it over.
+            # Sends the response in two pieces, as USB adapters do.
             for piece in (answer[:3], answer[3:]):
                 os.write(descriptor, piece if same_baud() else bytes(byte << 1 & 0xFE | 0x80 for byte in piece))
             if self.closes_after_answer:

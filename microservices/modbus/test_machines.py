@@ -1,4 +1,4 @@
-"""`machines`, which the other protocols share: the list, and a plant of small Modbus servers."""
+"""Tests the `machines` setting, which the other PLC connectors share, with machine lists and a plant of small Modbus servers."""
 
 import asyncio
 import contextlib
@@ -28,20 +28,23 @@ READ, WRITE = {"unit": "holding 0"}, {"speed": "holding 1"}
 
 @pytest.fixture
 def plant():
-    """Each register has the unit id. `add` starts a server and returns its entry. Those whose ports are in `silent` hold back their answers."""
+    """Simulates Modbus servers whose registers all contain the unit id.
+
+    `add` starts a server and returns its `machines` entry. A server withholds its responses while its port is in `silent`.
+    """
     loop, servers = asyncio.new_event_loop(), []
-    made = SimpleNamespace(silent=set(), written=defaultdict(list), connections=[])
+    state = SimpleNamespace(silent=set(), written=defaultdict(list), connections=[])
 
     async def serve(reader, writer):
-        made.connections.append(port := writer.get_extra_info("sockname")[1])
+        state.connections.append(port := writer.get_extra_info("sockname")[1])
         with contextlib.suppress(asyncio.IncompleteReadError, ConnectionError), contextlib.closing(writer):
             while True:
                 call, _, size, unit = struct.unpack(">HHHB", await reader.readexactly(7))
                 request = await reader.readexactly(size - 1)
-                while port in made.silent:
+                while port in state.silent:
                     await asyncio.sleep(0.02)
                 if request[0] != 3:
-                    made.written[port].append(int.from_bytes(request[-2:]))
+                    state.written[port].append(int.from_bytes(request[-2:]))
                 answer = bytes([3, 2, 0, unit]) if request[0] == 3 else request[:5]
                 writer.write(struct.pack(">HHHB", call, 0, len(answer) + 1, unit) + answer)
 
@@ -49,16 +52,16 @@ def plant():
         servers.append(asyncio.run_coroutine_threadsafe(asyncio.start_server(serve, "127.0.0.1", 0), loop).result())
         return {"host": "127.0.0.1", "port": servers[-1].sockets[0].getsockname()[1]}
 
-    made.add = add
+    state.add = add
     threading.Thread(target=loop.run_forever, daemon=True).start()
-    yield made
+    yield state
     for server in servers:
         loop.call_soon_threadsafe(server.close)
 
 
 @pytest.fixture
 def refusing():
-    """The function that gives the entry of a machine that is away."""
+    """Yields a function that returns the `machines` entry of an unreachable machine."""
     with contextlib.ExitStack() as sockets:
 
         def add():
@@ -88,7 +91,7 @@ def test_readings_share_a_message_only_while_batches_have_a_route(device, plant,
     assert warnings(device) == []
 
 
-def test_a_slow_machine_delays_neither_readings_nor_writes_and_gets_its_own_in_order(device, plant):
+def test_slow_machine_does_not_delay_others_and_gets_its_own_writes_in_order(device, plant):
     slow, fast = plant.add(), plant.add()
     plant.silent.add(slow["port"])
     waiting = [write(device, "slow", speed) for speed in range(100)]
@@ -101,7 +104,7 @@ def test_a_slow_machine_delays_neither_readings_nor_writes_and_gets_its_own_in_o
     assert plant.written[slow["port"]] == list(range(100))
 
 
-def test_machines_that_hang_in_the_connect_or_never_stop_sending_delay_no_other(device, plant):
+def test_machines_that_hang_on_connect_or_flood_the_socket_do_not_delay_others(device, plant):
     def babble():
         with contextlib.suppress(OSError), noisy.accept()[0] as connection:
             while True:
@@ -133,10 +136,10 @@ def test_machines_are_read_on_threads_if_greenlet_is_not_installed(device, plant
     assert "one thread per machine" in device.log
 
 
-def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, refusing):
+def test_writes_for_an_unreachable_machine_do_not_block_other_machines(device, plant, refusing):
     machines = {"away": refusing(), "near": plant.add()}
     device.start("modbus", {"machines": machines, "write": WRITE, "maxAge": 3600})
-    channel, device.channel = device.channel, device.channel.connection.channel()  # without a confirm for each
+    channel, device.channel = device.channel, device.channel.connection.channel()  # a channel without publisher confirms
     for _ in range(MAX_CONCURRENT_WRITES + 1):
         write(device, "away", 1)
     write(device, "near", 2)
@@ -145,7 +148,7 @@ def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, 
     assert "too many kanban are waiting" in device.take_dead()[1]
 
 
-def test_a_saved_list_takes_effect_with_the_writes_that_wait_and_a_broken_one_does_not(device, plant, refusing, tmp_path):
+def test_edited_machine_list_applies_to_pending_writes_and_an_invalid_list_is_ignored(device, plant, refusing, tmp_path):
     def save(**machines):
         file.write_text("Name,Host,Port\n" + "".join(f"{name},127.0.0.1,{one['port']}\n" for name, one in machines.items()))
 
@@ -179,7 +182,7 @@ def test_a_write_may_name_a_unit_by_its_identity(device, plant):
     assert device.take_dead()[0] == foreign and list(plant.written.values()) == [[2]]
 
 
-def test_redelivered_writes_for_an_unreachable_machine_hold_up_no_other(device, plant, refusing):
+def test_redelivered_writes_for_an_unreachable_machine_do_not_block_others(device, plant, refusing):
     settings = {"machines": {"away": refusing(), "near": plant.add()}, "write": WRITE, "maxAge": 3600}
     for speed in range(2):
         device.start("modbus", settings)
@@ -189,7 +192,7 @@ def test_redelivered_writes_for_an_unreachable_machine_hold_up_no_other(device, 
     assert list(plant.written.values()) == [[0, 1]] and device.count("dead") == 0
 
 
-def test_each_machine_has_its_own_changes_and_a_tag_its_own_deadband(device, tmp_path):
+def test_changes_are_tracked_per_machine_and_deadbands_per_tag(device, tmp_path):
     (tmp_path / "tags.csv").write_text("Name;Address;Deadband\nfine;40011;0\ncoarse;40012;\nstill;40013;")
     with simulator("modbus") as first, simulator("modbus") as second:
         machines = {"a": {"host": "127.0.0.1", "port": first}, "b": {"host": "127.0.0.1", "port": second}}
@@ -201,7 +204,7 @@ def test_each_machine_has_its_own_changes_and_a_tag_its_own_deadband(device, tmp
     assert moved.pop("machine")["name"] == "b" and moved == {"fine": 1}
 
 
-def test_500_machines_fit_into_a_small_process_and_their_outage_into_a_few_lines(device, plant, refusing, monkeypatch):
+def test_500_machines_need_little_memory_and_their_outage_logs_few_lines(device, plant, refusing, monkeypatch):
     monkeypatch.setenv("AION_SEND_OFFLINE", "true")
     device.channel.queue_declare("offline", durable=True)
     device.channel.queue_bind("offline", "after.a", "offline.1")
@@ -215,7 +218,7 @@ def test_500_machines_fit_into_a_small_process_and_their_outage_into_a_few_lines
     device.stop()
 
 
-def test_the_log_counts_what_it_leaves_out(caplog):
+def test_log_reports_the_number_of_suppressed_messages(caplog):
     limit = LogRateLimit([Unit("", {}, {}, "a", outage="no answer"), Unit("", {}, {}, "b")], period=1)
     log.addFilter(limit)
     try:
@@ -228,7 +231,7 @@ def test_the_log_counts_what_it_leaves_out(caplog):
     assert caplog.messages[MAX_MESSAGES_PER_PERIOD:] == ["suppressed 3 further log messages about machines; currently unreachable: a", "later"]
 
 
-def listed(tmp_path, text, encoding="utf-8", **settings):
+def read_machine_list(tmp_path, text, encoding="utf-8", **settings):
     (tmp_path / "plcs.csv").write_text(text, encoding)
     machines = machines_of({"machines": str(tmp_path / "plcs.csv"), "port": 502, "unit": 1, **settings}, schema_of(__file__))
     return {name: (own["host"], own["port"], own["unit"]) for name, own in machines.items()}
@@ -242,19 +245,19 @@ def listed(tmp_path, text, encoding="utf-8", **settings):
         ("設備名\tIPアドレス\tポート\tUnit\n007\t10.0.0.1\nb\tplc-2\t503\t7\n", "cp932"),
     ],
 )
-def test_a_list_is_read_as_people_save_it(tmp_path, text, encoding):
-    assert listed(tmp_path, text, encoding) == {"007": ("10.0.0.1", 502, 1), "b": ("plc-2", 503, 7)}
+def test_machine_list_is_read_in_common_csv_formats(tmp_path, text, encoding):
+    assert read_machine_list(tmp_path, text, encoding) == {"007": ("10.0.0.1", 502, 1), "b": ("plc-2", 503, 7)}
 
 
-def test_a_mapping_names_the_columns_of_the_machines(tmp_path):
+def test_columns_setting_maps_the_columns_of_the_machine_list(tmp_path):
     columns = {"machine": "Line", "host": "Node", "unitId": "Drop", "tag": "Point", "unit": "EU"}
-    assert listed(tmp_path, "Name,Line,Node,Drop\nx,a,10.0.0.1,７", columns=columns) == {"a": ("10.0.0.1", 502, 7)}
-    assert listed(tmp_path, "10.0.0.1;a", columns={"machine": "2", "host": "1"}) == {"a": ("10.0.0.1", 502, 1)}
+    assert read_machine_list(tmp_path, "Name,Line,Node,Drop\nx,a,10.0.0.1,７", columns=columns) == {"a": ("10.0.0.1", 502, 7)}
+    assert read_machine_list(tmp_path, "10.0.0.1;a", columns={"machine": "2", "host": "1"}) == {"a": ("10.0.0.1", 502, 1)}
 
 
-def test_a_wrong_row_is_left_out_with_its_line(tmp_path, caplog):
+def test_invalid_row_is_skipped_and_logged_with_its_line_number(tmp_path, caplog):
     rows = ["Name,IP,Port", "a,10.0.0.1", "b,10.0.0.010", "c,10.0.0.3,0", "a,10.0.0.4", "d,10.0.0.1", "e", ",10.0.0.5"]
-    assert list(listed(tmp_path, "\n".join(rows))) == ["a"]
+    assert list(read_machine_list(tmp_path, "\n".join(rows))) == ["a"]
     assert [message.partition(": skipped ")[2] for message in caplog.messages] == [
         "line 3, 'b': the host '10.0.0.010' is not a host name, or an IP address without a port and leading zeros",
         "line 4, 'c': the port '0' is not a whole number from 1 to 65535",
@@ -264,4 +267,4 @@ def test_a_wrong_row_is_left_out_with_its_line(tmp_path, caplog):
         "line 8, '': the name '' is not a name of up to 63 characters in one line",
     ]
     with pytest.raises(SystemExit, match="no line has the headers Name and Host"):
-        listed(tmp_path, "a,10.0.0.1")
+        read_machine_list(tmp_path, "a,10.0.0.1")

@@ -1,4 +1,4 @@
-"""Against the simulator, which is pymodbus's server. These tests also cover the rules that `s7` and `opcua` share with it."""
+"""Tests the Modbus connector against its simulator, a pymodbus server. Also covers the behaviour that `s7` and `opcua` share with it."""
 
 import struct
 import time
@@ -18,7 +18,7 @@ def port():
 
 @pytest.fixture
 def plc(port):
-    """The test's own connection. Registers from 10 on are zero."""
+    """Yields the test's own connection to the simulator, after zeroing 100 registers from address 10."""
     with ModbusTcpClient("127.0.0.1", port=port, timeout=WAIT_SECONDS) as client:
         client.write_registers(10, [0] * 100)
         yield client
@@ -85,14 +85,14 @@ def test_a_list_of_400_registers_is_read(device, plc, proxy, tmp_path):
 
 
 @pytest.mark.parametrize(("order", "stored"), [("CDAB", [0x0304, 0x0102]), ("BADC", [0x0201, 0x0403]), ("DCBA", [0x0403, 0x0201])])
-def test_the_order_holds_for_reading_and_writing(device, plc, proxy, order, stored):
+def test_byte_order_applies_to_reading_and_writing(device, plc, proxy, order, stored):
     start(device, proxy, order=order, read={"n": "40011 DINT"}, write={"n": "40011 DINT"}, onlyChanges=True)
     device.put({"n": 0x01020304})
     device.take_where(lambda values: values["n"] == 0x01020304)
     assert registers(plc, 10, 2) == stored
 
 
-def test_a_missing_register_and_nan_get_one_sentence_and_disturb_nothing(device, plc, proxy):
+def test_missing_register_and_nan_are_logged_once_and_do_not_affect_other_values(device, plc, proxy):
     plc.write_registers(10, [0x7FC0, 0])
     start(device, proxy, read={"nan": "40011 REAL", "last": "41000", "beyond": "41001", "far": "499999"})
     for _ in range(5):
@@ -105,7 +105,7 @@ def test_a_missing_register_and_nan_get_one_sentence_and_disturb_nothing(device,
     device.take_where(lambda values: values["nan"] == 1.0)
 
 
-def test_only_changes_and_a_machine_that_is_away(device, plc, proxy):
+def test_only_changes_reports_a_value_that_changed_during_an_outage(device, plc, proxy):
     requests = []
     proxy.cut_after = requests.append
     start(device, proxy, read={"a": "40011", "b": "40012"}, onlyChanges=True)
@@ -125,7 +125,7 @@ def test_only_changes_and_a_machine_that_is_away(device, plc, proxy):
 
 
 @pytest.mark.parametrize("entry", [True, False])
-def test_one_kanban_says_offline_where_next_service_has_that_entry(device, plc, proxy, monkeypatch, entry):
+def test_one_offline_kanban_is_sent_only_if_next_service_has_an_offline_entry(device, plc, proxy, monkeypatch, entry):
     if entry:
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
     device.channel.queue_bind("out", "after.a", "offline.1")
@@ -145,7 +145,7 @@ def test_one_kanban_says_offline_where_next_service_has_that_entry(device, plc, 
     assert back["a"] == (0 if entry else 7) and "offline" not in back["machine"]
 
 
-def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
+def test_connector_writes_only_what_the_settings_allow(device, plc, proxy):
     write = {"speed": "40011 INT -10..1500", "heat": "40012 INT * 0.1", "gain": "40013 REAL", "name": "40015 STRING[4]", "on": "coil 9"}
     start(device, proxy, read={"kept": "40020"}, write=write | {"absent": "45000"}, maxAge=3600)
     refused = {
@@ -170,7 +170,7 @@ def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
     assert plc.read_coils(9).bits[0]
 
 
-def test_a_write_that_has_waited_too_long_is_not_made(device, plc, proxy):
+def test_expired_write_is_dead_lettered(device, plc, proxy):
     old = device.put({"a": 1}, ids.first_id((time.time_ns() - 3600 * 10**9) // 1000))
     start(device, proxy, write={"a": "40011"}, maxAge=1)
     id, reason = device.take_dead()
@@ -182,11 +182,11 @@ def test_a_write_that_has_waited_too_long_is_not_made(device, plc, proxy):
     assert registers(plc, 10, 1) == [0]
 
 
-def test_a_write_is_made_in_time_after_a_long_outage(device, plc, proxy):
+def test_write_is_retried_before_it_expires_after_a_long_outage(device, plc, proxy):
     start(device, proxy, write={"a": "40011"}, maxAge=10)
     proxy.is_unreachable = True
     assert device.put({"a": 1}) == device.take_dead()[0]
-    # The pause has doubled meanwhile, and the next one would be longer than `maxAge`.
+    # The retry delay has grown meanwhile, and the next delay would exceed `maxAge`.
     refused = proxy.refused
     waiting = device.put({"a": 2})
     until(lambda: proxy.refused > refused)

@@ -1,4 +1,4 @@
-"""Lists of registers as vendors write them."""
+"""Tests the parsing of register lists in vendors' formats."""
 
 import functools
 import re
@@ -49,11 +49,11 @@ def tags(tmp_path, monkeypatch):
         ("名称,アドレス,データ型\n温度,40001,INT", {"encoding": "shift_jis"}, {"温度": "40001 INT"}),
     ],
 )
-def test_a_list_becomes_addresses(tags, text, settings, addresses):
+def test_register_list_is_converted_to_addresses(tags, text, settings, addresses):
     assert tags(text, **settings) == addresses
 
 
-def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, caplog):
+def test_invalid_rows_are_logged_and_skipped(tags, caplog):
     rows = [
         "Name;Address;Type;Length;Factor",
         "U;40001;INT",
@@ -74,7 +74,7 @@ def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, ca
     ]
 
 
-def test_a_number_that_contradicts_its_table_is_left_out(tags, caplog):
+def test_address_that_contradicts_its_function_code_is_skipped(tags, caplog):
     assert tags("Name,Address,Function code\na,30775,3\nb,30001,4") == {"b": "30001"}
     assert "30775 is not in the table holding" in caplog.text
 
@@ -91,12 +91,12 @@ def test_a_number_that_contradicts_its_table_is_left_out(tags, caplog):
         pytest.param("Name,Address\n" + "a,40001\n" * 20_001, "more than 20000 tags", id="too long"),
     ],
 )
-def test_a_list_that_could_mean_two_things_is_refused(tags, text, cure):
+def test_ambiguous_or_unreadable_list_is_rejected_with_advice(tags, text, cure):
     with pytest.raises(SystemExit, match=cure):
         tags(text)
 
 
-def test_a_deadband_that_is_no_plain_number_costs_no_tag(tags, caplog):
+def test_invalid_deadband_is_ignored_and_the_tag_is_kept(tags, caplog):
     found = tags("Name;Address;Dead band\na;40001;0,5\nb;40002;2 %\nc;40003;-\nd;40004;1.000\ne;40005;-1\nf;40006;0.125")
     assert list(found) == list("abcdef") and found.deadbands == {"a": 0.5, "b": 0, "d": 0, "e": 0, "f": 0.125}
     assert len(caplog.messages) == 3 and "the deadband of line 3, 'b': '2 %' is not a plain number" in caplog.messages[0]
@@ -120,7 +120,7 @@ def test_the_linear_scaling_of_kepware_is_exact_and_does_not_clamp(tags, caplog)
     assert found["count"] == "400003 DINT" and len(found) == 3 and len(caplog.messages) == 2
 
 
-def test_check_knows_each_name_of_a_type():
+def test_schema_accepts_every_type_name():
     form = schema_of(__file__)["read"]["cells"]["type"]
     assert [name for name in (*TYPE_SYNONYMS, *TYPE_SYNONYMS.values(), *STRING_TYPES) if not re.fullmatch(form, name)] == []
 
@@ -139,7 +139,7 @@ def test_column_numbers_read_a_list_without_a_header(tags):
     assert tags("40001,Name,REAL\n40003,b,INT\n", columns={"tag": "2", "address": "1", "type": "3"}) == {"Name": "40001 REAL", "b": "40003 INT"}
 
 
-def test_a_refusal_has_the_headers_and_a_mapping(tags):
+def test_rejection_lists_the_headers_and_suggests_a_mapping(tags):
     with pytest.raises(SystemExit, match=r"it has 'Point', 'Reg';.*columns: \{tag: HEADER, address: HEADER\}"):
         tags("Point,Reg\nheat,40001\n")
     with pytest.raises(SystemExit, match="such as 'Kind'"):

@@ -1,4 +1,4 @@
-"""Against libmodbus: RTU, several units, and the faults of wires and devices."""
+"""Tests the Modbus connector against libmodbus: RTU, several units, and faults of wires and devices."""
 
 import contextlib
 import math
@@ -24,7 +24,7 @@ DEFAULTS = {name: key["default"] for name, key in schema_of(__file__).items() if
 
 
 class Master:
-    """The program's connection to its first unit, without RabbitMQ."""
+    """Drives the connector's connection to its first unit directly, without RabbitMQ."""
 
     def __init__(self, **settings):
         devices = devices_of(DEFAULTS | settings)
@@ -62,7 +62,7 @@ def test_each_table_is_read_and_written(tmp_path, way, caplog):
         master = Master(**place, unit=7, timeout=60_000, read=read | {name: write[name] for name in ("one", "two", "absent")}, write=write)
         for name, value in {"on": True, "one": -2, "two": 21.3}.items():
             master.write(name, value)
-        with pytest.raises(ValueRefusedError, match="illegal data address"):  # with an echo, the request itself would pass for the confirmation
+        with pytest.raises(ValueRefusedError, match="illegal data address"):  # an echo must not be mistaken for the confirmation
             master.write("absent", 1)
         with pytest.raises(ValueRefusedError, match="only 65536 addresses"):
             master.write("last", 1)
@@ -81,7 +81,7 @@ def test_each_table_is_read_and_written(tmp_path, way, caplog):
     assert caplog.text.count("echoes each request") == wire.echo
 
 
-def test_block_size_and_pause():
+def test_reads_respect_block_size_and_pause():
     with Wire([1], rtu=False) as wire:
         began = time.monotonic()
         values, _ = Master(**tcp(wire), blockSize=3, pause=30, read={"a": "holding 1", "b": "holding 3", "c": "holding 4 DINT[2]"}).reading()
@@ -100,7 +100,7 @@ def test_block_size_and_pause():
     ],
 )
 @pytest.mark.parametrize("closes", [False, True])
-def test_a_device_that_refuses_by_silence_or_by_closing(ignores, missing, closes):
+def test_reader_adapts_to_a_device_that_refuses_requests_by_silence_or_by_closing(ignores, missing, closes):
     with Wire([1], rtu=False) as wire:
         wire.closes_for_silence = closes
         wire.ignores = lambda _unit, _function, address, count: ignores(address, count)
@@ -111,7 +111,7 @@ def test_a_device_that_refuses_by_silence_or_by_closing(ignores, missing, closes
         until(lambda: not master.reading()[1])
 
 
-def test_a_device_that_ignores_the_first_request_and_closes_after_each_answer():
+def test_reader_tolerates_an_ignored_first_request_and_a_close_after_each_response():
     with Wire([1], rtu=False) as wire:
         master = Master(**tcp(wire), timeout=500, read={"a": "holding 0", "b": "holding 100"})
         wire.ignores = lambda *_: len(wire.requests) == 1
@@ -121,7 +121,7 @@ def test_a_device_that_ignores_the_first_request_and_closes_after_each_answer():
         assert wire.connections >= 4
 
 
-def test_a_gateway_that_closes_for_dead_units_has_failed_only_if_all_are_dead():
+def test_gateway_that_closes_for_dead_units_counts_as_failed_only_if_all_units_are_dead():
     with Wire([3], rtu=False) as wire:
         wire.closes_for_silence = True
         settings = DEFAULTS | tcp(wire) | {"units": [{"unit": id} for id in (1, 2, 3)], "read": {"id": "40001"}, "timeout": 60_000}
@@ -151,14 +151,14 @@ def test_a_silent_unit_gets_only_the_spare_time():
 
 
 @pytest.mark.parametrize("framing", ["rtu", "tcp"])
-def test_a_late_answer_is_not_taken_for_the_next_request(framing):
+def test_late_response_is_not_mistaken_for_the_next_one(framing):
     with Wire([1], rtu=framing == "rtu") as wire:
         wire.delay = lambda *_: 0.6 if len(wire.requests) == 1 else 0
         master = Master(**tcp(wire), framing=framing, timeout=500, read={"a": "holding 10", "b": "holding 100"})
         assert master.reading()[0] == master.reading()[0] == {"a": 10, "b": 100}
 
 
-def test_the_wrong_baud_rate_and_a_port_in_use(tmp_path):
+def test_wrong_baud_rate_and_a_port_in_use_are_reported(tmp_path):
     with Wire([1]) as wire:
         wire.baud = termios.B19200
         settings = {"serial": wire.plug(tmp_path / "tty"), "parity": "even", "timeout": 100, "read": {"a": "holding 0"}}
@@ -201,7 +201,7 @@ def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device,
         wire.memory[1].holding[0] = 99
         wire.plug(port)
         device.take_where(lambda values: values.get("id") == 99)
-    assert device.log.count("unit 2 of the serial port") == 2  # away, and back
+    assert device.log.count("unit 2 of the serial port") == 2  # logged when it fails and when it recovers
     assert device.log.count("can't be opened: No such file") <= 1
 
 
@@ -218,7 +218,7 @@ def test_units_that_are_due_together_are_sent_together_and_in_turn(device):
         until(the_first_waited_for_the_second)
 
 
-def test_a_write_goes_to_one_unit_or_to_none():
+def test_write_must_match_exactly_one_unit():
     units = list(devices_of(DEFAULTS | {"host": "plc", "units": [{"unit": 1, "write": {"a": "40001"}}, {"unit": 2, "write": {"b": "40001"}}]}))
     assert target_unit(units, {"b": 1, "machine": {"time": ""}}) is units[1]
     for metadata in ({"a": 1, "b": 1}, {"b": 1, "machine": {"unit": "1"}}):
@@ -226,7 +226,7 @@ def test_a_write_goes_to_one_unit_or_to_none():
             target_unit(units, metadata)
 
 
-def test_settings_that_cannot_work_are_named_at_once():
+def test_all_invalid_settings_are_reported_together():
     with pytest.raises(SystemExit, match="name '1' more than once.*unit 0 of .* has neither.*names a tag list.*must not be 0"):
         devices_of(DEFAULTS | {"serial": "/dev/a", "units": [{"unit": 0, "countsFrom": 1}, *[{"unit": 1, "read": {"a": "40001"}}] * 2]})
 
@@ -246,7 +246,7 @@ def test_look_shows_an_address_in_each_type_and_order(tmp_path):
         assert "is not an address without a type" in look("40001 REAL")
 
 
-def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, tmp_path):
+def test_each_environment_fault_is_logged_once_and_readings_continue(device, tmp_path):
     def reads(value):
         wire.memory[1].holding[0] = value
         device.take_where(lambda values: values["a"] == value)
@@ -267,7 +267,7 @@ def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, t
         assert device.log.count("can't be opened") == 1
 
 
-def test_a_unit_that_listens_for_its_dead_neighbours_answer_misses_only_one_request():
+def test_unit_that_listens_for_a_dead_neighbours_response_misses_only_one_request():
     with Wire([1]) as wire:
         settings = DEFAULTS | tcp(wire) | {"framing": "rtu", "timeout": 300}
         line, request, answers = Line(settings), bytes([3, 0, 0, 0, 1]), []

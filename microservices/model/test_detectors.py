@@ -1,4 +1,4 @@
-"""Detectors in one file, and accelerators. The tests of examples/camera-watch have each format of the decoders."""
+"""Tests single-file detectors and accelerators. The tests of examples/camera-watch cover each output format of the decoders."""
 
 import base64
 import contextlib
@@ -22,7 +22,8 @@ from expectations import Expectations
 from PIL import Image
 
 OPENVINO = "onnxruntime-openvino==1.24.1"
-# In 64 x 64 pixels, of which the lowest 16 are margin: a person, the same once more, a car at that place, and a person at the lower border.
+# Boxes in 64 x 64 pixels, of which the bottom 16 rows are padding: a person, a duplicate of that person, a car in the same place, and a person at the
+# bottom edge.
 BOXES = [[16, 12, 16, 24, 0.9, 0], [17, 12, 16, 24, 0.8, 0], [16, 12, 16, 24, 0, 0.7], [48, 40, 16, 24, 0.6, 0]]
 FOUND = [
     {"label": "person", "score": 0.9, "box": [0.125, 0, 0.375, 0.5]},
@@ -33,7 +34,7 @@ FOUND = [
 
 @pytest.fixture
 def yolo(tmp_path):
-    """In the format of YOLOv8. It finds BOXES if the first pixel is red, and else nothing."""
+    """Returns the path of a model in YOLOv8 format, which finds BOXES if the first pixel is red, and nothing otherwise."""
     model = onnx.parser.parse_model("""<ir_version: 8, opset_import: ["" : 17]> g (float[1, 3, 64, 64] images) => (float[1, 6, 84] output0)
         <int64[3] starts = {0, 0, 0}, int64[3] ends = {1, 1, 1}, int64[3] axes = {1, 2, 3}> {
         pixel = Slice (images, starts, ends, axes) red = Reshape (pixel, ends) output0 = Mul (boxes, red) }""")
@@ -50,7 +51,7 @@ def boxes_in(device, colour):
     return device.take()["metadata"]["boxes"]
 
 
-def test_a_zone_keeps_those_who_stand_in_it(device, yolo):
+def test_zone_keeps_only_objects_that_stand_inside_it(device, yolo):
     device.start("model", {"file": yolo, "zone": "0.5,0.7 1,0.7 1,1 0,1"})
     assert boxes_in(device, "red") == FOUND[2:] and boxes_in(device, "blue") == []
     assert "the model runs on CPUExecutionProvider" in device.log
@@ -83,13 +84,13 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
 @pytest.mark.parametrize(
     ("label", "any_case", "nearest"), [("Person", False, "person"), ("cars", True, "car"), ("PERSON", True, ""), ("car", False, "")]
 )
-def test_a_label_that_the_model_lacks_is_reported_with_the_nearest(monkeypatch, label, any_case, nearest):
+def test_unknown_label_is_reported_with_the_closest_match(monkeypatch, label, any_case, nearest):
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": label, "anyCase": any_case}]}))
     fault = Expectations().missing_label(["person", "car"])
     assert re.findall("'(.*?)'", fault) == (["shop", label, nearest] if nearest else [])
 
 
-def test_a_watcher_sees_the_lines_and_zones_of_track_and_a_wrong_label_stops_nothing(device, yolo, monkeypatch, tmp_path):
+def test_live_view_shows_the_lines_and_zones_of_track_and_an_unknown_label_is_not_fatal(device, yolo, monkeypatch, tmp_path):
     shapes = {"door": "0.5,0.3 0.9,0.3", "press": "0,0.7 0.4,0.7 0.4,1"}
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": "persn", "anyCase": True}], "tracks": [shapes]}))
     monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
@@ -115,10 +116,10 @@ def test_payloads_of_a_stream_do_not_pile_up_for_an_absent_next_service(device, 
         put_frame(device, "white", 2)
         for one in device.take()["metadata"]["aion-payloads"].values():
             (device.data / "payload" / f"{one['key']}.alarm_1").touch()
-    assert len(list((device.data / "payload").iterdir())) == 2 * 64  # each with its mark
+    assert len(list((device.data / "payload").iterdir())) == 2 * 64  # each payload has one release marker
 
 
-def test_it_skips_only_the_shared_frames_that_the_camera_has_deleted(device, yolo):
+def test_connector_skips_only_shared_frames_that_the_camera_has_deleted(device, yolo):
     for readers in 2, 1:
         (file := put_frame(device, "white", readers)).unlink()
     device.start("model", {"file": yolo})
@@ -148,13 +149,13 @@ def test_other_detectors_with_the_shapes_of_yolo_are_refused(shape, row, head, r
         OnnxDetector(onnxruntime.InferenceSession(model.SerializeToString()))
 
 
-def test_a_fall_back_to_the_processor_is_a_trouble(device, yolo):
+def test_fallback_to_the_cpu_raises_a_health_alert(device, yolo):
     device.start("model", {"file": yolo, "provider": "tensorrt"})
     device.await_outage_report("runs on the processor instead of tensorrt: its package is missing; run: microservices/run --accelerator")
     assert boxes_in(device, "red") == FOUND
 
 
-def test_openvino_runs_on_the_processor_and_says_that_it_has_no_gpu(device, yolo):
+def test_openvino_runs_on_the_cpu_and_reports_a_missing_gpu(device, yolo):
     if not Path(f"{sys.prefix}-accelerator").exists():
         install = [Path(__file__).parents[1] / "run", "--accelerator", OPENVINO, "--no-deps"]
         if subprocess.run(install, check=False).returncode:
@@ -170,7 +171,7 @@ def test_openvino_runs_on_the_processor_and_says_that_it_has_no_gpu(device, yolo
 
 
 @pytest.mark.parametrize(("name", "said"), [("none.onnx", "is missing"), ("a.onnx", "can't be opened"), ("a.tflite", "can't be read as a TFLite")])
-def test_a_file_that_is_no_detector_is_one_sentence(device, tmp_path, name, said):
+def test_invalid_detector_file_exits_with_a_one_line_error(device, tmp_path, name, said):
     for text in "a.onnx", "a.tflite":
         (tmp_path / text).write_text("no model")
     device.start("model", {"file": str(tmp_path / name)})

@@ -1,4 +1,4 @@
-"""Whisper on synthetic speech and MiniLM, both from Hugging Face, and tiny models of our own that go by the colour of a picture."""
+"""Tests the model connector with Whisper and MiniLM from Hugging Face, and with tiny models that decide by a picture's colour."""
 
 import base64
 import io
@@ -16,7 +16,7 @@ import pytest
 from conftest import free_port, require_program, until
 from PIL import Image
 
-PATIENCE = 300  # seconds; the first start compiles large libraries, on a machine that may be busy
+TIMEOUT = 300  # seconds; the first start compiles large libraries, on a machine that may be busy
 WHISPER = "Xenova/whisper-tiny"
 MINILM = "Xenova/all-MiniLM-L6-v2"
 PICTURES = {"do_resize": True, "size": {"height": 8, "width": 8}, "image_mean": [0, 0, 0], "image_std": [0.1, 0.1, 0.1]}
@@ -25,11 +25,11 @@ COLOURS = "colours = ReduceMean <axes = [2, 3], keepdims = 0> (pixel_values)"
 
 @pytest.fixture(autouse=True)
 def patience(monkeypatch):
-    monkeypatch.setattr("conftest.WAIT_SECONDS", PATIENCE)
+    monkeypatch.setattr("conftest.WAIT_SECONDS", TIMEOUT)
 
 
 def export(folder, architecture, labels, graph):
-    """A folder as Hugging Face's exporter writes it."""
+    """Creates a model folder in the layout of Hugging Face's exporter."""
     folder.mkdir()
     (folder / "config.json").write_text(json.dumps({"architectures": [architecture], "model_type": "vit", "id2label": dict(enumerate(labels))}))
     (folder / "preprocessor_config.json").write_text(json.dumps({"image_processor_type": "ViTImageProcessor", **PICTURES}))
@@ -50,25 +50,25 @@ def saved(file, content):
 
 
 def payload(device, content):
-    """The reference to a payload in a file, as a camera writes it."""
+    """Stores a payload in a file, as a camera does, and returns the reference to it."""
     key = f"0191e0a0-0000-7000-8000-{uuid.uuid4().hex[:12]}"
     saved(device.home / "Data/camera_1/payload" / key, content)
     return {"in": "file", "of": "camera_1", "key": key, "bytes": len(content), "readers": 1}
 
 
-def ends_with(device, settings):
+def exit_message(device, settings):
     device.start("model", settings)
-    assert device.process.wait(PATIENCE) == 1
+    assert device.process.wait(TIMEOUT) == 1
     return device.log.splitlines()[-1]
 
 
 def download(name, monkeypatch):
-    """Skips the test if Hugging Face can't be reached."""
-    # Kept between runs of the tests: each has about 100 MB.
+    """Downloads a model, or skips the test if Hugging Face can't be reached."""
+    # The models are cached between test runs, because each takes about 100 MB.
     monkeypatch.setenv("HF_HOME", str(Path(os.environ["AION_READY_MADE_HOME"], "models")))
     program = f"import files, os, pathlib; files.ensure_downloaded('{name}', pathlib.Path(os.environ['HF_HOME']))"
     try:
-        subprocess.run([sys.executable, "-c", program], cwd=Path(__file__).parent, capture_output=True, check=True, timeout=PATIENCE, text=True)
+        subprocess.run([sys.executable, "-c", program], cwd=Path(__file__).parent, capture_output=True, check=True, timeout=TIMEOUT, text=True)
     except subprocess.TimeoutExpired:
         pytest.skip(f"left out: the download of {name} takes too long")
     except subprocess.CalledProcessError as failure:
@@ -77,7 +77,7 @@ def download(name, monkeypatch):
         pytest.skip(f"left out: {name} {reason}")
 
 
-def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_path, monkeypatch):
+def test_connector_classifies_each_file_and_dead_letters_non_pictures(device, tmp_path, monkeypatch):
     monkeypatch.setenv("AION_LAST_SERVICE", "true")
     graph = f"g (float[1, 3, 8, 8] pixel_values) => (float[1, 3] logits) {{ {COLOURS} logits = Identity (colours) }}"
     device.start("model", {"folder": export(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
@@ -107,8 +107,8 @@ def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_pat
     assert "is ready for classifying pictures, and needs" in device.log
 
 
-def test_it_detects_in_the_frames_of_a_camera_and_skips_old_ones(device, tmp_path):
-    # One box, of which blue means 'nothing'.
+def test_connector_detects_objects_in_camera_frames_and_skips_old_frames(device, tmp_path):
+    # The model outputs one box. Blue selects the class "no object".
     graph = f"""g (float[1, 3, 8, 8] pixel_values) => (float[1, 1, 3] logits, float[1, 1, 4] pred_boxes) {{
         {COLOURS} axis = Constant <value = int64[1] {{1}}> () logits = Unsqueeze (colours, axis)
         pred_boxes = Constant <value = float[1, 1, 4] {{0.5, 0.9, 0.5, 0.4}}> () }}"""
@@ -123,20 +123,20 @@ def test_it_detects_in_the_frames_of_a_camera_and_skips_old_ones(device, tmp_pat
     assert device.take_dead() == (two, "the kanban has the payloads left, right; set 'payload' to the name of the model's input payload")
 
 
-def test_a_model_that_cannot_be_had_is_one_sentence(device, tmp_path, monkeypatch):
-    assert "has no readable config.json" in ends_with(device, {"folder": str(tmp_path)})
+def test_unavailable_model_exits_with_a_one_line_error(device, tmp_path, monkeypatch):
+    assert "has no readable config.json" in exit_message(device, {"folder": str(tmp_path)})
     saved(tmp_path / "config.json", b'{"architectures": ["ResNetForImageClassification"]}')
-    assert "has no model.onnx; run 'microservices/model/export" in ends_with(device, {"folder": str(tmp_path)})
+    assert "has no model.onnx; run 'microservices/model/export" in exit_message(device, {"folder": str(tmp_path)})
     with open(tmp_path / "model.onnx", "wb") as sparse:
         sparse.truncate(2**40)
-    assert "MiB are available; use a smaller model" in ends_with(device, {"folder": str(tmp_path)})
+    assert "MiB are available; use a smaller model" in exit_message(device, {"folder": str(tmp_path)})
     (tmp_path / "model.onnx").unlink()
     monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
     monkeypatch.setenv("HF_HOME", str(tmp_path / "models"))
-    assert ends_with(device, {"name": WHISPER}).startswith(f"the model {WHISPER} can't be downloaded")
+    assert exit_message(device, {"name": WHISPER}).startswith(f"the model {WHISPER} can't be downloaded")
 
 
-def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(device, tmp_path, monkeypatch):
+def test_connector_downloads_whisper_once_and_transcribes_speech_offline(device, tmp_path, monkeypatch):
     speaker = require_program("espeak-ng", "espeak-ng")
     download(WHISPER, monkeypatch)
     monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
@@ -147,7 +147,7 @@ def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(devic
         with wave.open(str(tmp_path / "said.wav")) as said:
             return said.readframes(said.getnframes())
 
-    # Longer than the 30 s that Whisper hears at a time.
+    # The recording is longer than Whisper's window of 30 s.
     with wave.open(str(tmp_path / "long.wav"), "wb") as recording:
         recording.setparams((1, 2, 22_050, 0, "NONE", ""))
         recording.writeframes(spoken("The machine has stopped.") + bytes(2 * 22_050 * 29) + spoken("Please call the manager."))
@@ -162,13 +162,13 @@ def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(devic
 def test_a_model_without_onnx_files_points_to_its_export(device, tmp_path, monkeypatch):
     download(WHISPER, monkeypatch)
     monkeypatch.setenv("HF_HOME", str(tmp_path / "models"))
-    said = ends_with(device, {"name": "openai/whisper-tiny"})
+    said = exit_message(device, {"name": "openai/whisper-tiny"})
     if "can't be downloaded" in said:
         pytest.skip(f"left out: {said}")
     assert said == f"the model openai/whisper-tiny has no ONNX files, but {WHISPER} is an ONNX export of it; use that as 'name'"
 
 
-def test_it_embeds_texts_as_the_model_card_shows(device, monkeypatch):
+def test_text_embeddings_match_the_model_card(device, monkeypatch):
     download(MINILM, monkeypatch)
     device.start("model", {"name": MINILM, "text": "{note}"})
 

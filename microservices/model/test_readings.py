@@ -1,4 +1,4 @@
-"""Models of scikit-learn, exported by skl2onnx."""
+"""Tests the model connector on readings, with scikit-learn models exported by skl2onnx."""
 
 import aion
 import numpy as np
@@ -90,7 +90,7 @@ def test_wrong_fields_fail_at_the_start(device, export, fields, said):
     assert device.process.wait(WAIT_SECONDS) == 1 and said in device.log
 
 
-def test_an_unknown_category_goes_to_dead_at_once_with_its_field(device, export):
+def test_unknown_category_is_dead_lettered_without_retries_and_its_field_is_named(device, export):
     model = make_pipeline(OneHotEncoder(), LogisticRegression()).fit([["A", "day"], ["B", "night"]], ["good", "worn"])
     device.start("model", {"file": str(export(model, initial_types=[("X", StringTensorType([None, 2]))])), "fields": ["recipe", "shift"]})
     for recipe in "CBCB":
@@ -100,7 +100,7 @@ def test_an_unknown_category_goes_to_dead_at_once_with_its_field(device, export)
     assert "accept 'C' in 'recipe';" in device.take_dead()[1] and "attempt" not in device.log
 
 
-def test_boolean_columns(export):
+def test_boolean_input_accepts_booleans_and_rejects_other_numbers(export):
     model = RandomForestClassifier(5, bootstrap=False).fit([[True], [False]], ["open", "shut"])
     file = export(model, initial_types=[("door", BooleanTensorType([None, 1]))])
     estimator = Estimator(Runtime("cpu", 1, file.parent).open(file), ["door"])

@@ -1,4 +1,4 @@
-"""Large pictures, with the model and the video of examples/camera-watch."""
+"""Tests the tiling of large pictures, with the model and the video of examples/camera-watch."""
 
 import itertools
 import subprocess
@@ -34,7 +34,7 @@ def test_the_number_of_tiles_is_bounded():
     assert [len(tiles(size, (side, side), [])) for size, side in cases] == [0, 12, 0, 2, 16]
 
 
-def test_a_person_whom_a_tile_cuts_off_does_not_stand_at_its_border():
+def test_box_cut_off_by_a_tile_border_is_dropped():
     nothing = Candidates(np.zeros((0, 4)), np.zeros(0), np.zeros(0, int))
     two = Candidates(np.array([[0.2, 0.5, 0.4, 1], [0.8, 0, 1, 0.5]]), np.ones(2), np.zeros(2, int))
     assert merge_boxes(nothing, {(500, 0, 1000, 500): two}, (1000, 1000))[0].corners.tolist() == [[0.9, 0, 1, 0.25]]

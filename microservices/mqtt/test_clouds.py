@@ -1,4 +1,4 @@
-"""The recipes of docs/guides/clouds.md, against Mosquitto with the limits of each cloud, behind a TLS server with that cloud's demands."""
+"""Tests the recipes of docs/guides/clouds.md. Each cloud is simulated by Mosquitto with its limits, behind a TLS server with its rules."""
 
 import contextlib
 import getpass
@@ -40,7 +40,7 @@ CLOUDS = {
 
 @pytest.fixture(scope="module")
 def pem(tmp_path_factory):
-    """A certificate with a host name, as a client names only such a server in its handshake (SNI)."""
+    """Creates a certificate with a host name, because a client sends SNI only for host names."""
     folder = tmp_path_factory.mktemp("cloud")
     request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=press-7 -addext subjectAltName=DNS:localhost"
     usage = "-addext keyUsage=digitalSignature,keyCertSign -out cert.pem -keyout key.pem"
@@ -50,7 +50,7 @@ def pem(tmp_path_factory):
 
 @contextlib.contextmanager
 def front(cloud, pem, serve):
-    """Gives the port of a TLS server that calls `serve` with each client that meets the cloud's demands, and its CONNECT packet."""
+    """Yields the port of a TLS server that calls `serve` with the socket and CONNECT packet of each client that meets the cloud's rules."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*pem)
     context.load_verify_locations(pem[0])
@@ -77,7 +77,7 @@ def front(cloud, pem, serve):
 
 @contextlib.contextmanager
 def counterpart(cloud, pem, folder):
-    port, got = free_port(), queue.Queue()
+    port, received = free_port(), queue.Queue()
     lines = [f"user {getpass.getuser()}", "allow_anonymous true", f"max_packet_size {cloud.max_packet}", f"listener {port} 127.0.0.1", "max_qos 1"]
     (folder / "conf").write_text("\n".join(lines) + "\n")
 
@@ -92,19 +92,19 @@ def counterpart(cloud, pem, folder):
 
     with server([require_program("mosquitto", "mosquitto"), "-c", folder / "conf"], lambda: is_listening(port)), front(cloud, pem, forward) as secure:
         client = paho.Client(paho.CallbackAPIVersion.VERSION2)
-        client.on_message = client.on_subscribe = lambda _client, _data, message, *_: got.put(message)
+        client.on_message = client.on_subscribe = lambda _client, _data, message, *_: received.put(message)
         client.connect("127.0.0.1", port)
         client.publish("plant/press-7/orders", '{"order": 1}', 1, retain=True)
         client.subscribe("plant/press-7/readings", 1)
         client.loop_start()
-        got.get(timeout=WAIT_SECONDS)
-        yield SimpleNamespace(port=secure, next=lambda: json.loads(got.get(timeout=WAIT_SECONDS).payload))
+        received.get(timeout=WAIT_SECONDS)
+        yield SimpleNamespace(port=secure, next=lambda: json.loads(received.get(timeout=WAIT_SECONDS).payload))
         client.disconnect()
         client.loop_stop()
 
 
 def recipe(name, pem, port):
-    """The settings below this heading, with the test's secrets and address."""
+    """Returns the settings under this heading of the guide, with the test's secrets and address."""
     block = re.search(rf"^## {name}$.*?```yaml\n(.*?)```", PAGE.read_text(), re.DOTALL | re.MULTILINE)[1]
     settings = yaml.safe_load(block)["microservices"]["cloud"]["readyMade"]["mqtt"]
     assert urlsplit(settings["url"]).port == CLOUDS[name].port
@@ -114,7 +114,7 @@ def recipe(name, pem, port):
 
 
 @pytest.mark.parametrize("name", CLOUDS)
-def test_the_recipe_carries_both_ways_and_gives_up_what_is_too_large(device, pem, tmp_path, name):
+def test_recipe_works_in_both_directions_and_dead_letters_oversized_messages(device, pem, tmp_path, name):
     with counterpart(CLOUDS[name], pem, tmp_path) as cloud:
         limit = CLOUDS[name].max_packet
         fitting = {"text": "x" * (limit - 1000)}
@@ -127,7 +127,7 @@ def test_the_recipe_carries_both_ways_and_gives_up_what_is_too_large(device, pem
         assert id == large and f"at most {limit}" in reason
 
 
-def test_aws_takes_nobody_on_port_443_without_alpn(device, pem, tmp_path):
+def test_aws_refuses_clients_on_port_443_without_alpn(device, pem, tmp_path):
     with counterpart(CLOUDS["AWS IoT Core"], pem, tmp_path) as cloud:
         settings = recipe("AWS IoT Core", pem, cloud.port)
         del settings["alpn"]
@@ -136,7 +136,7 @@ def test_aws_takes_nobody_on_port_443_without_alpn(device, pem, tmp_path):
         assert device.count("out") == 0
 
 
-def test_a_message_over_whose_topic_aws_disconnects_goes_to_dead_alone(device, pem):
+def test_only_the_message_whose_topic_makes_aws_disconnect_is_dead_lettered(device, pem):
     taken = []
 
     def refuse_a_topic(client, _connect):

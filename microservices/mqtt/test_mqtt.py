@@ -1,4 +1,4 @@
-"""Against Mosquitto."""
+"""Tests the MQTT connector against Mosquitto."""
 
 import getpass
 import json
@@ -22,7 +22,7 @@ from tests.contract import FIELDS, Contract, Counterpart, SourceContract
 
 @pytest.fixture
 def broker(tmp_path, certificate):
-    """A broker, and a client of the test that has subscribed to out/#."""
+    """Starts a broker, and a test client that is subscribed to out/#."""
     plain, secure, web = free_port(), free_port(), free_port()
     (tmp_path / "acl").write_text("topic readwrite out/#\ntopic readwrite in/#\ntopic deny out/secret\nuser press\ntopic readwrite out/#\n")
     subprocess.run([require_program("mosquitto_passwd", "mosquitto"), "-c", "-b", tmp_path / "users", "press", 'se"same'], check=True)
@@ -43,20 +43,20 @@ socket_domain ipv4
 protocol websockets
 """)
     with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(secure)), Proxy(plain) as proxy:
-        got = queue.Queue()
+        received = queue.Queue()
         client = paho.Client(paho.CallbackAPIVersion.VERSION2, protocol=paho.MQTTv5)
-        client.on_message = client.on_subscribe = lambda _client, _data, message, *_: got.put(message)
+        client.on_message = client.on_subscribe = lambda _client, _data, message, *_: received.put(message)
         client.connect("127.0.0.1", plain)
         client.subscribe("out/#", 1)
         client.loop_start()
-        got.get(timeout=WAIT_SECONDS)
+        received.get(timeout=WAIT_SECONDS)
         yield SimpleNamespace(
             url=f"mqtt://127.0.0.1:{proxy.port}",
             secure=f"mqtts://127.0.0.1:{secure}",
             web=f"ws://127.0.0.1:{web}",
             proxy=proxy,
-            next=lambda: got.get(timeout=WAIT_SECONDS),
-            waiting=lambda: got.queue.copy(),
+            next=lambda: received.get(timeout=WAIT_SECONDS),
+            waiting=lambda: received.queue.copy(),
             publish=lambda topic, payload, **options: client.publish(topic, payload, 1, **options).wait_for_publish(WAIT_SECONDS),
         )
         client.disconnect()
@@ -64,7 +64,7 @@ protocol websockets
 
 
 def subscribed(device, broker, topics="in/#", url=None, **settings):
-    """Starts it, and returns when it has subscribed: a retained message tells that."""
+    """Starts the connector, and returns once a retained message shows that it has subscribed."""
     broker.publish(topics.replace("#", "hello"), "hello", retain=True)
     device.start("mqtt", {"url": broker.url, "subscribe": [topics], **settings}, url)
     while device.take()["metadata"] != {"body": "hello", "mqtt": {"topic": topics.replace("#", "hello"), "retained": True}}:
@@ -88,8 +88,8 @@ class TestSourceContract(SourceContract):
         return lambda messages: [broker.publish("in/n", one) for one in messages]
 
 
-def test_it_keeps_the_brokers_window_and_takes_answers_in_any_order(device):
-    """Mosquitto confirms each message at once and in order, so this broker is written by hand."""
+def test_connector_respects_receive_maximum_and_accepts_acknowledgements_in_any_order(device):
+    """Uses a minimal fake broker, because Mosquitto acknowledges each message immediately and in order."""
     sent, windows = [device.put({"n": n}) for n in range(60)], []
     with socket.create_server(("127.0.0.1", 0)) as listener:
         device.start("mqtt", {"url": f"mqtt://127.0.0.1:{listener.getsockname()[1]}", "publish": "out", "text": "{n}"})
@@ -109,7 +109,7 @@ def test_it_keeps_the_brokers_window_and_takes_answers_in_any_order(device):
     assert max(windows) == 8 and device.take_dead()[0] == sent[29] and device.count("dead") == 0
 
 
-def test_a_message_that_comes_again_after_a_cut_begins_no_second_flow(device, broker):
+def test_message_redelivered_after_a_dropped_connection_starts_no_second_flow(device, broker):
     def publish(n, id=None):
         properties = Properties(PacketTypes.PUBLISH)
         if id:
@@ -126,34 +126,34 @@ def test_a_message_that_comes_again_after_a_cut_begins_no_second_flow(device, br
 
     subscribed(device, broker)
     to_lose = list(range(6, 301, 6))  # Mosquitto counts its packet ids from 1
-    # The first ones have ids of their own. Later ones have only the broker's packet id, and equal neighbours.
+    # The first 100 messages have their own ids. The rest have only the broker's packet id, and come in pairs with equal payloads.
     sent = [*range(100), *(100 + n // 2 for n in range(200))]
     broker.proxy.drop_when = first_puback_of_each_sixth
-    got = []
+    received = []
     for at, n in enumerate(sent):
         publish(n, f"id-{n}" if at < 100 else None)
         if at % 3 == 2:
-            got += [take(), take(), take()]
+            received += [take(), take(), take()]
     until(lambda: broker.proxy.cuts == 50)
     publish(-1)
-    assert [*got, take()] == [*sent, -1]
+    assert [*received, take()] == [*sent, -1]
 
 
 @pytest.mark.parametrize("version", ["5", "3.1.1"])
-def test_cuts_and_a_kill_lose_no_message_and_keep_the_order(device, broker, version):
+def test_dropped_connections_and_a_kill_lose_no_message_and_keep_the_order(device, broker, version):
     subscribed(device, broker, version=version)
-    got = {}
+    received = {}
     for n in range(200):
         broker.publish("in/n", json.dumps({"n": n}))
         if n % 40 == 20:
-            got[device.take()["metadata"].get("n")] = None
+            received[device.take()["metadata"].get("n")] = None
             broker.proxy.cut()
     device.kill()
     broker.publish("in/n", '{"n": 200}')
     device.start("mqtt", {"url": broker.url, "subscribe": ["in/#"], "version": version})
-    while 200 not in got:
-        got[device.take()["metadata"].get("n")] = None
-    assert [n for n in got if n is not None] == list(range(201))
+    while 200 not in received:
+        received[device.take()["metadata"].get("n")] = None
+    assert [n for n in received if n is not None] == list(range(201))
 
 
 def test_a_message_is_not_acknowledged_before_rabbitmq_has_it(device, broker):
@@ -187,7 +187,7 @@ def test_any_payload_begins_a_flow(device, broker):
 
 
 @pytest.mark.parametrize("version", ["5", "3.1.1"])
-def test_a_retained_message_begins_one_flow_and_a_lost_session_has_a_sentence(device, broker, version):
+def test_retained_message_starts_one_flow_and_a_lost_session_is_logged(device, broker, version):
     def restart_and_take(**more):
         device.stop()
         device.start("mqtt", {"url": broker.url, "subscribe": ["in/#", "out/#"], "version": version, **more})
@@ -199,7 +199,7 @@ def test_a_retained_message_begins_one_flow_and_a_lost_session_has_a_sentence(de
     assert restart_and_take(clientId="other") == "hello" and device.log.count("has not kept the session") == 1
 
 
-def test_it_subscribes_in_a_session_whose_beginning_it_has_missed(device, broker):
+def test_connector_subscribes_even_if_it_missed_the_connack_of_a_new_session(device, broker):
     subscribed(device, broker, version="3.1.1", clientId="press")
     device.stop()
     single("in/x", hostname="127.0.0.1", port=broker.proxy.port, client_id="press")  # ends the session
@@ -217,7 +217,7 @@ def test_named_levels_of_a_topic_become_fields(device, broker):
     assert device.take()["metadata"] == {"line": 1, "mqtt": facts}
 
 
-def test_a_filter_that_left_the_settings_brings_nothing_more(device, broker):
+def test_filter_removed_from_the_settings_delivers_no_more_messages(device, broker):
     subscribed(device, broker, "in/old/#")
     device.stop()
     (device.data / ".subscriptions").write_text('["in/old/#"]')  # as earlier versions wrote it
@@ -227,14 +227,14 @@ def test_a_filter_that_left_the_settings_brings_nothing_more(device, broker):
     assert device.take()["metadata"]["body"] == "new"
 
 
-def test_a_field_stays_one_level_and_what_is_refused_goes_to_dead(device, broker):
+def test_field_is_escaped_to_one_topic_level_and_refused_messages_are_dead_lettered(device, broker):
     device.start("mqtt", {"url": broker.url, "publish": "out/{to}", "text": "{say}", "maxBytes": 1000})
-    forbidden, large, lacking = device.put({"to": "secret", "say": 1}), device.put({"to": "a", "say": "x" * 1000}), device.put({"to": "a"})
+    forbidden, large, incomplete = device.put({"to": "secret", "say": 1}), device.put({"to": "a", "say": "x" * 1000}), device.put({"to": "a"})
     device.put({"to": "a/+#\0é", "say": "on"})
     message = broker.next()
     assert (message.topic, message.payload) == ("out/a%2F%2B%23%00é", b"on")
     dead = dict(device.take_dead() for _ in range(3))
-    assert "Not authorized" in dead[forbidden] and "at most 1000" in dead[large] and "no field 'say'" in dead[lacking]
+    assert "Not authorized" in dead[forbidden] and "at most 1000" in dead[large] and "no field 'say'" in dead[incomplete]
 
 
 def test_wrong_settings_keep_the_kanban_until_they_are_corrected(device, broker):
@@ -251,7 +251,7 @@ def test_wrong_settings_keep_the_kanban_until_they_are_corrected(device, broker)
     assert broker.next().payload == b'{"n":1}' and device.count("dead") == 0
 
 
-def test_a_forbidden_subscription_disturbs_nothing_else(device, tmp_path):
+def test_forbidden_subscription_does_not_affect_the_others(device, tmp_path):
     plugin = next(Path("/usr/lib").glob("*/mosquitto_dynamic_security.so"), None) or pytest.skip("left out: Mosquitto has no plugin for rights")
     rights = {
         "defaultACLAccess": {"publishClientSend": True, "publishClientReceive": True, "subscribe": False},
@@ -265,7 +265,7 @@ def test_a_forbidden_subscription_disturbs_nothing_else(device, tmp_path):
     lines = [f"user {getpass.getuser()}", "allow_anonymous true", f"listener {port} 127.0.0.1", f"plugin {plugin}", f"plugin_opt_config_file {file}"]
     (tmp_path / "conf").write_text("\n".join(lines) + "\n")
     with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(port)):
-        # In 3.1.1 it receives what it publishes.
+        # With MQTT 3.1.1, the connector receives its own messages.
         device.start("mqtt", {"url": f"mqtt://127.0.0.1:{port}", "version": "3.1.1", "subscribe": ["secret/#", "in/#"], "publish": "in/a"})
         device.await_log("refuses the subscription to 'secret/#'")
         device.put({"n": 1})
@@ -274,7 +274,7 @@ def test_a_forbidden_subscription_disturbs_nothing_else(device, tmp_path):
     assert device.log.count("refuses") == 1
 
 
-def test_tls_checks_the_broker_and_shows_a_certificate(device, broker, certificate):
+def test_tls_verifies_the_broker_and_presents_a_client_certificate(device, broker, certificate):
     settings = {"url": broker.secure, "publish": "out/a", "certificate": certificate[0].read_text(), "privateKey": certificate[1].read_text()}
     device.put({"n": 1})
     device.start("mqtt", settings)
@@ -284,7 +284,7 @@ def test_tls_checks_the_broker_and_shows_a_certificate(device, broker, certifica
     assert broker.next().payload == b'{"n":1}'
 
 
-def test_the_will_tells_a_stop_and_a_kill_over_websocket(device, broker):
+def test_will_reports_a_stop_and_a_kill_over_websocket(device, broker):
     for end in (device.stop, device.kill):
         device.start("mqtt", {"url": broker.web, "publish": "out/a", "will": {"topic": "out/state"}})
         assert broker.next().payload == b"online"
@@ -292,7 +292,7 @@ def test_the_will_tells_a_stop_and_a_kill_over_websocket(device, broker):
         assert broker.next().payload == b"offline"
 
 
-def test_a_backlog_keeps_to_the_brokers_rate(device, broker):
+def test_backlog_is_published_at_the_configured_rate(device, broker):
     device.start("mqtt", {"url": broker.url, "publish": "out/n", "maxPerSecond": 10})
     device.await_handled(device.put({}))
     began = time.monotonic()

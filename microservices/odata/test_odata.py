@@ -1,4 +1,4 @@
-"""Against the stand-in for SAP Gateway in examples/press-orders, in V2 and V4."""
+"""Tests the OData connector, in V2 and V4, against the stand-in for SAP Gateway in examples/press-orders."""
 
 import base64
 import runpy
@@ -62,7 +62,7 @@ class TestContract(Contract):
             yield Counterpart("odata", settings(sap, proxy.port, write=write), proxy, arrived, exactly_once=True, sends_json=False)
 
 
-def test_each_entity_of_all_pages_begins_one_flow_also_across_a_restart(device, sap):
+def test_each_entity_on_every_page_starts_one_flow_even_across_a_restart(device, sap):
     sap.orders += [{"Name": str(n), "Quantity": Decimal(n), "Due": NOON, "to_Item": [{"Position": 1, "Weight": Decimal("0.5")}]} for n in range(6)]
     polling = settings(sap, read="Orders", filter="Name ne '0'", select=["Quantity", "Due", "to_Item"], expand=["to_Item"], every=1)
     device.start("odata", polling)
@@ -71,7 +71,7 @@ def test_each_entity_of_all_pages_begins_one_flow_also_across_a_restart(device, 
     item = {"Order": None, "Position": 1, "Id": None, "Weight": 0.5}
     assert first == {"Name": "1", "Quantity": 1, "to_Item": [item], "odata": {"entitySet": "Orders", "new": True}}
     assert [one["Name"] for one in others] == ["2", "3", "4", "5"]
-    # The next read begins when all of the first is noted.
+    # The second poll starts only after all entities of the first have been recorded.
     until(lambda: sum("Orders?" in one and "skiptoken" not in one for one in sap.requests) > 1)
     device.stop()
     sap.orders[2]["Quantity"] = Decimal("12345678901234567.125")
@@ -83,7 +83,7 @@ def test_each_entity_of_all_pages_begins_one_flow_also_across_a_restart(device, 
 
 
 @only_v2
-def test_it_writes_with_a_token_of_oauth_and_renews_a_refused_one_at_once(device, sap, certificate):
+def test_connector_writes_with_an_oauth_token_and_renews_a_refused_token_immediately(device, sap, certificate):
     reply, basic = sap.reply, "Basic " + base64.b64encode(sap.credentials.encode()).decode()
 
     def behind_a_proxy(method, target, headers, body):
@@ -98,7 +98,7 @@ def test_it_writes_with_a_token_of_oauth_and_renews_a_refused_one_at_once(device
     assert [order["Name"] for order in sap.orders] == ["7"]
 
 
-def test_a_text_stays_one_value_in_a_filter(device, sap):
+def test_text_cannot_inject_into_a_filter(device, sap):
     sap.orders += [{"Name": name, "Quantity": Decimal(5), "Due": NOON} for name in ("other", HOSTILE, "7")]
     written = "Name eq '{name}' and Name eq {name} and Quantity gt {least} and Due le {before}"
     device.start("odata", settings(sap, read="Orders", filter=written, select=["Quantity"]))
@@ -113,7 +113,7 @@ def test_a_text_stays_one_value_in_a_filter(device, sap):
     assert device.take()["metadata"]["entities"] == []
 
 
-def test_a_text_stays_one_value_in_a_key(device, sap):
+def test_text_cannot_inject_into_a_key(device, sap):
     sap.items.append({"Order": HOSTILE, "Position": 10, "Id": GUID, "Weight": Decimal("1.5")})
     device.start("odata", settings(sap, read="Items", key={"Order": "{order}", "Position": "10", "Id": GUID.upper()}))
     missing = device.put({"order": "../Orders"})
@@ -122,10 +122,10 @@ def test_a_text_stays_one_value_in_a_key(device, sap):
     assert device.take()["metadata"]["entities"][0]["Weight"] == 1.5
 
 
-def test_it_creates_once_although_the_answer_is_lost_and_the_session_ends(device, sap):
+def test_entity_is_created_once_despite_a_lost_response_and_an_expired_session(device, sap):
     fields = {"Name": "{name}", "Quantity": "{quantity}", "Due": "2026-03-01T12:00:00.250Z", "Urgent": "yes", "to_Item": "{items?}"}
     with Proxy(sap.server_port) as proxy:
-        # At the body, which may come in a packet of its own.
+        # Matches the body, which may arrive in a separate packet.
         proxy.cut_after = lambda data: b'"Quantity"' in data and not proxy.cuts
         device.start("odata", settings(sap, proxy.port, write=[{"entitySet": "Orders", "fields": fields, "unique": ["Name"]}]))
         device.put({"name": HOSTILE, "quantity": 12.300000190734863, "items": [{"Position": "10", "Weight": 2}]})
@@ -138,7 +138,7 @@ def test_it_creates_once_although_the_answer_is_lost_and_the_session_ends(device
         assert len(sap.orders) == 2
 
 
-def test_several_changes_are_made_together_or_not_at_all(device, sap):
+def test_several_changes_are_applied_atomically(device, sap):
     sap.orders += [{"Name": HOSTILE, "Quantity": Decimal(1)}, {"Name": "old"}]
     write = [
         {"entitySet": "Orders", "operation": "update", "fields": {"Name": "{name}", "Quantity": "{position}"}},
@@ -177,7 +177,7 @@ def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
     assert device.take()["metadata"] == {"n": 1, "entities": []}
 
 
-# The tests below call the program's functions, which is faster than starting it.
+# The tests below call the connector's functions directly, which is faster than starting it.
 
 TIMES = b"""<Edmx Version="1.0" xmlns="urn:x" xmlns:sap="http://www.sap.com/Protocols/SAPData"><Schema Namespace="N"><EntityType Name="J">
 <Property Name="Day" Type="Edm.DateTime" sap:display-format="Date"/><Property Name="Clock" Type="Edm.DateTime"/>
@@ -198,7 +198,7 @@ def v2(time, offset=""):
         ("America/Chicago", "2026-03-03T00:00", "2026-03-03T17:00", "2026-03-04T14:00", "2026-03-03T00:00:00.000-06:00"),
     ],
 )
-def test_days_and_times_are_those_of_the_zone_and_survive_the_way_back(zone, day, clock, at, read_day):
+def test_dates_and_times_use_the_time_zone_and_round_trip(zone, day, clock, at, read_day):
     schema = Schema(TIMES, zone and ZoneInfo(zone))
     job = schema.structures["N.J"]
     sent = values.to_json(schema, job, {"Day": "2026-03-03T23:00:00.000Z", "Clock": "2026-03-03T23:00:00.000Z", "At": "2026-03-04 08:00:00"})
@@ -235,7 +235,7 @@ def test_a_number_is_never_rounded():
 
 
 def create(sap, name, **more):
-    """The entity that it hands on for a new order."""
+    """Creates an order and returns the entity that the connector passes on."""
     entry, found = {"entitySet": "Orders", "operation": "create", "fields": {"Name": name, "Quantity": "2"}} | more, []
     assert hand(lambda work: found.extend(writer.write(Session(settings(sap)), [entry], work))).failure is None
     return found[0]
@@ -243,7 +243,7 @@ def create(sap, name, **more):
 
 @pytest.mark.parametrize("fault", ["early date", "not JSON", "not gzip", "a list"])
 @only_v2
-def test_no_fault_in_the_answer_repeats_a_change(sap, fault):
+def test_malformed_response_does_not_repeat_a_change(sap, fault):
     reply = sap.reply
     faults = {
         "early date": ({}, b'{"d": {"Due": "/Date(-62135769600000)/"}}'),
@@ -256,13 +256,13 @@ def test_no_fault_in_the_answer_repeats_a_change(sap, fault):
     assert len(sap.orders) == 1
 
 
-def test_unique_compares_the_values_itself(sap):
+def test_unique_compares_values_even_if_the_service_ignores_the_filter(sap):
     sap.sets["Orders"].filters = False
     sap.orders += [{"Name": name, "Quantity": Decimal(2)} for name in ("a", "b", "007")]
     for name in ("7", "c", "c", "007"):
         assert create(sap, name, unique=["Name", "Quantity"])["Name"] == name
     assert [order["Name"] for order in sap.orders] == ["a", "b", "007", "7", "c"]
-    # As a service answers that filters, and has added zeros.
+    # Imitates a service that does filter, and that has padded the key with zeros.
     sap.orders[:] = [{"Name": "0042"}]
     assert create(sap, "42", unique=["Name"])["Name"] == "0042"
 

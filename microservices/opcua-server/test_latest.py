@@ -1,4 +1,4 @@
-"""Folders and quality, in the address space of a server that does not listen."""
+"""Tests the folders and status codes of the latest values, in the address space of a server that is not listening."""
 
 import asyncio
 import time
@@ -56,14 +56,14 @@ def test_a_silent_machine_is_uncertain_until_any_reading_comes(plant):
     assert plant.shows("fast/heat") == [(20, "Good")]
 
 
-def test_a_removed_tag_is_uncertain_but_not_the_tag_of_another_reader(plant):
+def test_removed_tag_becomes_uncertain_but_another_readers_tag_does_not(plant):
     plant.reading("meters", {"power": 3}, name="p1")
     plant.reading("plcs", {"heat": 20, "oil": 5}, name="p1")
     plant.reading("plcs", {"heat": 20}, name="p1")
     assert plant.shows("p1/heat", "p1/oil", "p1/power") == [(20, "Good"), (5, STALE), (3, "Good")]
 
 
-def test_machines_stay_apart_behind_a_rule_and_go_offline_past_it(plant):
+def test_machines_stay_separate_behind_a_rule_and_offline_kanban_may_bypass_the_rule(plant):
     plant.reading("scaled", {"heat": 1}, source="press")
     plant.reading("scaled", {"heat": 2}, source="ovens", unit="left")
     plant.send("hourly", {"heat": {"max": 3}}, source="press")
@@ -72,7 +72,7 @@ def test_machines_stay_apart_behind_a_rule_and_go_offline_past_it(plant):
     assert plant.shows("press/heat", "ovens.left/heat") == [(None, "BadNoCommunication"), (2, "Good")]
 
 
-def test_the_folder_of_an_earlier_release_works_on_unless_it_mixes_machines(plant):
+def test_folder_of_an_earlier_release_keeps_working_unless_it_mixes_machines(plant):
     plant.reading("to-bar", {"oil": 1}, source="pump")
     assert plant.shows("to-bar/oil") == [(1, "Good")]
     plant.reading("to-bar", {"oil": 2}, source="saw")
@@ -102,7 +102,7 @@ def test_each_machine_tag_and_level_has_its_own_alarm(plant):
     assert plant.shows("o1.limits/alarm.state", "o1.limits/level") == [("cleared", "Good"), (None, "Bad")]
 
 
-def test_alarms_without_limits_stay_apart_by_rule_and_by_field(plant):
+def test_alarms_without_limits_are_separated_by_rule_and_by_field(plant):
     plant.reading("warm", {"fridge": 0} | alarm("raised"), source="cellar")
     plant.reading("warm", {"fridge": 1} | alarm("cleared"), source="cellar")
     plant.send("silent", alarm("raised"))
@@ -121,7 +121,7 @@ def test_a_window_is_uncertain_when_the_next_one_is_missing(plant):
 
 
 @pytest.mark.parametrize(("facts", "after"), [({"offline": "no answer"}, 0), ({}, 60)])
-def test_a_window_is_uncertain_as_soon_as_its_machine_has_gone(plant, facts, after):
+def test_window_is_uncertain_as_soon_as_its_machine_is_offline_or_silent(plant, facts, after):
     for _ in range(2):
         plant.reading("plcs", {"parts": 0}, name="mill")
         plant.shows()
@@ -129,7 +129,7 @@ def test_a_window_is_uncertain_as_soon_as_its_machine_has_gone(plant, facts, aft
         assert plant.shows("mill.sums/parts.sum") == [(0, "Good")]
         plant.reading("plcs", {"parts": 0}, name="mill", **facts)
         assert plant.shows("mill.sums/parts.sum", after=after) == [(0, STALE)]
-        plant.send("sums", HOUR, name="mill")  # an empty one
+        plant.send("sums", HOUR, name="mill")  # an empty window
         assert plant.shows("mill.sums/parts.sum") == [(0, STALE)]
 
 

@@ -1,4 +1,4 @@
-"""Against the client of node-opcua."""
+"""Tests the OPC UA server against the node-opcua client in test_scada.cjs."""
 
 import asyncio
 import json
@@ -12,13 +12,13 @@ from asyncua import Client, ua
 from conftest import WAIT_SECONDS, Proxy, free_port, is_listening, npm_package, require_program, until
 from cryptography import x509
 
-SIGN_IN = {"username": "admin", "password": "sesame"}
+CREDENTIALS = {"username": "admin", "password": "sesame"}
 FIRST, SECOND, THIRD = (f"2026-03-02T08:15:0{n}.250Z" for n in range(3))
 
 
 @pytest.fixture(scope="module")
 def scada(tmp_path_factory):
-    """A function that gives the client a command, and returns its answer."""
+    """Yields a function that sends a command to the client and returns its response."""
     command = [require_program("node", "nodejs"), Path(__file__).with_name("test_scada.cjs"), tmp_path_factory.mktemp("pki")]
     variables = os.environ | {"NODE_PATH": str(npm_package("node-opcua@2.182.2"))}
     with subprocess.Popen(command, env=variables, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
@@ -41,12 +41,12 @@ def machine(name, time, **facts):
     return {"machine": {"name": name, "time": time, "history": False, "faults": {}, **facts}}
 
 
-def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, scada):
+def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kill(device, scada):
     port, tags = free_port(), {f"t{n}": n for n in range(5_000)}
     values = {"heat": 20, "on": True, "order": "温度 7", "zones": [1.5, 2], "serial": 2**53 + 1, "level": 101, "broken": None}
     device.put(values | machine("press/1", FIRST, faults={"level": "UncertainEngineeringUnitsExceeded", "broken": "it is NaN"}))
     last = device.put(tags | machine("oven", FIRST))
-    url = started(device, port, **SIGN_IN)
+    url = started(device, port, **CREDENTIALS)
     device.await_handled(last)
     certificate = scada("connect", url, "SignAndEncrypt", "admin", "sesame")
 
@@ -70,15 +70,15 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
     device.await_handled(device.put({"heat": 3} | machine("press/1", FIRST, history=True)))
     assert read("on", "broken", "order") == [[True, "Boolean", "Good", FIRST], *([n, "Double", "Good", SECOND] for n in (1, 8))]
     device.await_handled(device.put(dict.fromkeys(values) | machine("press/1", THIRD, offline="no answer"), connectionKey="offline"))
-    away = [None, "Null", "BadNoCommunication", THIRD]
-    assert read("zones.0", "machine.time") == [away, [SECOND, "DateTime", "Good", SECOND]] and scada("read", "oven/t7")[0][2] == "Good"
+    unreachable = [None, "Null", "BadNoCommunication", THIRD]
+    assert read("zones.0", "machine.time") == [unreachable, [SECOND, "DateTime", "Good", SECOND]] and scada("read", "oven/t7")[0][2] == "Good"
     until(lambda: len(scada("changes")) == 3)
-    assert scada("changes") == [[20, "Double", "Good", FIRST], [20.5, "Double", "Good", SECOND], away]
+    assert scada("changes") == [[20, "Double", "Good", FIRST], [20.5, "Double", "Good", SECOND], unreachable]
 
     device.kill()
     with open(device.data / ".nodes", "a") as file:
         file.write('\n[["cut by a power')
-    started(device, port, **SIGN_IN)
+    started(device, port, **CREDENTIALS)
     assert scada("connect", url, "SignAndEncrypt", "admin", "sesame") == certificate
     bad, last = device.put({"t2": 9, "t3": "\ud83d"} | machine("oven", THIRD)), device.put({"t1": 9} | machine("oven", THIRD))
     device.await_handled(last)
@@ -96,7 +96,7 @@ def test_a_plant_with_times_and_quality_through_an_outage_and_a_kill(device, sca
 
 
 async def sign_in_on_the_channel_for_discovery(url):
-    """As a client does that takes no notice of the endpoints."""
+    """Logs in over the unencrypted discovery channel, like a client that ignores the advertised endpoints."""
     client = Client(url, WAIT_SECONDS)
     await client.connect_sessionless()
     try:
@@ -107,13 +107,13 @@ async def sign_in_on_the_channel_for_discovery(url):
         client.disconnect_socket()
 
 
-def test_a_subscription_outlasts_a_restart_and_a_cut_and_failed_logins_are_slow(device, scada, monkeypatch):
+def test_subscription_survives_a_restart_and_a_dropped_connection_and_failed_logins_are_throttled(device, scada, monkeypatch):
     def arrives(heat):
         device.put({"heat": heat} | machine("press", FIRST))
         until(lambda: [heat, "Double", "Good", FIRST] in scada("changes"), heat)
 
     monkeypatch.setenv("AION_NODE_IP", "192.0.2.7")
-    url = started(device, port := free_port(), **SIGN_IN)
+    url = started(device, port := free_port(), **CREDENTIALS)
     device.await_handled(device.put({"heat": 0} | machine("press", FIRST)))
     with Proxy(port) as proxy:
         scada("connect", f"opc.tcp://127.0.0.1:{proxy.port}", "SignAndEncrypt", "admin", "sesame", -1)
@@ -121,7 +121,7 @@ def test_a_subscription_outlasts_a_restart_and_a_cut_and_failed_logins_are_slow(
         arrives(11)
         with proxy.refusing():
             device.stop()
-            started(device, port, **SIGN_IN)
+            started(device, port, **CREDENTIALS)
         arrives(22)
         proxy.cut()
         arrives(33)
@@ -137,7 +137,7 @@ def test_a_subscription_outlasts_a_restart_and_a_cut_and_failed_logins_are_slow(
     assert {"127.0.0.1", "192.0.2.7"} <= set(map(str, names.value.get_values_for_type(x509.IPAddress)))
 
 
-def test_an_old_client_reads_things_that_are_no_machines(device, scada, certificate):
+def test_unencrypted_client_reads_values_that_come_from_no_machine(device, scada, certificate):
     port = free_port()
     started(device, port, certificate=certificate[0].read_text(), privateKey=certificate[1].read_text())
     assert device.process.wait(WAIT_SECONDS) == 1 and "with a URI in its subjectAltName" in device.log

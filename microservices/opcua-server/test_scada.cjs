@@ -1,4 +1,4 @@
-// A client of node-opcua. Argument: a folder for its certificates. It answers each line `[command, ...arguments]` with one line of JSON.
+// A node-opcua client. Argument: a folder for its certificates. Answers each input line `[command, ...arguments]` with one line of JSON.
 const readline = require("node:readline");
 const ua = require("node-opcua");
 

@@ -1,4 +1,4 @@
-// A server of node-opcua with small limits, which trusts no client. Arguments: port, folder, and the machines in the order of their namespaces.
+// A node-opcua server with small limits that trusts no client. Arguments: port, folder, and the machines in namespace order.
 const ua = require("node-opcua");
 
 const [port, folder, ...machines] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-"""Against asyncua's server: one that the tests control, and the simulator."""
+"""Tests the OPC UA connector against asyncua (a server that the tests control, and the simulator), node-opcua and Eclipse Milo."""
 
 import subprocess
 from datetime import UTC, datetime, timedelta
@@ -26,7 +26,7 @@ class Users:
 
 @pytest.fixture(scope="module")
 def pems(tmp_path_factory):
-    """Certificate and key of the server and of the device, made as docs/ready-made/opcua.md says."""
+    """Returns the certificates and keys of the server and the device, created as docs/ready-made/opcua.md describes."""
     folder = tmp_path_factory.mktemp("opcua")
     for name in ("server", "device"):
         request = f"req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN={name} -keyout {name}.key -out {name}.pem"
@@ -57,7 +57,7 @@ def plc(pems):
         return node
 
     def historized(name):
-        """Returns a function that sets the node to n at second n, and waits until the history has that."""
+        """Adds a node with history. Returns a function that writes each given n at second n, and waits until the history has the last."""
         node = add(name, 0, KINDS.Int32)
         node.write_value(ua.DataValue(ua.Variant(0, KINDS.Int32), SourceTimestamp=BEGIN))
         run(inner.historize_node_data_change(node.aio_obj, period=None))
@@ -94,7 +94,7 @@ def test_the_simulator_is_read_by_a_tag_list_and_written(device, tmp_path):
         device.stop()
 
 
-def test_types_faults_and_a_node_that_comes_later(device, plc):
+def test_connector_converts_types_reports_faults_and_picks_up_nodes_created_later(device, plc):
     values = {
         "real": (21.3, KINDS.Float, 21.3),
         "list": ([1, 2], KINDS.Int16, [1, 2]),
@@ -151,10 +151,10 @@ def test_a_write_has_the_type_of_its_node_and_no_status(device, plc):
         assert speed.read_value() == 0
         device.await_handled(device.put({"speed": 12.0}))
     assert speed.read_data_value().Value == ua.Variant(12, KINDS.Int16)
-    assert any(request.endswith(bytes([1, KINDS.Int16.value, 12, 0])) for request in sent)  # the mask 1 says that only a value follows
+    assert any(request.endswith(bytes([1, KINDS.Int16.value, 12, 0])) for request in sent)  # the encoding mask 1 means that only a value follows
 
 
-def test_structures_within_the_limits_of_a_server(device, plc, monkeypatch):
+def test_structures_are_read_within_the_servers_operation_limits(device, plc, monkeypatch):
     server, field = plc.server, structures104.new_struct_field
     axis = sync.new_struct(server, 1, "Axis", [field("Speed", KINDS.Float), field("Note", KINDS.String, optional=True)])[0]
     sync.new_struct(server, 1, "Robot", [field("Name", KINDS.String), field("Axes", axis.nodeid, array=True)])
@@ -166,7 +166,7 @@ def test_structures_within_the_limits_of_a_server(device, plc, monkeypatch):
     read, monitor = inner.attribute_service.read, inner.subscription_service.create_monitored_items
 
     async def monitor_few(request):
-        """A limit for one call that is not announced, and one node too many."""
+        """Enforces an unannounced limit of one item per call, and refuses to monitor one node."""
         if len(request.ItemsToCreate) > 1:
             raise ServiceError(ua.StatusCodes.BadTooManyOperations)
         if request.ItemsToCreate[0].ItemToMonitor.NodeId == unwatched.nodeid:
@@ -185,7 +185,7 @@ def test_structures_within_the_limits_of_a_server(device, plc, monkeypatch):
     device.take_where(lambda values: values["many3"] == 7)
 
 
-def test_a_server_without_a_free_subscription_is_read_in_a_cycle(device, plc, monkeypatch):
+def test_server_without_a_free_subscription_is_polled(device, plc, monkeypatch):
     async def refuse(*_arguments, **_options):
         raise ServiceError(ua.StatusCodes.BadTooManySubscriptions)
 
@@ -226,7 +226,7 @@ def test_look_names_the_folders_that_it_leaves_out(plc):
     assert [line.split()[0] for line in rest.stdout.splitlines()] == ["read:", "Inputs500:", "Oven0:"] and "more" not in rest.stderr
 
 
-def test_an_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
+def test_namespace_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
     def resolved(address, *uris):
         return Namespaces(tmp_path / ".namespaces", "opc.tcp://plc", [("t", address)]).resolve(["ua", "own", *uris])["t", address]
 
@@ -239,7 +239,7 @@ def test_an_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
 
 
 @pytest.mark.parametrize("subscribe", [True, False])
-def test_the_history_fills_a_cut_and_a_restart(device, plc, subscribe):
+def test_history_fills_the_gaps_of_an_outage_and_a_restart(device, plc, subscribe):
     count = plc.historized(f"n{subscribe}")
     plc.add(f"plain{subscribe}", 1)
     got = []
@@ -282,7 +282,7 @@ def test_the_history_fills_a_cut_and_a_restart(device, plc, subscribe):
         ({"privateKey": "server.key"}, "not the unencrypted RSA key of 'certificate'"),
     ],
 )
-def test_security(device, plc, pems, changed, sentence):
+def test_secure_connection_succeeds_or_reports_the_wrong_setting(device, plc, pems, changed, sentence):
     secure = {"certificate": "device.pem", "privateKey": "device.key", "serverCertificate": "server.pem", "username": "press", "password": "sesame"}
     sent = []
     with Proxy(plc.port) as proxy:
@@ -293,7 +293,7 @@ def test_security(device, plc, pems, changed, sentence):
             device.await_log(sentence)
         else:
             assert device.take()["metadata"]["state"] == 0
-            # The name of the user shows whether messages are encrypted.
+            # The user name is visible on the wire only if messages are not encrypted.
             assert (b"press" in b"".join(sent)) == (changed.get("mode") == "Sign")
     assert b"sesame" not in b"".join(sent)
 
@@ -304,8 +304,7 @@ def test_each_of_many_servers_may_have_any_of_the_listed_certificates(device, pl
     assert device.take()["metadata"]["machine"]["name"] == "press"
 
 
-def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
-    """A second implementation."""
+def test_connector_works_with_a_node_opcua_server(device, pems, tmp_path, monkeypatch):
     node = require_program("node", "nodejs")
     monkeypatch.setenv("NODE_PATH", str(npm_package("node-opcua@2.182.2")))
     port = free_port()
@@ -331,7 +330,7 @@ def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
 
 @pytest.fixture(scope="module")
 def milo(pems, tmp_path_factory):
-    """The ports of two Eclipse Milo servers that allow only encryption. Only the first answers discovery without it, as Ignition does."""
+    """Yields the ports of two Eclipse Milo servers that require encryption. Only the first allows unencrypted discovery, like Ignition."""
     folder, ports = tmp_path_factory.mktemp("milo"), [free_port(), free_port()]
     for name, text in pems.items():
         (folder / name).write_text(text)
@@ -352,7 +351,7 @@ def test_milo_is_read_and_written_with_encryption(device, milo, pems, server, pa
     assert device.take_where(lambda values: values["speed"] != first["speed"])["speed"] == first["speed"] + 7
 
 
-def test_milo_finds_its_certificate_among_those_of_many_servers(device, milo, pems):
+def test_milo_certificate_is_found_in_a_list_of_several_certificates(device, milo, pems):
     secure = {"certificate": pems["device.pem"], "privateKey": pems["device.key"], "serverCertificate": pems["device.pem"] + pems["server.pem"]}
     machines = {"press": {"url": f"opc.tcp://127.0.0.1:{milo[0]}"}}
     device.start("opcua", {"machines": machines, "read": {"state": "i=2259"}, "username": "press", "password": "sesame", **secure})
@@ -375,7 +374,7 @@ def test_a_refusal_of_milo_names_the_setting(device, milo, pems, changed, senten
     device.await_log(sentence)
 
 
-def test_a_structure_that_only_its_data_type_names(device, plc):
+def test_structure_with_an_unknown_encoding_id_is_decoded_by_its_data_type(device, plc):
     valve = sync.new_struct(plc.server, 1, "Valve", [structures104.new_struct_field("Turns", KINDS.Int16)])[0]
     for name, encoding in (("unlinked", ua.NodeId(987_654, 1)), ("itself", valve.nodeid)):
         value = ua.Variant(ua.ExtensionObject(encoding, Body=b"\7\0"), KINDS.ExtensionObject)

@@ -1,4 +1,4 @@
-"""What becomes of each kanban of a batch. The tests of `sql` show the same through RabbitMQ."""
+"""Tests the outcome of each kanban in a batch. The tests of `sql` cover the same behaviour through RabbitMQ."""
 
 import asyncio
 import itertools
@@ -14,7 +14,7 @@ from readymade.retry import TryLater
 
 
 def outcomes(deliver, count, size=8):
-    """Of kanban with the ids 0, 1, ...: the reason if it is given up. All wait before the first one is delivered."""
+    """Queues kanban with the ids 0, 1, ... and then delivers them. Returns the dead-letter reason of each, or "" if it was delivered."""
 
     async def run():
         ready = threading.Event()
@@ -27,7 +27,7 @@ def outcomes(deliver, count, size=8):
     return asyncio.run(run())
 
 
-def test_a_bad_kanban_is_given_up_alone_and_the_others_keep_their_order():
+def test_only_the_bad_kanban_is_dead_lettered_and_the_others_keep_their_order():
     committed = []
 
     def transaction(batch):
@@ -41,13 +41,13 @@ def test_a_bad_kanban_is_given_up_alone_and_the_others_keep_their_order():
     assert max(map(len, committed)) == 8
 
 
-def test_a_burst_waits_for_its_rest_and_a_single_kanban_for_nothing():
-    sizes, entered, go_on = [], threading.Event(), threading.Event()
+def test_burst_lingers_to_fill_a_batch_but_a_single_kanban_is_sent_immediately():
+    sizes, entered, proceed = [], threading.Event(), threading.Event()
 
     def transaction(batch):
         sizes.append(len(batch))
         entered.set()
-        go_on.wait()
+        proceed.wait()
 
     async def run():
         batches = BatchDispatcher(transaction, 4, threading.Event(), linger=600)
@@ -55,7 +55,7 @@ def test_a_burst_waits_for_its_rest_and_a_single_kanban_for_nothing():
         assert await asyncio.to_thread(entered.wait, 60)
         burst = [asyncio.create_task(hand_over(batches.handle)) for _ in range(2)]
         await asyncio.sleep(0)
-        go_on.set()
+        proceed.set()
         await single
         done, _ = await asyncio.wait(burst, timeout=0.1)
         assert not done
@@ -65,7 +65,7 @@ def test_a_burst_waits_for_its_rest_and_a_single_kanban_for_nothing():
     assert sizes == [1, 4]
 
 
-def test_pauses_do_not_grow_while_kanban_get_through():
+def test_retry_delay_does_not_grow_while_kanban_get_through():
     def one_for_each_connection(batch):
         batch.delivered(next(iter(batch)))
         pauses.append(time.monotonic())
@@ -77,7 +77,7 @@ def test_pauses_do_not_grow_while_kanban_get_through():
     assert min(later - earlier for earlier, later in itertools.pairwise(pauses[7:])) < 3
 
 
-def test_after_a_cut_only_those_come_again_that_are_not_settled():
+def test_only_unsettled_kanban_are_retried_after_a_dropped_connection():
     published, cuts = [], [5]
 
     def number(work):
@@ -97,8 +97,8 @@ def test_after_a_cut_only_those_come_again_that_are_not_settled():
     assert published == [0, 1, 3, 4, 5, 6, 7]
 
 
-def test_at_a_stop_the_traceback_does_not_grow_from_kanban_to_kanban():
-    """The client reads it for each, which took longer than a stop may."""
+def test_traceback_does_not_grow_with_each_kanban_during_a_stop():
+    """The client reads the traceback for each kanban. With a growing traceback, that exceeded the time allowed for a stop."""
     depths, stopping = [], threading.Event()
 
     def away(_):

@@ -1,4 +1,4 @@
-"""Each delivery meets a new CommandLog, as after a restart."""
+"""Tests that commands are written at most once. Each delivery uses a new CommandLog, as after a restart."""
 
 import aion
 import pytest
@@ -46,7 +46,7 @@ def test_each_resend_allows_one_attempt(deliver):
     assert [deliver("1", "silent", headers={"aion-resent": n}) for n in (7, 7, 8)] == ["unconfirmed", "dead", "unconfirmed"]
 
 
-def test_a_command_that_an_unknown_reader_had_stays_in_doubt(deliver):
+def test_redelivered_command_with_an_unknown_history_is_dead_lettered(deliver):
     assert [deliver("1", redelivered=True), deliver("2"), deliver("1", redelivered=True)] == ["dead", "written", "dead"]
     assert deliver("3", headers=MOVED, service="b") == "dead"
 

@@ -1,4 +1,4 @@
-"""CSV files as they are saved: the right values, or a refusal with its cause."""
+"""Tests that CSV files in real-world formats either give the right values or are rejected with a reason."""
 
 import tracemalloc
 
@@ -43,7 +43,7 @@ def read(tmp_path):
         *(GERMAN.replace(";", "\t").encode(name) for name in ("utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32")),
     ],
 )
-def test_each_way_to_save_a_table_gives_the_same_rows(read, content):
+def test_each_csv_dialect_gives_the_same_rows(read, content):
     found = read(content)
     assert found == PARTS and [type(value) for value in found[1].values()] == [str, float, int]
 
@@ -52,7 +52,7 @@ def test_each_way_to_save_a_table_gives_the_same_rows(read, content):
     ("name", "encoding"),
     [("部品番号①", "cp932"), ("温度", "cp932"), ("t ℃", "cp932"), ("Größe µm", "cp1252"), ("Länge °C", "cp1252"), ("温度 😀", "utf-8")],
 )
-def test_the_bytes_tell_the_encoding(read, name, encoding):
+def test_encoding_is_detected_from_the_bytes(read, name, encoding):
     assert read(f"{name},n\na,1\n".encode(encoding)) == [{name: "a", "n": 1}]
 
 
@@ -71,7 +71,7 @@ def test_the_bytes_tell_the_encoding(read, name, encoding):
         (['"a;""b""\nc"', "N/A"], ['a;"b"\nc', "N/A"]),
     ],
 )
-def test_a_column_has_numbers_only_where_no_digit_changes(read, cells, expected):
+def test_column_is_numeric_only_if_no_digit_is_lost(read, cells, expected):
     assert read("\n".join(["v", *cells])) == [{"v": value} for value in expected]
     assert read("\n".join(["v;n", *(f"{cell};1" for cell in cells)])) == [{"v": value, "n": 1} for value in expected]
 
@@ -90,7 +90,7 @@ def test_a_column_has_numbers_only_where_no_digit_changes(read, cells, expected)
         ("零件编号,n\na,1\n".encode("gbk"), "set 'encoding'", {"encoding": "GBK"}, [{"零件编号": "a", "n": 1}]),
     ],
 )
-def test_what_is_ambiguous_is_refused_and_a_setting_settles_it(read, content, cause, cure, expected):
+def test_ambiguous_file_is_rejected_until_a_setting_resolves_it(read, content, cause, cure, expected):
     with pytest.raises(UnreadableFileError, match=cause):
         read(content)
     assert read(content, **cure) == expected
@@ -110,7 +110,7 @@ def test_what_is_ambiguous_is_refused_and_a_setting_settles_it(read, content, ca
     ],
     ids=range(8),
 )
-def test_a_broken_file_is_refused_with_its_place(read, content, cause):
+def test_malformed_file_is_rejected_with_the_location_of_the_error(read, content, cause):
     with pytest.raises(UnreadableFileError, match=cause):
         read(content)
 
@@ -138,5 +138,5 @@ def test_memory_does_not_grow_with_the_file(tmp_path):
         ("at,t,h\nlimit,30,60\n", {"data_line": 3}),
     ],
 )
-def test_lines_below_the_header_are_no_rows(read, head, form):
+def test_unit_lines_below_the_header_are_skipped(read, head, form):
     assert read(head + "10:00,21,40\n10:01,22,ERR\n", **form) == [{"at": "10:00", "t": 21, "h": 40}, {"at": "10:01", "t": 22, "h": "ERR"}]

@@ -1,4 +1,4 @@
-"""Lists that are saved while a machine is read."""
+"""Tests tag lists that are edited while the connector is running."""
 
 import pytest
 from conftest import free_port, until

@@ -4,7 +4,7 @@ from pathlib import Path
 from readymade.heartbeat import MAX_IDLE_BEATS, Heartbeat
 
 
-def test_it_stops_while_a_delivery_stands_still():
+def test_heartbeat_stops_while_a_delivery_is_stalled():
     heart, begun, answer = Heartbeat(), threading.Event(), threading.Event()
     [file] = [one for one in Path("/proc/self/fd").iterdir() if "aion-heartbeat" in str(one.resolve())]
 

@@ -1,4 +1,4 @@
-"""Decoding only what has changed."""
+"""Tests that BlockReader gives correct values although it decodes only the bytes that changed."""
 
 import random
 import secrets
@@ -9,13 +9,13 @@ from readymade.memory import BlockReader
 
 def test_each_reading_equals_a_full_decode_and_never_changes_afterwards():
     print("seed", seed := secrets.randbits(32))
-    dice, memory = random.Random(seed), bytearray(300)
+    rng, memory = random.Random(seed), bytearray(300)
     layouts = [Bit(1, 0), Bit(2, 11), Number("h"), Number("f", "CDAB"), Number("Q")]
-    points = {f"t{n}": Point("", dice.randrange(200), dice.choice(layouts), dice.choice([0, 0, 0, 9])) for n in range(40)}
+    points = {f"t{n}": Point("", rng.randrange(200), rng.choice(layouts), rng.choice([0, 0, 0, 9])) for n in range(40)}
     reader, read, expected = BlockReader(points, 60), [], []
     for _ in range(300):
         read.append(reader.read(lambda _, start, size: bytes(memory[start : start + size])).values)
         expected.append({name: point.decode(bytes(memory[point.start : point.end])) for name, point in points.items()})
-        for _ in range(dice.randrange(6)):
-            memory[dice.randrange(300)] = dice.choice([0, 1, 0x7F, 0xFF])
+        for _ in range(rng.randrange(6)):
+            memory[rng.randrange(300)] = rng.choice([0, 1, 0x7F, 0xFF])
     assert read == expected

@@ -1,4 +1,4 @@
-"""A camera's frames with several readers."""
+"""Tests how PayloadWindow paces a camera whose frames have several readers."""
 
 from dataclasses import replace
 
@@ -10,7 +10,7 @@ from conftest import free_port, is_listening, require_program, server
 
 from readymade.payload_window import MAX_SPARES, PayloadWindow
 
-TICKS = 10  # in a second; the camera has a frame at each
+TICKS = 10  # per second; the camera has a new frame at each tick
 
 
 class Pipeline:
@@ -25,7 +25,7 @@ class Pipeline:
         self.in_hand = {}
 
     def run(self, seconds, **ticks_for_a_frame):
-        """Returns the frames sent per second. A reader that is not named is down."""
+        """Returns the frames sent per second. Each keyword gives a reader's ticks per frame. A reader without a keyword is down."""
         sent = 0
         for _ in range(seconds * TICKS):
             self.tick += 1
@@ -71,7 +71,7 @@ def test_the_detector_keeps_its_rate_and_its_frames_while_other_readers_come_and
         pipeline.run(12, detector=5, **others)
         assert pipeline.run(25, detector=5, **others) == 2
         assert pipeline.lost["detector"] == 0 and len(pipeline.queues["detector"]) <= 2
-        assert 0 < stored(here) <= 3 * (MAX_SPARES + 2)  # each frame with two marks
+        assert 0 < stored(here) <= 3 * (MAX_SPARES + 2)  # each frame has two release markers
 
 
 def test_a_slow_detector_that_starts_late_sets_the_rate_from_then_on(here, monkeypatch):
@@ -85,7 +85,7 @@ def test_a_slow_detector_that_starts_late_sets_the_rate_from_then_on(here, monke
     assert pipeline.lost == {"detector": missed, "live": 0} and len(pipeline.queues["detector"]) <= 2
 
 
-def test_an_only_reader_that_is_down_gets_few_frames_and_loses_none(here):
+def test_sole_reader_that_is_down_gets_few_frames_and_loses_none(here):
     pipeline = Pipeline(here, "detector")
     assert pipeline.run(100) == 0.2
     pipeline.run(10, detector=1)

@@ -1,4 +1,4 @@
-"""Slow readers of a camera."""
+"""Tests how periodic frames are skipped and reported when a camera's readers are slow."""
 
 import http.server
 import json
@@ -36,7 +36,7 @@ def put_frame(device, n, triggered=False, readers=2):
 
 
 @pytest.mark.parametrize("name", ["webhook", "influxdb"])
-def test_a_busy_ready_made_frees_only_shared_periodic_frames(device, name):
+def test_busy_connector_skips_only_shared_periodic_frames(device, name):
     arrived, may_answer = queue.Queue(), threading.Event()
 
     class Slow(http.server.BaseHTTPRequestHandler):
@@ -68,7 +68,7 @@ def fault(here, per_second, every_nth, reading=True):
     return rate.fault
 
 
-def test_a_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_ready_made(tmp_path, monkeypatch):
+def test_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_connector(tmp_path, monkeypatch):
     port = free_port()
     with server(
         [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)

@@ -1,3 +1,5 @@
+"""Tests that a connector ends itself when its pod is deleted, against a fake Kubernetes API."""
+
 import http.server
 import json
 import os
@@ -56,7 +58,7 @@ def cluster(certificate, tmp_path):
 
 
 @pytest.mark.parametrize("state", ["deleted", "terminating", "silent"])
-def test_the_old_pod_has_ended_when_its_successor_runs(cluster, state):
+def test_old_pod_exits_before_its_successor_runs(cluster, state):
     pods, start = cluster
     pods["old"] = "running"
     old = start("old")

@@ -1,4 +1,4 @@
-"""Which values a kanban has with a `deadband`."""
+"""Tests which values a kanban contains when a `deadband` is set."""
 
 from datetime import UTC, datetime
 from decimal import Decimal
@@ -10,7 +10,7 @@ from readymade.values import Doubtful, Reading, Unreadable
 
 
 def sent(values, deadband):
-    """Those of these values of one tag that go, after the first."""
+    """Reports the values of one tag in turn, and returns those that are sent after the first."""
     reporting = Reporting(True, {"v": Decimal(deadband)}, 60)
     kanban = [reporting.metadata(Reading({"v": value}, datetime.now(UTC)), {}, 0) for value in values]
     return [one["v"] for one in kanban[1:] if one]
@@ -29,11 +29,11 @@ def sent(values, deadband):
         ([{"a": 0, "on": False}, {"a": 1, "on": False}, {"a": 1, "on": True}], "5", [{"a": 1, "on": True}]),
     ],
 )
-def test_a_value_goes_when_it_is_beyond_the_deadband_of_the_one_that_was_sent(values, deadband, expected):
+def test_value_is_sent_when_it_differs_from_the_last_sent_value_by_more_than_the_deadband(values, deadband, expected):
     assert sent(values, deadband) == expected
 
 
-def test_a_partial_reading_names_all_faults_and_a_full_one_ends_each_drift():
+def test_partial_reading_lists_all_faults_and_a_full_reading_resets_the_drift():
     reporting = Reporting(False, {"a": Decimal(5), "b": Decimal(5)}, 60)
     kanban = [
         reporting.metadata(Reading({"a": a, "b": Unreadable("gone")}, datetime.now(UTC)), {}, at) for at, a in ((0, 0), (59, 4), (60, 4), (61, 8))
@@ -49,7 +49,7 @@ def test_the_first_reading_after_a_history_is_a_full_one():
     assert [one and one["v"] for one in kanban] == [1, None, 1, None]
 
 
-def test_for_an_alarm_each_change_within_the_deadband_goes_along_once():
+def test_changes_within_the_deadband_are_sent_once_as_minor_values_for_alarms():
     reporting = Reporting(True, {"v": Decimal(1)}, 60, minor=True)
     kanban = [reporting.metadata(Reading({"v": value}, datetime.now(UTC)), {}, 0) for value in (79.6, 80.4, 80.4, 79.6, 81)]
     expected = [(79.6, None), (None, {"v": 80.4}), None, (None, {"v": 79.6}), (81, None)]

@@ -1,4 +1,4 @@
-"""With a private authority as the usual guides make it: no `keyUsage`, and no key identifiers."""
+"""Tests TLS with a private certificate authority as common guides create it: without `keyUsage` and key identifiers."""
 
 import contextlib
 import ssl
@@ -12,7 +12,7 @@ from readymade import tls
 
 @pytest.fixture(scope="module")
 def pem(tmp_path_factory):
-    """The text of each file by its name. `root` has signed `middle`, and that has signed `server`."""
+    """Returns the text of each file by name. `root` has signed `middle`, which has signed `server`."""
     folder = tmp_path_factory.mktemp("authority")
     (folder / "bare.cnf").write_text("[req]\ndistinguished_name = names\n[names]\n")
     authority = "-addext basicConstraints=CA:TRUE"
@@ -29,7 +29,7 @@ def pem(tmp_path_factory):
 
 @pytest.fixture(autouse=True)
 def strict_as_python_3_13(monkeypatch):
-    """So the tests can fail on an older Python too."""
+    """Enables the strict verification of Python 3.13, so that the tests can also fail on older versions."""
     create = ssl.create_default_context
 
     def strict(**options):
@@ -41,7 +41,7 @@ def strict_as_python_3_13(monkeypatch):
 
 
 def shake_hands(pem, ca, host="broker", saved=str):
-    """`saved` is what an editor has made of each file."""
+    """Performs a handshake in memory. `saved` transforms the text of each file, as an editor might."""
     server = tls.server_context({"certificate": saved(pem["server.pem"] + pem["middle.pem"]), "privateKey": saved(pem["server.key"])})
     up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
     client = tls.client_context({"ca": saved(pem[ca])}).wrap_bio(down, up, server_hostname=host)
@@ -62,12 +62,12 @@ def test_files_may_come_from_windows_and_have_comments(pem, start):
 
 
 @pytest.mark.parametrize(("ca", "host"), [("stranger.pem", "broker"), ("root.pem", "other")])
-def test_another_authority_and_another_name_are_refused(pem, ca, host):
+def test_unknown_authority_and_wrong_host_name_are_rejected(pem, ca, host):
     with pytest.raises(ssl.SSLCertVerificationError):
         shake_hands(pem, ca, host)
 
 
 @pytest.mark.parametrize("ca", ["", "/etc/ca.pem", "認証局"])
-def test_an_authority_that_is_no_certificate_ends_it_with_a_sentence(ca):
+def test_invalid_ca_setting_exits_with_an_error(ca):
     with pytest.raises(SystemExit, match="'ca' is not a PEM certificate"):
         tls.client_context({"ca": ca})

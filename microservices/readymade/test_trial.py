@@ -1,4 +1,4 @@
-"""No ready-made has an effect in a trial."""
+"""Tests that no built-in connector has side effects in a dry run."""
 
 import json
 import os
@@ -13,7 +13,7 @@ FOLDERS = sorted(file.parent for file in Path(__file__).parents[1].glob("*/setti
 
 
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
-def test_it_ends_before_it_has_done_anything(folder, tmp_path):
+def test_connector_exits_without_side_effects_in_a_dry_run(folder, tmp_path):
     variables = {"AION_TRIAL": "true", "AION_READY_MADE": json.dumps({}), "AION_HOME": str(tmp_path)}
     ended = subprocess.run([sys.executable, folder / "main.py"], env=os.environ | variables, capture_output=True, timeout=WAIT_SECONDS, check=False)
     assert ended.returncode == 1 and b"does not run in a dry run" in ended.stderr and not list(tmp_path.iterdir())

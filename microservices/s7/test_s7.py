@@ -1,4 +1,4 @@
-"""Against the simulator, which is python-snap7's server. The tests of `modbus` cover the rules that both share."""
+"""Tests the S7 connector against its simulator, a python-snap7 server. The tests of `modbus` cover the behaviour that both share."""
 
 import struct
 
@@ -34,7 +34,7 @@ class TestContract(MachineContract):
             yield Machine("s7", {"host": "127.0.0.1", "port": proxy.port}, addresses, proxy, stored)
 
 
-def test_each_form_of_address_and_type_and_what_is_missing(device, plc, port):
+def test_each_address_form_and_type_is_read_and_missing_addresses_are_faults(device, plc, port):
     plc.db_write(1, 100, bytearray.fromhex("fffe 41aa6666 7fc00000 3ff8000000000000 0402 41e45858"))
     plc.write_area(Area.MK, 0, 10, bytearray([0x04, 0xD2]))
     plc.write_area(Area.PE, 0, 0, bytearray([0x02]))
@@ -62,7 +62,7 @@ def test_each_form_of_address_and_type_and_what_is_missing(device, plc, port):
     assert "Invalid address" in faults["beyond"] and "does not exist" in faults["no block"]
 
 
-def test_a_bit_is_written_alone_and_a_missing_block_refuses(device, plc, port):
+def test_bit_write_leaves_other_bits_unchanged_and_a_missing_block_is_refused(device, plc, port):
     plc.db_write(1, 200, bytearray([0x81]))
     write = {"on": "DB1.DBX200.3", "off": "DB1.DBX200.0", "speed": "DB1.DBW202 INT 0..1500", "name": "DB1.DBB204 STRING[3]", "absent": "DB2.DBB0"}
     device.start("s7", {"host": "127.0.0.1", "port": port, "write": write, "maxAge": 3600})

@@ -1,4 +1,4 @@
-"""Against a second implementation: the server of the original Snap7 in C++, which python-snap7 2 carries."""
+"""Tests the S7 connector against a second implementation: the original Snap7 server in C++, which python-snap7 2 includes."""
 
 import contextlib
 import ctypes
@@ -21,7 +21,7 @@ LOCAL_PORT, DATA_BLOCK = 1, 5  # constants of snap7.h
 
 @pytest.fixture(scope="module")
 def plc():
-    folder = Path(sys.prefix, "python-snap7-2.0.2")  # apart from the version that the program imports
+    folder = Path(sys.prefix, "python-snap7-2.0.2")  # separate from the version that the connector imports
     library = folder / "snap7/lib/libsnap7.so"
     if not library.exists():
         subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-deps", "--target", folder, "python-snap7==2.0.2"], check=False)
@@ -39,7 +39,7 @@ def plc():
 
 @contextlib.contextmanager
 def connected(port, read=None, write=None, **settings):
-    """Functions that read and write over the program's connection."""
+    """Yields functions that read and write through the connector's connection."""
     for key, addresses in (("read", read), ("write", write)):
         assert all(accepts(KEYS[key]["additionalProperties"], one) for one in (addresses or {}).values())
     unit = Unit("the PLC", read or {}, parse_writables(write or {}))
@@ -47,7 +47,7 @@ def connected(port, read=None, write=None, **settings):
         yield lambda: connection.read(unit, math.inf)[0].metadata({}), lambda name, value: connection.prepare(unit, name, value)()
 
 
-def test_a_missing_block_stops_no_other_value(plc):
+def test_missing_block_does_not_affect_other_values(plc):
     plc.db[0:2] = b"\x12\x34"
     with connected(plc.port, {"good": "DB1.DBW0", "missing": "DB2.DBW0", "beyond": "DB1.DBW1999", "long": "DB1.DBD1000 REAL[250]"}) as (read, _):
         values = read()
@@ -58,7 +58,7 @@ def test_a_missing_block_stops_no_other_value(plc):
 @pytest.mark.parametrize(
     ("kind", "before", "after"), [("STRING", "0302 585858", "0302 414258"), ("WSTRING", "0003 0000 005800580058", "0003 0002 004100420058")]
 )
-def test_a_write_stays_within_the_text_that_the_plc_has(plc, kind, before, after):
+def test_string_write_respects_the_length_declared_in_the_plc(plc, kind, before, after):
     before, after = (bytes.fromhex(one) + b"the next variable" for one in (before, after))
     plc.db[10 : 10 + len(before)] = before
     write = {"text": f"DB1.DBB10 {kind}[20]", "no text": f"DB1.DBB{10 + before.index(b'ext')} {kind}[20]"}
@@ -85,7 +85,7 @@ def test_a_write_stays_within_the_text_that_the_plc_has(plc, kind, before, after
         ("V100.3", "08", True),
     ],
 )
-def test_a_type_is_the_same_in_both_directions(plc, address, data, value):
+def test_each_type_round_trips(plc, address, data, value):
     plc.db[100:120] = bytes(20)
     with connected(plc.port, {"it": address}, {"it": address}) as (read, write):
         write("it", value)
@@ -93,7 +93,7 @@ def test_a_type_is_the_same_in_both_directions(plc, address, data, value):
         assert read()["it"] == value
 
 
-def test_a_time_that_would_change_is_refused_and_one_that_is_none_is_null(plc):
+def test_unrepresentable_time_is_refused_and_an_invalid_stored_time_is_a_fault(plc):
     plc.db[200:212] = bytes(12)
     times = {"long": "DB1.DBB200 DTL", "short": "DB1.DBB200 DT"}
     with connected(plc.port, times, times) as (read, write):
@@ -103,7 +103,7 @@ def test_a_time_that_would_change_is_refused_and_one_that_is_none_is_null(plc):
         assert read()["machine"]["faults"] == {"long": "its bytes are not a valid DTL", "short": "its bytes are not a valid DATE_AND_TIME"}
 
 
-def test_tsaps_are_sent_and_a_closed_connection_is_no_failure(plc):
+def test_tsaps_are_sent_and_a_closed_connection_is_reopened(plc):
     sent = []
     with Proxy(plc.port) as proxy:
         proxy.cut_after = sent.append

@@ -1,4 +1,4 @@
-"""Tag tables and data blocks with the columns of TIA Portal."""
+"""Tests the parsing of tag tables and data blocks exported from TIA Portal, and of Kepware exports."""
 
 import functools
 import re
@@ -33,12 +33,12 @@ def addresses(file, text, block=None):
     return addresses_to_read(str(file), schema_of(__file__), functools.partial(address_parser, block))
 
 
-def test_a_tag_table(tmp_path, caplog):
+def test_tag_table_is_converted_to_addresses(tmp_path, caplog):
     assert addresses(tmp_path / "tags.csv", TABLE) == {"Start": "I0.0 BOOL", "Motor_Speed": "MW10 INT", "Total": "MB20 LREAL"}
     assert "line 5, 'Delay'" in caplog.text
 
 
-def test_a_data_block(tmp_path, caplog):
+def test_data_block_is_converted_to_addresses_and_needs_its_block_number(tmp_path, caplog):
     expected = {"On": "X0.1 BOOL", "Speed": "D2 REAL", "Zones": "W6 INT[3]", "Order": "B12 STRING[254]", "Since": "B268 DTL"}
     assert addresses(tmp_path / "db.csv", BLOCK, 7) == {name: f"DB7.DB{rest}" for name, rest in expected.items()}
     assert len(caplog.messages) == 1 and "'Names'" in caplog.text
@@ -46,7 +46,7 @@ def test_a_data_block(tmp_path, caplog):
         addresses(tmp_path / "db.csv", BLOCK)
 
 
-def test_members_of_the_same_name_get_that_of_their_structure(tmp_path):
+def test_duplicate_member_names_are_prefixed_with_their_structure(tmp_path):
     block = 'Name;Data type;Offset\nMotor1;Struct;0.0\nSpeed;Int;0.0\nMotor2;"Drive";2.0\nSpeed;Int;2.0\nLoad;Int;4.0\n'
     expected = {"Speed": 0, "Motor1_Speed": 0, "Motor2_Speed": 2, "Load": 4}
     assert addresses(tmp_path / "db.csv", block, 1) == {name: f"DB1.DBW{byte} INT" for name, byte in expected.items()}
@@ -78,7 +78,7 @@ def test_members_of_the_same_name_get_that_of_their_structure(tmp_path):
         ("DB1,X4", "Byte", None),
     ],
 )
-def test_an_export_of_kepware(tmp_path, caplog, address, kind, expected):
+def test_kepware_addresses_are_converted_or_skipped(tmp_path, caplog, address, kind, expected):
     assert addresses(tmp_path / "tags.csv", f'Tag Name,Address,Data Type\na,"{address}",{kind}\nb,MW0,Word\n').get("a") == expected
     assert ("line 2" in caplog.text) == (not expected)
     for column, cell in (("address", address), ("type", kind or "Word")) if expected else ():

@@ -1,4 +1,4 @@
-"""Payloads against a second implementation: Eclipse Tahu's codec for JavaScript."""
+"""Tests the payload codec against a second implementation: Eclipse Tahu's codec for JavaScript."""
 
 import json
 import subprocess
@@ -8,7 +8,7 @@ from conftest import npm_package
 from datatypes import fit_command_value, fit_to_type
 from payload import Metric, decode, encode
 
-# JSON has texts for the integers of 64 bits.
+# The script prints 64-bit integers as JSON strings.
 SCRIPT = """
 const tahu = require("sparkplug-payload").get("spBv1.0"), given = JSON.parse(process.argv[1]);
 const plain = ({ value }) => (value !== null && typeof value === "object" ? value.toString() : value);
@@ -22,7 +22,7 @@ VALUES += [("UInt64", 2**53), ("Float", 0.5), ("Double", 0.1), ("Boolean", True)
 
 @pytest.fixture(scope="module")
 def tahu():
-    """Decodes a payload in hex to its values, and encodes a list of metrics."""
+    """Returns a function that decodes a hex payload to its values, or encodes a list of metrics to hex."""
     folder = npm_package("sparkplug-payload@1.0.3").parent
     return lambda given: json.loads(subprocess.run(["node", "-e", SCRIPT, json.dumps(given)], cwd=folder, capture_output=True, check=True).stdout)
 
@@ -52,7 +52,7 @@ def test_a_command_of_another_type_keeps_its_value_or_is_refused(tahu):
             fit_command_value(type, *one[1:])
 
 
-def test_a_null_that_carries_a_zero_is_no_zero():
+def test_null_flag_takes_precedence_over_a_zero_value():
     assert decode(b"\x12\x07\x0a\x01m\x38\x01\x50\x00") == [("m", "", None)]
 
 

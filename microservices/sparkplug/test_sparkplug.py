@@ -1,4 +1,4 @@
-"""Against Mosquitto, and a host application that checks each message by the rules of Sparkplug 3.0."""
+"""Tests the Sparkplug connector against Mosquitto, with a host application that validates each message against Sparkplug 3.0."""
 
 import ctypes
 import getpass
@@ -18,7 +18,7 @@ from tests.contract import Contract, Counterpart
 REBIRTH = "Node Control/Rebirth"
 DATATYPES = {"Int8": 1, "Int16": 2, "Int32": 3, "Int64": 4, "UInt8": 5, "UInt16": 6, "UInt32": 7, "UInt64": 8}
 DATATYPES |= {"Float": 9, "Double": 10, "Boolean": 11, "String": 12, "DateTime": 13}
-MACHINE_AWAY = {"n": None, "machine": {"offline": "the PLC can't be reached"}}
+OFFLINE_READING = {"n": None, "machine": {"offline": "the PLC can't be reached"}}
 VALUES = {
     "int": (10, "uint32"),
     "long": (11, "uint64"),
@@ -53,7 +53,7 @@ def value_of(metric):
 
 
 class Host:
-    """Watches the node plant/line."""
+    """A host application that watches the edge node plant/line."""
 
     def __init__(self, port, proxy):
         self.port = port
@@ -66,7 +66,7 @@ class Host:
         self._got.get(timeout=WAIT_SECONDS)
 
     def next(self):
-        """The next message, after the checks."""
+        """Validates and returns the next message."""
         message = self._got.get(timeout=WAIT_SECONDS)
         payload, (_, _, verb, _, *device) = Payload.FromString(message.payload), message.topic.split("/")
         values, device = {metric.name: value_of(metric) for metric in payload.metrics}, "".join(device)
@@ -115,10 +115,10 @@ def host(tmp_path):
     port = free_port()
     (tmp_path / "conf").write_text(f"user {getpass.getuser()}\nallow_anonymous true\nset_tcp_nodelay true\nlistener {port} 127.0.0.1\n")
     with server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(port)), Proxy(port) as proxy:
-        made = Host(port, proxy)
-        yield made
-        made.client.disconnect()
-        made.client.loop_stop()
+        application = Host(port, proxy)
+        yield application
+        application.client.disconnect()
+        application.client.loop_stop()
 
 
 @pytest.fixture
@@ -174,7 +174,7 @@ def assert_current(message, since):
     assert all(timestamp >= since and not historical for _, timestamp, historical in summary(message).values())
 
 
-def test_values_that_have_waited_go_as_historical_and_then_as_current(device, host, start):
+def test_delayed_values_are_sent_as_historical_and_then_as_current(device, host, start):
     for at, name in ((1000, "m"), (2000, "n")):
         put_at(device, at, {name: 1})
     start({"name": "n"}, {"name": "m"})
@@ -234,7 +234,7 @@ def test_a_steady_stream_from_a_sender_with_a_slow_clock_becomes_current(device,
     assert_current(until(send_and_receive), born)
 
 
-def test_sequence_numbers_wrap_and_begin_anew_with_a_rebirth(device, host, start):
+def test_sequence_numbers_wrap_and_restart_after_a_rebirth(device, host, start):
     start({"name": "n"}, {"name": "Motor/State", "field": "motor.state", "type": "String"})
     host.expect("NBIRTH", birth(0, n=None) | {"Motor/State": None})
     for n in range(260):
@@ -249,7 +249,7 @@ def test_sequence_numbers_wrap_and_begin_anew_with_a_rebirth(device, host, start
     host.expect("NDATA", {"Motor/State": None})
 
 
-def test_a_stop_and_a_kill_end_with_the_death_of_that_birth(device, host, start):
+def test_stop_and_kill_publish_a_death_with_the_bdseq_of_the_birth(device, host, start):
     for bd_seq, end in enumerate((device.stop, device.kill, device.stop)):
         start()
         host.expect("NBIRTH", birth(bd_seq, n=None))
@@ -257,7 +257,7 @@ def test_a_stop_and_a_kill_end_with_the_death_of_that_birth(device, host, start)
         host.expect("NDEATH", {"bdSeq": bd_seq})
 
 
-def test_each_type_arrives_and_what_does_not_fit_goes_to_dead(device, host, start):
+def test_each_type_arrives_and_values_that_do_not_fit_are_dead_lettered(device, host, start):
     start(*({"name": name, "type": name} for name in DATATYPES))
     assert {name: metric.datatype for name, metric in host.next().metrics.items()} == DATATYPES | {"bdSeq": 4, REBIRTH: 11}
     bad = device.put({"Int8": 128, "UInt8": 1.5, "Float": 1e39, "Double": "warm", "Boolean": 2, "DateTime": "noon", "String": "x" * 65_537})
@@ -271,7 +271,7 @@ def test_each_type_arrives_and_what_does_not_fit_goes_to_dead(device, host, star
     assert "no field that is listed in 'metrics'" in dead[strange]
 
 
-def test_only_whole_commands_for_writable_metrics_begin_a_flow(device, host, start):
+def test_only_fully_valid_commands_for_writable_metrics_start_a_flow(device, host, start):
     host.command({"name": "Speed", "int": 1}, retain=True)
     start({"name": "n"}, {"name": "Speed", "field": "speed", "type": "Int16", "writable": True}, {"name": "Note", "type": "String", "writable": True})
     host.expect("NBIRTH")
@@ -286,7 +286,7 @@ def test_only_whole_commands_for_writable_metrics_begin_a_flow(device, host, sta
     assert device.log.count("ignored a message") == 5 and "'n' is not a metric with 'writable: yes'" in device.log
 
 
-def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(device, host, start):
+def test_device_is_born_with_its_first_kanban_and_dies_with_an_offline_kanban(device, host, start):
     start({"name": "n", "writable": True}, {"name": "m"}, device="{press}")
     host.expect("NBIRTH", birth(0))
     bad = device.put({"press": "a/b", "n": 1})
@@ -310,14 +310,14 @@ def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(devi
 def test_a_device_dies_with_its_machine_and_is_born_again(device, host, start, id):
     start(device=id)
     host.expect("NBIRTH")
-    for metadata, key in (({"press": "p1", "n": 1}, ""), (MACHINE_AWAY | {"press": None}, "offline"), ({"press": "p1", "n": 1}, "")):
+    for metadata, key in (({"press": "p1", "n": 1}, ""), (OFFLINE_READING | {"press": None}, "offline"), ({"press": "p1", "n": 1}, "")):
         device.put(metadata, connectionKey=key)
     for verb, values in (("DBIRTH", {"n": 1}), ("DDEATH", {}), ("DBIRTH", {"n": 1})):
         host.expect(verb, values, "p1")
 
 
 @pytest.mark.parametrize(("id", "prefix"), [("{machine.name}", "ovens."), ("{label}", "")])
-def test_a_unit_dies_without_its_neighbour(device, host, start, id, prefix):
+def test_offline_unit_does_not_affect_its_neighbour(device, host, start, id, prefix):
     start(device=id)
     host.expect("NBIRTH")
     for unit, n in (("left", 1), ("right", 2), ("left", None), ("right", 3)):
@@ -326,11 +326,11 @@ def test_a_unit_dies_without_its_neighbour(device, host, start, id, prefix):
         host.expect(verb, values, prefix + unit)
 
 
-def test_the_nodes_own_metrics_become_null_with_their_machine(device, host, start):
+def test_node_metrics_become_null_when_their_machine_goes_offline(device, host, start):
     start({"name": "n", "field": "n.0"}, {"name": "other"})
     host.expect("NBIRTH")
     device.put({"n": [1], "other": 2})
-    device.put(MACHINE_AWAY, connectionKey="offline")
+    device.put(OFFLINE_READING, connectionKey="offline")
     device.put({}, connectionKey="offline")
     for values in ({"n": 1, "other": 2}, {"n": None}, {"other": None}):
         host.expect("NDATA", values)
@@ -359,8 +359,8 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     host.expect("NDATA", {"n": 3})
 
 
-def test_against_the_host_of_eclipse_tahu(device, host, start, tmp_path):
-    """Tahu's host is the primary host. It restarts, and a value waits meanwhile."""
+def test_connector_works_with_the_eclipse_tahu_host(device, host, start, tmp_path):
+    """Uses Tahu as the primary host, and restarts it while a value is waiting."""
     command = java_program(Path(__file__).parent / "tests" / "TahuHost.java", "org.eclipse.tahu:tahu-host:1.0.14")
     log = tmp_path / "events"
 

@@ -1,4 +1,4 @@
-"""Against SQLite, PostgreSQL and MariaDB."""
+"""Tests the SQL connector against SQLite, PostgreSQL and MariaDB."""
 
 import contextlib
 import csv
@@ -37,7 +37,7 @@ postgresql, mariadb = databases.postgresql, databases.mariadb
 
 @pytest.fixture(params=["sqlite", "postgresql", "mariadb"])
 def database(request, tmp_path):
-    """`run` has $TABLE for a table of this test."""
+    """Yields each kind of database. Its `run` executes a statement in which $TABLE stands for this test's table."""
     table = f"t{secrets.token_hex(4)}"
     with contextlib.ExitStack() as stack:
         if request.param == "sqlite":
@@ -58,7 +58,7 @@ def database(request, tmp_path):
 servers = pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
 
 
-def test_it_creates_the_table_text_stays_text_and_a_wrong_value_goes_to_dead(device, database):
+def test_connector_creates_the_table_stores_text_verbatim_and_dead_letters_a_wrong_value(device, database):
     columns = {"温度": "{t}", "note": "{note?}", "ok": "{ok}", "more": "{more}", "at": "{$time}", "order": "{$sender}"}
     device.start("sql", database.settings | {"columns": columns})
     text, rest = "'); DROP TABLE x; -- \\' %s ? 😀", {"ok": True, "more": {"a": [1]}}
@@ -83,7 +83,7 @@ def test_a_column_that_begins_with_null_gets_the_type_of_its_first_value(device,
     assert database.run("SELECT 温度, note FROM $TABLE ORDER BY n") == [(None, None), (100, "007"), (20.5, None)]
 
 
-def test_kanban_wait_while_the_table_has_other_columns(device, database):
+def test_kanban_wait_until_the_table_has_matching_columns(device, database):
     database.run("CREATE TABLE $TABLE (needed INTEGER NOT NULL, kanban_id VARCHAR(99) UNIQUE)")
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
     first, null, repeated = device.put({"n": 1}), device.put({}), device.put({"n": 2})
@@ -113,7 +113,7 @@ class TestContract(Contract):
 
 
 @servers
-def test_a_commit_whose_answer_is_lost_repeats_no_row(device, database):
+def test_lost_commit_response_duplicates_no_row(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id VARCHAR(99) UNIQUE, metadata TEXT)")
     commit, seen = every_nth(2, b"COMMIT"), []
     database.proxy.cut_after = lambda data: seen.append(data) or (b"marker" in b"".join(seen[-3:]) and commit(data))
@@ -137,7 +137,7 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, dat
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_a_backlog_goes_in_few_transactions_and_a_bad_kanban_to_dead_alone(device, database):
+def test_backlog_is_written_in_few_transactions_and_only_the_bad_kanban_is_dead_lettered(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id TEXT, n INTEGER CHECK (n != 77), made BIGINT DEFAULT txid_current())")
     sent = [device.put({"n": n}) for n in range(200)]
     device.start("sql", database.settings | {"columns": {"n": "{n}"}})
@@ -166,26 +166,26 @@ def test_a_stop_during_a_transaction_neither_loses_nor_repeats_a_row(device, dat
     assert database.run("SELECT n FROM $TABLE ORDER BY place") == [(n,) for n in range(21)]
 
 
-# The tests below call the program's classes, which is faster than starting it.
+# The tests below call the connector's classes directly, which is faster than starting it.
 
 
 @pytest.fixture
 def opened(database, tmp_path):
-    """Makes a TableWriter or a Query with further settings."""
-    made = []
+    """Yields a function that creates a TableWriter or a Query with additional settings."""
+    created = []
 
     def make(**more):
         settings = {"username": "aion", "tls": False} | database.settings | more
-        made.append(main.database_of(settings, tmp_path))
-        return Query(made[-1], more["query"].replace("$TABLE", settings["table"])) if "query" in more else TableWriter(made[-1], settings)
+        created.append(main.database_of(settings, tmp_path))
+        return Query(created[-1], more["query"].replace("$TABLE", settings["table"])) if "query" in more else TableWriter(created[-1], settings)
 
     yield make
-    for one in made:
+    for one in created:
         one.close()
 
 
 def write(table, *metadata):
-    """Writes one batch. Returns for each kanban the reason if it is given up."""
+    """Writes one batch. Returns the dead-letter reason of each kanban, or "" if it was written."""
     works, outcomes = [], {}
     for one in metadata:
         hand(works.append, one)
@@ -196,7 +196,7 @@ def write(table, *metadata):
     return [str(outcomes[work] or "") for work in works]
 
 
-def test_long_numbers_keep_their_digits_and_nan_decides_no_type(database, opened):
+def test_long_numbers_keep_their_digits_and_nan_does_not_determine_the_column_type(database, opened):
     table = opened(columns={name: f"{{{name}}}" for name in ("code", "longer", "a", "note")})
     first = {"code": 340123450000000017, "longer": 10**20 + 1, "a": "NaN", "note": "x"}
     assert write(table, first) == [""]
@@ -220,7 +220,7 @@ def test_each_tag_gets_a_row_and_keeps_its_value(database, opened):
     assert set(database.run("SELECT plc, tag, value, text FROM $TABLE")) == numbers | texts
 
 
-def test_more_rows_than_one_statement_takes_all_arrive(database, opened):
+def test_rows_that_exceed_one_statement_are_all_written(database, opened):
     tags = {f"t{number}": number for number in range(11_001)}
     table = opened(perTag=True, columns={"plc": "{plc}"})
     assert write(table, {"plc": "p1", **tags}) == write(table, {"plc": "p1", "last": -1}) == [""]
@@ -234,7 +234,7 @@ def test_with_a_key_each_tag_keeps_its_latest_row(database, opened):
     assert set(database.run("SELECT fridge, tag, value FROM $TABLE")) == {("f1", "temp", 4), ("f1", "door", 0), ("f2", "temp", 6)}
 
 
-def test_the_rows_of_a_repeated_kanban_count_once(device, database):
+def test_rows_of_a_duplicate_kanban_are_written_once(device, database):
     settings = database.settings | {"perTag": True, "columns": {"plc": "{plc}"}}
     device.start("sql", settings)
     device.await_handled(first := device.put({"plc": "p1", "a": 1, "b": 2}))
@@ -277,12 +277,12 @@ def test_views_and_rules_apply_to_a_batch(database, opened, definition):
 
 REFUSED = object()
 MOMENT = datetime(2026, 3, 4, 0, 30, tzinfo=UTC).replace(tzinfo=None)
-IN_ALL = {
+COMMON_CASES = {
     "VARCHAR(9)": [(True, "true"), (20.5, "20.5"), ("007", "007")],
     "DOUBLE PRECISION": [(340123450000000017, REFUSED), ("340123450000000017", REFUSED), ("007", REFUSED), ("20.5", 20.5), (1e300, 1e300)],
     "BIGINT": [(340123450000000017, 340123450000000017), ("340123450000000017", 340123450000000017), (3.0, 3), (10**20 + 1, REFUSED)],
 }
-IN_SERVERS = {
+SERVER_CASES = {
     "INTEGER": [(20.6, REFUSED), (" 20.6", REFUSED), (3.0, 3), ("NaN", None)],
     "DECIMAL(25, 1)": [(20.66, REFUSED), (12.300000190734863, Decimal("12.3")), (0.1 + 0.2, Decimal("0.3")), (1048576.25, REFUSED)],
     "DECIMAL(25, 3)": [("12345678901234567.125", Decimal("12345678901234567.125"))],
@@ -298,8 +298,8 @@ IN_SERVERS = {
 }
 
 
-def test_a_value_arrives_exactly_in_a_table_of_ones_own_or_is_refused(database, opened):
-    for kind, cases in (IN_ALL if database.kind == "sqlite" else IN_ALL | IN_SERVERS).items():
+def test_existing_table_stores_each_value_exactly_or_the_value_is_refused(database, opened):
+    for kind, cases in (COMMON_CASES if database.kind == "sqlite" else COMMON_CASES | SERVER_CASES).items():
         database.run("DROP TABLE IF EXISTS $TABLE")
         database.run(f"CREATE TABLE $TABLE (n INTEGER, v {kind.replace('$TIME', 'DATETIME(3)' if database.kind == 'mariadb' else 'TIMESTAMP')})")
         table = opened(columns={"n": "{n}", "v": "{v}"})
@@ -309,7 +309,7 @@ def test_a_value_arrives_exactly_in_a_table_of_ones_own_or_is_refused(database, 
 
 
 @servers
-def test_names_may_differ_in_case_and_a_widened_column_counts_at_once(database, opened):
+def test_names_are_case_insensitive_and_a_widened_column_takes_effect_immediately(database, opened):
     database.run("CREATE TABLE $TABLE (amount INTEGER)")
     table = opened(table=database.settings["table"].upper(), columns={"Amount": "{n}"})
     assert write(table, {"n": 1}) == [""]
@@ -327,7 +327,7 @@ def test_a_table_without_transactions_gets_no_row_twice(device, database):
     assert database.run("SELECT n FROM $TABLE") == [(1,), (2,), (3,), (4,), (5,)]
 
 
-def test_with_a_key_a_later_row_replaces_the_earlier_one_and_a_query_reads_them(database, opened):
+def test_row_with_the_same_key_replaces_the_earlier_row_and_a_query_reads_the_result(database, opened):
     table = opened(key=["time", "press"], columns={"time": "{start}", "press": "{press?}", "most": "{most}"})
     early, late = "2026-03-04T00:30:00.000Z", "2026-03-04T00:30:10.000Z"
     assert write(table, {"start": early, "press": "p", "most": 9}, {"start": late, "press": "p", "most": 1}) == ["", ""]
@@ -394,7 +394,7 @@ def look_up(query, folder, form, **fields):
         return list(csv.reader(file))
 
 
-def test_a_lookup_gives_its_own_rows_or_the_fault_and_no_cell_is_a_formula(database, opened, tmp_path, monkeypatch):
+def test_lookup_returns_matching_rows_or_the_error_and_escapes_formulas_in_csv(database, opened, tmp_path, monkeypatch):
     monkeypatch.setenv("AION_TIME_ZONE", "Asia/Tokyo")
     query = opened(query="select serial, mm, note, at from $TABLE where serial = {serial}")
     assert database.settings["table"] in look_up(query, tmp_path, "table", serial="1")["error"]
@@ -419,7 +419,7 @@ def test_a_lookup_shows_the_first_rows_and_downloads_all_or_none(opened, tmp_pat
 
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("gone", ["all removed", "file removed", "file moved", "file replaced"])
-def test_no_row_goes_into_a_file_that_is_gone(opened, tmp_path, gone):
+def test_writer_reopens_a_sqlite_file_that_was_removed_moved_or_replaced(opened, tmp_path, gone):
     file, old = tmp_path / "new" / "kept.db", tmp_path / "old.db"
 
     def rows(path):
@@ -450,7 +450,7 @@ def test_no_row_goes_into_a_file_that_is_gone(opened, tmp_path, gone):
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql, certificate, database, opened):
+def test_rows_reach_their_table_through_pgbouncer_and_no_session_setting_leaks(postgresql, certificate, database, opened):
     port = free_port()
     with server_folder(certificate) as folder:
         password = PASSWORD.replace('"', '""')
@@ -477,7 +477,7 @@ def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql
             assert timeouts() == ["0", "0"]
 
 
-def test_rows_go_after_their_age(device, database):
+def test_rows_are_deleted_after_the_retention_period(device, database):
     device.start("sql", database.settings | {"columns": {"n": "{n}"}, "keep": "10s"})
     for n, hours in enumerate((-48, 1, -1)):
         device.await_handled(device.put({"n": n}, id=ids.first_id(int((time.time() + hours * 3600) * 1e6))))
@@ -505,7 +505,7 @@ def test_keep_compares_texts_as_times_and_leaves_what_is_not_a_time(database, tm
     fresh = ["2026-03-04T20:00:00.000Z", "2026-03-04 20:00:01", "2026-03-04T15:01:00-05:00", "2026-03-04"]
     no_times = ["20.01.2027 08:00", "2025", "20250101", "2025-13-01T00:00:00.000Z", "2025-01-01 or so", "08:00", ""]
     database.run("CREATE TABLE $TABLE (kanban_time TEXT)")
-    # More than one step of rows that stay, and that sort before the old ones.
+    # The non-times sort before the old rows, and there are more of them than one deletion step covers.
     insert_times(database, old + fresh + no_times * 1500)
     delete_before(database, tmp_path, datetime(2026, 3, 4, 20, tzinfo=UTC))
     assert {row[0] for row in database.run("SELECT kanban_time FROM $TABLE")} == {*fresh, *no_times}
@@ -515,7 +515,7 @@ def test_keep_compares_texts_as_times_and_leaves_what_is_not_a_time(database, tm
 def test_keep_deletes_in_bounded_steps_in_any_order_of_the_table(database, tmp_path, seconds_apart):
     database.run("CREATE TABLE $TABLE (kanban_time TIMESTAMP)")
     insert_times(database, [MOMENT + timedelta(hours=1), *(MOMENT - timedelta(seconds=1 + n * seconds_apart) for n in range(12_000))])
-    # A long DELETE blocks no writer of PostgreSQL, so rows of the same time go together there.
+    # A long DELETE does not block writers in PostgreSQL, so rows with the same time are deleted in one step there.
     expected = [1, 1] if database.kind == "postgresql" and not seconds_apart else [7_001, 2_001, 1]
     assert delete_before(database, tmp_path, MOMENT.replace(tzinfo=UTC)) == expected
 
@@ -530,7 +530,7 @@ def inserter(database):
 
 
 @servers
-def test_a_user_who_may_only_insert_gets_past_a_bad_row_and_a_repeated_kanban(device, database, inserter):
+def test_insert_only_user_continues_after_a_bad_row_and_a_duplicate_kanban(device, database, inserter):
     login, grant = inserter
     database.run("CREATE TABLE $TABLE (kanban_id VARCHAR(99) PRIMARY KEY, n INTEGER UNIQUE, CONSTRAINT plausible CHECK (n < 2000))")
     grant()
@@ -548,7 +548,7 @@ def test_a_user_who_may_only_insert_gets_past_a_bad_row_and_a_repeated_kanban(de
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_a_missing_right_on_the_whole_table_waits_and_a_policy_refuses_only_its_row(database, opened, inserter):
+def test_missing_table_privilege_is_retried_and_a_policy_refuses_only_its_row(database, opened, inserter):
     login, grant = inserter
     database.run("CREATE TABLE $TABLE (n INTEGER); ALTER TABLE $TABLE ENABLE ROW LEVEL SECURITY")
     table = opened(columns={"n": "{n}"}, **login)
@@ -585,7 +585,7 @@ SIGNAL = "CREATE TRIGGER $TABLE BEFORE INSERT ON $TABLE FOR EACH ROW IF NEW.n !=
     ],
     indirect=["database"],
 )
-def test_a_rows_own_error_refuses_only_that_row(database, opened, statements):
+def test_row_level_error_refuses_only_that_row(database, opened, statements):
     for statement in statements:
         database.run(statement)
     table = opened(columns={"n": "{n}"})
@@ -613,7 +613,7 @@ def test_a_large_copy_is_split_and_a_triggers_notices_do_not_stall_it(database, 
 
 
 @pytest.mark.parametrize("database", ["postgresql"], indirect=True)
-def test_the_attempt_after_a_failed_copy_inserts_however_late_it_is(database, opened, monkeypatch):
+def test_retry_after_a_failed_copy_uses_insert_regardless_of_the_delay(database, opened, monkeypatch):
     database.run("CREATE TABLE $TABLE (n INTEGER, how TEXT DEFAULT split_part(current_query(), ' ', 1))")
     table, database.proxy.drop_when = opened(columns={"n": "{n}"}), lambda data: b"COPY" in data
     with pytest.raises(TryLater):
@@ -622,7 +622,7 @@ def test_the_attempt_after_a_failed_copy_inserts_however_late_it_is(database, op
     assert write(table, {"n": 1}, {"n": 2}) == ["", ""] and database.run("SELECT how FROM $TABLE") == [("INSERT",)] * 2
 
 
-def test_infinity_is_stored_or_refused_in_plain_words(database, opened):
+def test_infinity_is_stored_or_refused_with_a_clear_reason(database, opened):
     [reason] = write(opened(columns={"n": "{n}"}), {"n": "-Infinity"})
     if database.kind == "mariadb":
         assert "can't store Infinity" in reason
@@ -630,14 +630,14 @@ def test_infinity_is_stored_or_refused_in_plain_words(database, opened):
         assert database.run("SELECT n FROM $TABLE") == [(float("-inf"),)]
 
 
-def test_a_foreign_key_holds(database, opened):
+def test_foreign_key_is_enforced(database, opened):
     database.run("CREATE TABLE $TABLE (n INTEGER PRIMARY KEY, parent INTEGER, FOREIGN KEY (parent) REFERENCES $TABLE (n))")
     table = opened(columns={"n": "{n}", "parent": "{parent?}"})
     assert [bool(write(table, row)[0]) for row in ({"n": 1}, {"n": 2, "parent": 9}, {"n": 3, "parent": 1})] == [False, True, False]
 
 
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
-def test_a_query_finds_a_table_before_its_first_row_which_still_decides_the_types(opened):
+def test_placeholder_table_can_be_queried_and_the_first_row_still_determines_the_types(opened):
     table, query = opened(columns={"n": "{n}"}, key=["n"]), opened(query="select count(n) as n from $TABLE")
     table.create_placeholder()
     assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 0}]
@@ -646,10 +646,10 @@ def test_a_query_finds_a_table_before_its_first_row_which_still_decides_the_type
     assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 1}]
 
 
-def test_nobody_can_write_during_a_checkpoint_and_a_reader_makes_none(tmp_path):
+def test_checkpoint_locks_out_writers_and_a_read_triggers_no_checkpoint(tmp_path):
     database, others = main.database_of({"url": "sqlite:a.db", "table": "t"}, tmp_path), []
 
-    def write_beside(statement):
+    def try_concurrent_write(statement):
         if "wal_checkpoint" in statement:
             with contextlib.closing(sqlite3.connect(tmp_path / "a.db", timeout=0)) as other:
                 try:
@@ -658,7 +658,7 @@ def test_nobody_can_write_during_a_checkpoint_and_a_reader_makes_none(tmp_path):
                     others.append(str(error))
 
     database.connect()
-    database._connection.set_trace_callback(write_beside)
+    database._connection.set_trace_callback(try_concurrent_write)
     for statement in ("CREATE TABLE t (n)", "INSERT INTO t VALUES (1)", "SELECT * FROM t"):
         with database.transaction():
             database.run(statement)

@@ -10,7 +10,7 @@ from readymade.tags import AddressOf, addresses_to_read
 
 
 def assert_reads_only_valid_addresses(test_file: str, dialect: Callable[[Sequence[Row]], AddressOf], folder: Path) -> None:
-    """Reads a list with the addresses of the connector in whose folder `test_file` is."""
+    """Reads a tag list with this connector's addresses from addresses.json. The folder of `test_file` names the connector."""
     cases = json.loads(Path(__file__).with_name("addresses.json").read_text("utf-8"))[Path(test_file).parent.name]
     addresses = cases["valid"] + cases["invalid"]
     file = folder / "addresses.csv"

@@ -1,11 +1,11 @@
-"""What every ready-made promises that delivers kanban. One joins in its own test file:
+"""Contract tests for every built-in connector that delivers kanban. A connector runs them by subclassing in its own test file:
 
     class TestContract(Contract):
         @pytest.fixture
         def counterpart(self, server):
             return Counterpart("name", settings, server.proxy, server.records)
 
-One that begins flows with messages from outside joins SourceContract in the same way. The machines have machine_contract.py.
+A connector that starts flows from external messages subclasses SourceContract in the same way. PLC connectors use machine_contract.py.
 """
 
 import itertools
@@ -18,16 +18,16 @@ from conftest import Proxy, until
 FIELDS = {"n": "{n}", "text": "{text}", "whole": "{whole}", "fraction": "{fraction}"}
 """Of each kanban, as the settings `json` and `columns` name them."""
 TEXTS = ["'); DROP TABLE t; -- \\' %s ?", 'a\r\nBcc: "b"\r\n.\r\n', "{n} ${secret:a} $(HOME) %2F+&=#", "007", "true", " 温度 <b>😀 ", "\ufeffe\u0301"]
-HALF_EMOJI = "Kim \ud83d"  # what JavaScript makes of "Kim 😀".slice(0, 5)
+HALF_EMOJI = "Kim \ud83d"  # the result of "Kim 😀".slice(0, 5) in JavaScript
 WHOLE = [0, 340123450000000017, 2**53 + 1, -(2**63), 2**63 - 1, -1, 2**31]
 FRACTIONS = [20.6, 0.1 + 0.2, 1e-7, -1234567.890625, 21.3, 1.7976931348623157e308, 0.5]
-LONG = 3_000  # bytes of a text by which a proxy knows the packets that carry kanban, in any protocol and under TLS
+LONG = 3_000  # bytes of text; the proxy recognises packets that carry kanban by this size, in any protocol and under TLS
 CUTS = 12
 MAX_RESIDENT = 45  # MiB
 
 
 class Counterpart(NamedTuple):
-    """The adapter of one ready-made."""
+    """Adapts one connector and its remote system to the contract."""
 
     name: str
     settings: dict
@@ -41,7 +41,7 @@ class Counterpart(NamedTuple):
 
 
 def reading(n, text=""):
-    """Each field differs from that of the reading before."""
+    """Returns a reading in which every field differs from the previous reading."""
     return {"n": n, "text": f"{n} {text}", "whole": n, "fraction": n + 0.5}
 
 
@@ -55,7 +55,7 @@ def await_last(counterpart, sent):
 
 
 def assert_delivered(counterpart, sent):
-    """`sent` has the fields of each kanban by its id. A repeat must equal the first, and none may overtake."""
+    """Asserts that all kanban arrived in order, and that duplicates are identical. `sent` maps each kanban id to its fields."""
     await_last(counterpart, sent)
     arrived, wanted = counterpart.arrived(), {fields["n"]: (id, fields) for id, fields in sent.items()}
     order = [one["n"] for one in arrived]
@@ -74,9 +74,9 @@ def warnings(device):
 
 
 class Contract:
-    def test_cuts_lose_nothing_and_keep_order_and_ids(self, device, counterpart):
+    def test_dropped_connections_lose_nothing_and_keep_order_and_ids(self, device, counterpart):
         proxy, packets, sent = counterpart.proxy, [], {}
-        # In turn, a packet is lost on its way, and the answer to one is lost.
+        # Alternates between losing a request and losing a response.
         proxy.drop_when = lambda data: len(data) > LONG and (packets.append(1) or len(packets) % 10 == 0)
         proxy.cut_after = lambda data: len(data) > LONG and len(packets) % 10 == 5
         device.start(counterpart.name, counterpart.settings)
@@ -87,11 +87,11 @@ class Contract:
         assert_delivered(counterpart, sent)
         assert device.count("dead") == 0 and device.resident_mib <= MAX_RESIDENT
 
-    def test_kanban_outlast_an_outage_and_a_kill_with_one_sentence(self, device, counterpart):
+    def test_kanban_survive_an_outage_and_a_kill_and_the_outage_is_logged_once(self, device, counterpart):
         sent = put_all(device, map(reading, range(10)))
         with counterpart.proxy.refusing():
             device.start(counterpart.name, counterpart.settings)
-            device.await_outage_report("127.0.0.1")  # after a second, and so after several attempts
+            device.await_outage_report("127.0.0.1")  # reported after one second, so after several attempts
             device.kill()
             assert len(warnings(device)) == 1
             device.start(counterpart.name, counterpart.settings)
@@ -113,7 +113,7 @@ class Contract:
         device.start(counterpart.name, counterpart.settings)
         assert_delivered(counterpart, sent)
 
-    def test_values_stay_what_they_were_and_a_bad_kanban_goes_to_dead_alone(self, device, counterpart):
+    def test_values_arrive_unchanged_and_only_the_bad_kanban_is_dead_lettered(self, device, counterpart):
         readings, halved = odd_readings(), reading(99, HALF_EMOJI)
         sent, bad = put_all(device, readings[:4]), {device.put({"none": "of the fields"}): "no field"}
         if counterpart.sends_json:
@@ -128,7 +128,7 @@ class Contract:
 
 
 class SourceContract:
-    """Its fixture `offer` has started the ready-made. It takes messages in JSON, and brings them to it in their order."""
+    """Tests a source connector. The fixture `offer` starts it, and returns a function that feeds it JSON messages in order."""
 
     def test_messages_keep_their_values_and_their_order(self, device, offer):
         readings = [*odd_readings(), reading(99, HALF_EMOJI)]

@@ -53,7 +53,7 @@ def postgresql(certificate):
 def mariadb(certificate):
     program, port = require_program("mariadbd", "mariadb-server"), free_port()
     with server_folder(certificate) as folder:
-        # Not strict, as old servers are.
+        # Turns strict mode off, as on old servers.
         options = ["--no-defaults", f"--datadir={folder}/data", "--innodb-log-file-size=4M", "--innodb-flush-log-at-trx-commit=0", "--sql-mode="]
         subprocess.run([require_program("mariadb-install-db", "mariadb-server"), *options, "--skip-test-db"], check=True, capture_output=True, **USER)
         (folder / "init").write_text(

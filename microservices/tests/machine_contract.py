@@ -1,4 +1,4 @@
-"""The contract for machines. They write at most once, so a cut sends a kanban to `dead` where the others would repeat it."""
+"""Contract tests for PLC connectors. They write at most once, so a dropped connection dead-letters a kanban instead of repeating it."""
 
 import re
 import time
@@ -10,7 +10,7 @@ from conftest import Proxy, free_port, unplug, until
 
 from tests.contract import CUTS, FRACTIONS, HALF_EMOJI, TEXTS, WHOLE, warnings
 
-MARKED = re.compile(rb"ZZZ(.)\1ZZZ", re.DOTALL)  # a number of 64 bits that is the same in either byte order
+MARKED = re.compile(rb"ZZZ(.)\1ZZZ", re.DOTALL)  # a 64-bit number that is the same in either byte order
 EXTREMES = {f"{size}INT": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for size, bits in (("", 16), ("D", 32), ("L", 64))}
 EXTREMES |= {f"U{kind}": (0, most - least) for kind, (least, most) in EXTREMES.items()}
 EXTREMES |= {"REAL": (-3.4028235e38, 3.4028235e38), "LREAL": (-1.7976931348623157e308, 1.7976931348623157e308)}
@@ -18,7 +18,7 @@ EXTREMES |= {"REAL": (-3.4028235e38, 3.4028235e38), "LREAL": (-1.797693134862315
 
 
 class Machine(NamedTuple):
-    """The adapter of one ready-made."""
+    """Adapts one connector and its machine to the contract."""
 
     name: str
     settings: dict
@@ -41,9 +41,9 @@ def marked(n):
 
 
 class MachineContract:
-    def test_cuts_repeat_no_write_keep_the_order_and_lose_none_silently(self, device, machine):
+    def test_dropped_connections_repeat_no_write_keep_the_order_and_lose_none_silently(self, device, machine):
         proxy, seen = machine.proxy, []
-        # In turn, a write gets through, is lost on its way, and its answer is lost.
+        # Cycles through three cases: a write succeeds, its request is lost, its response is lost.
         proxy.drop_when = lambda data: (found := MARKED.search(data)) and (seen.append(found[1][0]) or seen[-1] % 3 == 1)
         proxy.cut_after = lambda data: MARKED.search(data) and seen[-1] % 3 == 2
         sent = [device.put({"whole": marked(n)}) for n in range(CUTS + 1)]
@@ -55,8 +55,8 @@ class MachineContract:
             assert id == wanted and "may have been written" in reason
         assert device.count("dead") == 0
 
-    def test_a_write_that_meets_a_pulled_cable_never_arrives_later(self, device, machine):
-        requests, repeating = [], []
+    def test_write_sent_into_an_unplugged_cable_never_arrives_later(self, device, machine):
+        requests, retransmits = [], []
         machine.proxy.drop_when = requests.append
         start(device, machine, reads=False)
         for n in range(2):
@@ -64,11 +64,11 @@ class MachineContract:
             device.await_handled(device.put({"whole": marked(n)}))
         before_write = next(place for place, data in enumerate(requests) if MARKED.search(data))
         requests.clear()
-        machine.proxy.before_answer = lambda client: len(requests) == before_write and not repeating and repeating.append(unplug(client))
+        machine.proxy.before_answer = lambda client: len(requests) == before_write and not retransmits and retransmits.append(unplug(client))
         device.put({"whole": marked(1)}, ids.first_id(int((time.time() - 3597) * 1e6)))
-        until(lambda: repeating and repeating[0](), "the write")
+        until(lambda: retransmits and retransmits[0](), "the write")
         assert "may have been written" in device.take_dead()[1]
-        assert not repeating[0]()
+        assert not retransmits[0]()
 
     def test_an_older_flow_does_not_overwrite_a_newer_one(self, device, machine):
         older = [ids.first_id(time.time_ns() // 1000 - seconds * 10**6) for seconds in (3, 2)]
@@ -79,7 +79,7 @@ class MachineContract:
         id, reason = device.take_dead()
         assert id == older[1] and "a newer flow" in reason and machine.stored() == {"text": "", "whole": 3, "fraction": 0.5}
 
-    def test_an_outage_is_one_sentence_and_one_kanban_and_a_write_outlasts_it(self, device, machine, monkeypatch):
+    def test_outage_gives_one_warning_and_one_offline_kanban_and_a_write_survives_it(self, device, machine, monkeypatch):
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
         device.channel.queue_bind("out", "after.a", "offline.1")
         start(device, machine)
@@ -95,7 +95,7 @@ class MachineContract:
         assert machine.stored()["whole"] == 7 and device.count("dead") == 0
         assert len(warnings(device)) == len(set(warnings(device)))
 
-    def test_online_goes_once_after_the_start_and_once_after_each_outage(self, device, machine, monkeypatch):
+    def test_online_is_sent_once_after_the_start_and_once_after_each_outage(self, device, machine, monkeypatch):
         device.channel.queue_declare("states", durable=True)
         for key in ("online", "offline"):
             monkeypatch.setenv(f"AION_SEND_{key.upper()}", "true")
@@ -109,7 +109,7 @@ class MachineContract:
         back = device.take("states")
         assert back["connectionKey"] == "online" and list(back["metadata"]) == ["machine"] and "offline" not in back["metadata"]["machine"]
 
-    def test_of_many_machines_one_that_is_away_holds_up_no_other(self, device, machine, monkeypatch, tmp_path):
+    def test_unreachable_machine_does_not_block_other_machines(self, device, machine, monkeypatch, tmp_path):
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
         device.channel.queue_bind("out", "after.a", "offline.1")
         settings, ports = dict(machine.settings), {"away": free_port(), "Süd/1": machine.proxy.port}
@@ -130,7 +130,7 @@ class MachineContract:
         device.stop()
         assert machine.stored()["whole"] == 8 and device.count("dead") == 0
 
-    def test_a_deadband_leaves_out_what_has_not_moved_until_a_full_reading_is_due(self, device, machine):
+    def test_deadband_omits_unchanged_values_until_a_full_reading_is_due(self, device, machine):
         machine.settings.update(deadband="0.5", fullEvery=3600)
         start(device, machine)
 
@@ -152,7 +152,7 @@ class MachineContract:
         start(device, machine)
         assert [reading(), reading()] == [full, full]
 
-    def test_values_stay_what_they_were_in_both_directions_or_none_is_written(self, device, machine):
+    def test_values_round_trip_unchanged_or_nothing_is_written(self, device, machine):
         start(device, machine)
         for text, whole, fraction in zip([*TEXTS, HALF_EMOJI], [*WHOLE, 1], [*FRACTIONS, 1], strict=True):
             before, fields = machine.stored(), {"text": text, "whole": whole, "fraction": fraction}

@@ -5,7 +5,7 @@ import pytest
 from readymade.memory_file import memory_file
 
 
-def test_a_python_without_memfd_create_gets_the_file_that_aion_looks_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_python_without_memfd_create_still_gets_the_file_that_aion_looks_for(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(os, "memfd_create", raising=False)
     with open(memory_file("beat"), "wb", buffering=0) as file:
         file.write(b"7")

@@ -1,4 +1,4 @@
-"""The script `run` on a device without internet, with two small ready-mades."""
+"""Tests the script `run` on a device without internet, with two small fake connectors."""
 
 import hashlib
 import os
@@ -46,7 +46,7 @@ def test_a_wheel_with_another_hash_is_refused_and_the_environment_stays(package)
     assert run(package, "one") == "one runs\n"
 
 
-def test_installed_packages_outlast_an_update_of_python_and_of_aion(package):
+def test_installed_packages_survive_an_update_of_python_and_of_aion(package):
     home = package / "home"
     assert "one runs" in run(package, "one")
     shutil.rmtree(package / "wheels")
@@ -55,7 +55,7 @@ def test_installed_packages_outlast_an_update_of_python_and_of_aion(package):
     (home / "environment/bin/python").symlink_to(package / "gone")
     assert "one runs" in run(package, "one")
 
-    # The folder of an earlier AION, whose pip chose other dependencies than today's lock.
+    # Imitates the folder of an earlier AION, in which pip chose dependencies that differ from the current lock file.
     earlier = (home / "environment").resolve().rename(package / "earlier")
     shutil.rmtree(home)
     home.mkdir()
@@ -64,7 +64,7 @@ def test_installed_packages_outlast_an_update_of_python_and_of_aion(package):
     assert "an earlier AION installed\none runs" in run(package, "one")
 
 
-def test_each_lock_is_of_todays_list():
+def test_each_lock_file_matches_its_current_requirements():
     for file in [*ALL.glob("*requirements.txt"), *ALL.glob("*/*requirements.txt")]:
         named = " ".join(line for line in file.read_text().splitlines() if line[:1].isalpha())
         lock = file.with_suffix(".lock.txt")

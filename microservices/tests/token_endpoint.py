@@ -13,7 +13,7 @@ CLIENT = ["app", "se&same+"]
 
 @contextlib.contextmanager
 def token_endpoint(certificate, tokens, basic=False):
-    """Gives out these tokens, after `refusals` refusals. It takes the secret only in a header, or only in the form."""
+    """Issues the given tokens after `refusals` refusals. Accepts the secret only in a Basic header if `basic` is set, else only in the form."""
 
     class Endpoint(BaseHTTPRequestHandler):
         def do_POST(self):

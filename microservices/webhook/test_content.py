@@ -1,4 +1,4 @@
-"""Bodies as devices, browsers and libraries send them."""
+"""Tests the parsing of request bodies as devices, browsers and libraries send them."""
 
 import gzip
 from email.parser import HeaderParser
@@ -55,7 +55,7 @@ def parts(*named):
         (PARTS, parts((b'name="none"; filename=""\r\nContent-Type: application/octet-stream', b"")), {"none": ""}),
     ],
 )
-def test_a_body_is_read_as_its_headers_say(kind, body, fields):
+def test_body_is_parsed_according_to_its_headers(kind, body, fields):
     assert content(kind, body) == content(kind, gzip.compress(body[:3]) + gzip.compress(body[3:]), "GZIP") == (fields, ())
 
 
@@ -70,7 +70,7 @@ def test_a_body_is_read_as_its_headers_say(kind, body, fields):
         (b"\r\nContent-Type: image/jpeg", "shot"),
     ],
 )
-def test_a_file_keeps_its_bytes_and_names_no_folder(head, name):
+def test_uploaded_file_keeps_its_bytes_and_its_name_has_no_path(head, name):
     assert content(PARTS, parts((b'name="shot"' + head, b"\xff\r\n"))) == ({"shot": name}, ((name, b"\xff\r\n"),))
 
 
@@ -101,7 +101,7 @@ def test_a_file_keeps_its_bytes_and_names_no_folder(head, name):
     ],
     ids=lambda value: "" if isinstance(value, bytes) else None,
 )
-def test_what_cannot_be_read_is_refused_with_its_cause(kind, body, coding, status, words):
+def test_unreadable_body_is_rejected_with_a_status_and_a_reason(kind, body, coding, status, words):
     with pytest.raises(RejectedRequestError, match=words) as refusal:
         content(kind, body, coding)
     assert refusal.value.status == status

@@ -1,4 +1,4 @@
-"""Against Python's HTTP server and client."""
+"""Tests the webhook connector against Python's HTTP server and client."""
 
 import asyncio
 import base64
@@ -26,7 +26,7 @@ from tests.token_endpoint import token_endpoint
 
 @pytest.fixture
 def site():
-    """Answers with the statuses of `answers`, then with `otherwise`. `bodies` has headers and body of the next answers."""
+    """Starts a server that responds with the statuses in `answers`, then with `otherwise`. `bodies` holds the next headers and bodies."""
     state = SimpleNamespace(requests=[], answers=[], otherwise=200, bodies=[])
 
     class Handler(BaseHTTPRequestHandler):
@@ -59,7 +59,7 @@ class TestContract(Contract):
         return Counterpart("webhook", {"url": site.url, "json": FIELDS}, site.proxy, arrived)
 
 
-def test_a_kanban_waits_beyond_five_attempts_with_growing_pauses_and_one_sentence(device, site):
+def test_kanban_is_retried_beyond_five_attempts_with_backoff_and_one_warning(device, site):
     site.answers = [503] * 5 + [200, 429, 200, 302, 404, 401]
     device.start("webhook", {"url": site.url + "/hidden-path"})
     device.await_handled([device.put({"n": n}) for n in range(3)][-1])
@@ -70,8 +70,8 @@ def test_a_kanban_waits_beyond_five_attempts_with_growing_pauses_and_one_sentenc
     assert device.count("dead") == 0
 
 
-def test_order_is_kept_when_rabbitmq_takes_back_the_kanban_that_waits(device, site):
-    """As it does at its consumer timeout."""
+def test_order_is_kept_when_rabbitmq_requeues_a_waiting_kanban(device, site):
+    """RabbitMQ also requeues the kanban at its consumer timeout."""
     rabbit = urlsplit(device.url)
     with Proxy(rabbit.port, rabbit.hostname) as proxy:
         device.start("webhook", {"url": site.url}, device.url.replace(f"{rabbit.hostname}:{rabbit.port}", f"127.0.0.1:{proxy.port}"))
@@ -86,7 +86,7 @@ def test_order_is_kept_when_rabbitmq_takes_back_the_kanban_that_waits(device, si
     assert [request.body["n"] for request in site.requests if request.status == 200] == list(range(10))
 
 
-def test_a_field_stays_in_its_place_and_what_is_refused_goes_to_dead(device, site):
+def test_fields_cannot_inject_into_url_or_headers_and_refused_requests_are_dead_lettered(device, site):
     site.answers = [422, 404]
     settings = {"url": site.url + "/ä/{to}?q={to}", "json": {"text": "To {to}", "n": "{n.0?}"}, "token": "sesame", "answer": True}
     guid = "{6B29FC40-CA47-1067-B31D-00DD010662DA}"
@@ -102,7 +102,7 @@ def test_a_field_stays_in_its_place_and_what_is_refused_goes_to_dead(device, sit
     assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "change the path" in dead[climbing]
 
 
-def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(device, site):
+def test_response_is_parsed_by_its_headers_and_an_invalid_one_repeats_no_request(device, site):
     japanese = {"Content-Type": "application/json; charset=Shift_JIS", "Content-Encoding": "gzip"}
     site.bodies = [({"Content-Length": "99"}, b"cut"), (japanese, b"plain"), (japanese, gzip.compress('{"part": "部品"}'.encode("cp932")))]
     device.start("webhook", {"url": site.url, "answer": True})
@@ -113,7 +113,7 @@ def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(d
 
 
 @pytest.mark.parametrize("fields", [None, {"all": "{$metadata}"}, {"press": "{press?}"}])
-def test_a_message_that_went_into_a_file_is_not_passed_on_without_its_fields(fields, tmp_path):
+def test_message_stored_in_a_file_is_dead_lettered_instead_of_sent_without_its_fields(fields, tmp_path):
     here = aion.Environment(url="", service="a", home=tmp_path)
     kanban = incoming.from_message(here, json.dumps({"press": 7, "wave": [0] * 60_000}).encode(), {"webhook": {"path": "/"}})
     outcome = asyncio.run(hand_over(lambda work: template.json_body(fields, work), kanban))
@@ -121,7 +121,7 @@ def test_a_message_that_went_into_a_file_is_not_passed_on_without_its_fields(fie
 
 
 @pytest.mark.parametrize("basic", [False, True])
-def test_a_token_of_oauth_is_kept_until_the_server_refuses_it(device, site, certificate, basic):
+def test_oauth_token_is_reused_until_the_server_refuses_it(device, site, certificate, basic):
     site.answers = [200, 200, 401]
     with token_endpoint(certificate, ["first", "second"], basic) as endpoint:
         device.start("webhook", {"url": site.url} | endpoint.settings)
@@ -130,14 +130,14 @@ def test_a_token_of_oauth_is_kept_until_the_server_refuses_it(device, site, cert
     assert not any("scope" in form for form in endpoint.granted)
 
 
-def test_a_secret_that_is_no_url_ends_it_with_a_sentence(device):
+def test_invalid_url_exits_with_an_error_that_does_not_reveal_it(device):
     device.start("webhook", {"url": "sesame"})
     assert device.process.wait(WAIT_SECONDS) == 1
     assert "'url' is not a URL" in device.log and "sesame" not in device.log
 
 
 def listening(device, context=None, **settings):
-    """Starts it, and returns a function that calls it."""
+    """Starts the connector as a listener. Returns a function that posts to it and returns the status."""
     port = free_port()
     device.start("webhook", {"listen": port, **settings})
     device.await_log("listening on")
@@ -171,7 +171,7 @@ def test_each_accepted_request_is_in_rabbitmq(device):
     assert Path(device.take()["fileList"][0]).read_bytes() == b"x" * 2_000_000
 
 
-def test_what_curl_sends_arrives_whole(device, tmp_path):
+def test_requests_from_curl_arrive_intact(device, tmp_path):
     port, picture = free_port(), bytes(range(256)) * 9 + b"\r\n--\r\n"
     device.start("webhook", {"listen": port})
     device.await_log("listening on")
@@ -193,7 +193,7 @@ def test_what_curl_sends_arrives_whole(device, tmp_path):
 
 
 def test_only_a_signed_body_begins_a_flow(device):
-    # The example of GitHub's page "Validating webhook deliveries".
+    # The values are the example from GitHub's page "Validating webhook deliveries".
     secret, signed = "It's a Secret to Everybody", "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17"
     post = listening(device, signature={"secret": secret})
     assert post(b"Hello, World!") == post(b"Hello, World?", X_Hub_Signature_256=signed) == post(b"", X_Hub_Signature_256="\xe4") == 401
@@ -204,7 +204,7 @@ def test_only_a_signed_body_begins_a_flow(device):
     assert [device.take()["metadata"]["body"] for _ in range(4)] == ["Hello, World!"] * 3 + ["packed"]
 
 
-def test_a_request_that_is_repeated_with_its_key_begins_no_second_flow(device):
+def test_request_repeated_with_its_idempotency_key_starts_no_second_flow(device):
     post = listening(device)
     for key, n in (("a", 1), ("a", 1), ("b", 1), ("a", 2), ("a", 1), ("c", 3)):
         assert post(json.dumps({"n": n}), Idempotency_Key=key) == 202
@@ -230,7 +230,7 @@ def test_over_https_only_callers_with_the_token_begin_a_flow(device, certificate
     device.stop()
 
 
-def test_named_headers_go_along_and_a_repeat_of_shopify_begins_no_flow(device):
+def test_listed_headers_are_passed_on_and_a_repeated_shopify_webhook_starts_no_flow(device):
     post = listening(device, passHeaders=["X-GitHub-Event", "X-Other"], status=200)
     for id in "aab":
         assert post(b"{}", X_Shopify_Webhook_Id=id, x_github_event=id, Cookie="secret") == 200

@@ -1,6 +1,6 @@
 """gstreamer_whip.py URL TOKEN: sends an orange picture in H.264 and a tone of 440 Hz with GStreamer's webrtcbin, on loopback.
 
-For Debian's own Python. Debian 12 has no whipsink, so this makes the one call of WHIP.
+Runs with Debian's own Python. Debian 12 has no whipsink, so this script sends the WHIP request itself.
 """
 
 import sys
@@ -39,7 +39,7 @@ def main() -> None:
     pipeline = Gst.parse_launch(PIPELINE)
     peer = pipeline.get_by_name("peer")
     ice = peer.get_property("ice-agent")
-    ice.get_property("agent").set_property("upnp", False)  # it would search the network for a router
+    ice.get_property("agent").set_property("upnp", False)  # UPnP would search the network for a router
     ice.emit("add-local-ip-address", "127.0.0.1")
     peer.connect("on-negotiation-needed", lambda _: threading.Thread(target=negotiate, args=(peer,)).start())
     pipeline.set_state(Gst.State.PLAYING)

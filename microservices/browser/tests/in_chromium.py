@@ -1,4 +1,4 @@
-"""The page and the script in Chromium, with its fake camera and a microphone that hears a tone."""
+"""Tests the page and aion-camera.js in Chromium, with a fake camera and a fake microphone that plays a tone."""
 
 import array
 import contextlib
@@ -31,7 +31,7 @@ def chromium(tmp_path_factory):
         file.setparams((1, 2, 48_000, 0, "NONE", ""))
         file.writeframes(array.array("h", (int(12_000 * math.sin(2 * math.pi * TONE * n / 48_000)) for n in range(48_000 * 10))))
     flags = ["--use-fake-device-for-media-stream", f"--use-file-for-fake-audio-capture={tone}", "--host-resolver-rules=MAP desk.test 127.0.0.1"]
-    flags.append("--disable-features=WebRtcHideLocalIpsWithMdns")  # it would announce names to the whole network
+    flags.append("--disable-features=WebRtcHideLocalIpsWithMdns")  # mDNS would announce names to the whole network
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or require_program("chromium", "chromium"), args=flags)
 
@@ -51,7 +51,7 @@ def own_page(tmp_path):
 
 
 class Firewall:
-    """Stands between the pages of a browser and the UDP port."""
+    """Relays UDP between the browser's pages and the connector, and drops it while `blocks` is set."""
 
     def __init__(self, phone, port):
         self.blocks = False
@@ -70,7 +70,7 @@ class Firewall:
         self._socket.close()
 
     def _relay(self):
-        """For one session at a time. Only the address of its first check gets through, as if the browser had one network card."""
+        """Relays one session at a time, and only from the address of its first ICE check, as if the browser had one network card."""
         browser, sessions = None, set()
         while self._socket.fileno() >= 0:
             with contextlib.suppress(OSError):
@@ -87,8 +87,8 @@ class Firewall:
                     self._socket.sendto(data, self._target)
 
 
-def own_script(phone, port, script):
-    """A page of the microservice's origin that has aion-camera.js, a canvas and a status."""
+def page_with_script(phone, port, script):
+    """Opens a page on the connector's origin with aion-camera.js, a canvas, a status line and the given script."""
     page = phone.new_page()
     page.goto(f"http://127.0.0.1:{port}/none")
     page.set_content(f"""<canvas></canvas><p role="status"></p><script src="/aion-camera.js"></script>
@@ -99,11 +99,11 @@ def own_script(phone, port, script):
 def visit(phone, url, sentence):
     page = phone.new_page()
     page.goto(url)
-    says(page, sentence)
+    expect_status(page, sentence)
     return page
 
 
-def says(page, sentence):
+def expect_status(page, sentence):
     expect(page.get_by_role("status")).to_contain_text(sentence)
 
 
@@ -114,7 +114,7 @@ def test_a_frame_comes_back_as_live_video_with_its_boxes(device, phone):
     page = visit(phone, f"http://127.0.0.1:{port}/live?token=sesame", "no pictures")
     put_frame(device, b"no picture")
     put_frame(device, frame, boxes=[None, {"label": "person", "score": 0.9, "box": [0.25, 0.25, 0.75, 0.75]}])
-    says(page, "Live")
+    expect_status(page, "Live")
     left_side = "canvas => [canvas.width, ...canvas.getContext('2d').getImageData(80, canvas.height / 2, 1, 1).data]"
     assert page.locator("canvas").evaluate(left_side) == pytest.approx([320, 0x3C, 0xDC, 0x50, 255], abs=20)
 
@@ -128,7 +128,7 @@ def test_a_page_of_another_origin_sends_a_tone_with_its_pitch(device, phone, own
     visit(phone, f"http://localhost:{own_page.port}/", "is sending")
     device.await_log("sending over WebRTC")
     device.channel.queue_purge("sounds")
-    # A busy machine leaves gaps in some.
+    # A busy machine leaves gaps in some sounds, so this waits for a clean one.
     until(lambda: abs(next_pitch(device) - TONE) <= 4, "the tone")
 
 
@@ -136,8 +136,8 @@ def test_frames_and_sound_are_the_same_with_udp_blocked_open_and_blocked_again(d
     bind(device, "sounds", "sound")
     port = start(device, camera="back", pixels=320, microphone=True, soundLength=500, token="sesame")
 
-    def arrives():
-        """What the next services get from now on."""
+    def next_output():
+        """Waits for a fresh frame and the tone. Returns the kanban's keys and the frame's size."""
         now = time.monotonic()
         kanban, frame = until(lambda: (taken := next_frame(device))[0]["metadata"]["clock"] > now and taken)
         device.channel.queue_purge("sounds")
@@ -147,19 +147,19 @@ def test_frames_and_sound_are_the_same_with_udp_blocked_open_and_blocked_again(d
     with contextlib.closing(Firewall(phone, port)) as firewall:
         firewall.blocks = True
         page = visit(phone, f"http://127.0.0.1:{port}/?token=sesame", "is sending")
-        by_socket = arrives()
+        by_socket = next_output()
         assert by_socket[2] == 320 and "over WebRTC" not in device.log
         firewall.blocks = False
         until(lambda: next_frame(device) and "sending over WebRTC" in device.log, "WebRTC")
-        assert arrives() == by_socket
+        assert next_output() == by_socket
         stops, firewall.blocks = device.log.count("falling back to"), True
         until(lambda: device.log.count("falling back to") > stops or stops, "the WebSocket")
-        assert arrives() == by_socket
-        says(page, "is sending")
+        assert next_output() == by_socket
+        expect_status(page, "is sending")
     assert device.log.count("the browser at 127.0.0.1 sends") == 1 and "Traceback" not in device.log
 
 
-def test_live_video_has_each_frames_own_metadata_by_webrtc_and_goes_on_when_udp_is_blocked(device, phone):
+def test_live_video_matches_metadata_to_frames_over_webrtc_and_continues_when_udp_is_blocked(device, phone):
     port, shades = start(device), iter(range(10**6))
     script = """const draw = CanvasRenderingContext2D.prototype.drawImage, shown = (window.shown = []);
         let way, canvas = document.querySelector("canvas");
@@ -168,13 +168,13 @@ def test_live_video_has_each_frames_own_metadata_by_webrtc_and_goes_on_when_udp_
         AionCamera.watch(canvas, { onStatus, onFrame });"""
 
     def shows(way, frames):
-        """Whether that many in a row came this way, each with its own metadata. Bursts put several under way at once."""
+        """Sends a burst of frames. Returns whether the last `frames` frames were drawn from a `way`, each with its own metadata."""
         for red in (20 + 30 * (next(shades) % 8) for _ in range(3)):
             device.await_handled(put_frame(device, picture((red, *ORANGE[1:])), red=red)[0])
         return page.evaluate("shown")[-frames:] == [[way, True]] * frames
 
     with contextlib.closing(Firewall(phone, port)) as firewall:
-        page = own_script(phone, port, script)
+        page = page_with_script(phone, port, script)
         until(lambda: shows("HTMLVideoElement", 15), "video")
         firewall.blocks = True
         until(lambda: shows("ImageBitmap", 5), "pictures")
@@ -185,8 +185,8 @@ def test_live_video_has_each_frames_own_metadata_by_webrtc_and_goes_on_when_udp_
 def test_a_page_posts_messages_and_a_page_without_the_script_uses_a_data_channel(device, phone):
     bind(device, "messages", "message")
     port = start(device, messages=True)
-    page = own_script(phone, port, "window.sender = AionCamera.send({ onStatus }); window.early = sender.post(0);")
-    says(page, "is sending")
+    page = page_with_script(phone, port, "window.sender = AionCamera.send({ onStatus }); window.early = sender.post(0);")
+    expect_status(page, "is sending")
     assert page.evaluate("[early, sender.post({ button: 'größer' }), sender.post('x'.repeat(300_000))]") == [False, True, False]
     assert device.take("messages")["metadata"]["button"] == "größer"
     page.evaluate("sender()")
@@ -202,29 +202,29 @@ def test_a_page_posts_messages_and_a_page_without_the_script_uses_a_data_channel
     assert device.take("messages")["metadata"]["button"] == "stop"
 
 
-def test_it_goes_on_when_the_permission_is_given_and_when_the_other_tab_closes(device, phone):
+def test_page_starts_sending_when_permission_is_granted_and_when_the_other_tab_closes(device, phone):
     url = f"http://127.0.0.1:{start(device, camera='front')}/"
     phone.clear_permissions()
     phone.grant_permissions(["geolocation"])  # denies all others
     first = visit(phone, url, "is blocked")
     phone.grant_permissions(["camera"])
-    says(first, "is sending")
+    expect_status(first, "is sending")
     second = visit(phone, url, "Another tab")
     first.close()
-    says(second, "is sending")
+    expect_status(second, "is sending")
 
 
-def test_it_goes_on_after_a_network_that_swallows_everything(device, phone):
+def test_page_reconnects_after_the_connection_goes_silent(device, phone):
     with Proxy(start(device, camera="front")) as network:
         page = visit(phone, f"http://127.0.0.1:{network.port}/", "is sending")
         device.process.send_signal(signal.SIGSTOP)
-        says(page, "no connection")
+        expect_status(page, "no connection")
         network.cut()
         device.process.send_signal(signal.SIGCONT)
-        says(page, "is sending")
+        expect_status(page, "is sending")
 
 
-def test_a_wrong_token_plain_http_and_an_old_browser_each_get_their_sentence(device, phone):
+def test_wrong_token_plain_http_and_an_old_browser_each_show_their_own_message(device, phone):
     port = start(device, camera="front", token="sesame")
     visit(phone, f"http://127.0.0.1:{port}/?token=wrong", "right token")
     visit(phone, f"http://desk.test:{port}/?token=sesame", "with https")

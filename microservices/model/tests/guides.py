@@ -1,4 +1,4 @@
-"""guides.py prepare|check: the steps of the script `guides`, in the folder of services.yml."""
+"""guides.py prepare|check: runs the steps of the script `guides`. The working directory must contain services.yml."""
 
 import email
 import email.policy
@@ -43,7 +43,7 @@ def until(condition: Callable[[], object]) -> None:
 
 
 def prepare() -> None:
-    """The camera's pipeline with a live view beside the detector, and the press with shorter windows."""
+    """Writes a services.yml with the camera guide's pipeline plus a live view, and the press example with shorter windows."""
     text = blocks("camera.md", "yaml")[0]
     assert len(text.splitlines()) <= 20
     file = yaml.safe_load(text.replace("8100", str(PAGE)).replace("2525", str(MAIL)))

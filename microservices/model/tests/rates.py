@@ -1,4 +1,4 @@
-"""The measurement of the script `rates`."""
+"""Measures the throughput of the model connector. The script `rates` runs this file."""
 
 import time
 from pathlib import Path
@@ -12,7 +12,7 @@ from sklearn.ensemble import GradientBoostingRegressor, IsolationForest, RandomF
 
 
 @pytest.mark.parametrize("kind", [RandomForestClassifier, GradientBoostingRegressor, IsolationForest])
-def test_a_backlog(device: Any, tmp_path: Path, kind: Any) -> None:
+def test_backlog_is_processed_at_50_readings_per_second_or_more(device: Any, tmp_path: Path, kind: Any) -> None:
     rows, fields = np.random.default_rng(1).normal(size=(1000, 4)).astype(np.float32), list("abcd")
     model = kind(random_state=0).fit(rows, (rows.sum(axis=1) > 0).astype(int))
     (file := tmp_path / "m.onnx").write_bytes(to_onnx(model, rows[:1], target_opset={"": 17, "ai.onnx.ml": 3}).SerializeToString())
