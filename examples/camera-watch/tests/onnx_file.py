@@ -1,4 +1,4 @@
-"""Writes a small model: whatever picture it gets, it says what it was made with."""
+"""Writes a small ONNX model that returns fixed outputs for any picture."""
 
 from __future__ import annotations
 
@@ -20,20 +20,22 @@ def write(
     batch: int | str = 1,
     sides: Sides = (),
 ) -> Path:
-    """``size``: height and width of its input, ``batch``: pictures. ``facts``: what it says of itself. ``sides``: of its outputs, where it does
-    not say their lengths. It takes and gives floats as the outputs have them. The numbers are those of onnx.proto.
+    """Writes the model, whose input has the same float type as its outputs. The protobuf field numbers are from onnx.proto.
+
+    ``size`` is the input's height and width, and ``batch`` its number of pictures. ``facts`` is the model's metadata. ``sides`` is the declared shape
+    of the outputs if they have dynamic dimensions.
     """
-    # By the number of pictures the lengths depend on what comes, so ONNX Runtime can't say them before.
+    # Multiplying by the batch size makes the shapes depend on the input, so ONNX Runtime can't infer them in advance.
     parts = [_constant("first", np.zeros(1, np.int64)), _node("Shape", ["images"], "shape"), _node("Gather", ["shape", "first"], "pictures")]
     for name, data in outputs.items():
-        made, lengths = f"{name} as made", f"{name} lengths"
-        parts += [_constant(made, data), _constant(f"{lengths} as made", np.array(data.shape, np.int64))]
+        constant, lengths = f"{name} as made", f"{name} lengths"
+        parts += [_constant(constant, data), _constant(f"{lengths} as made", np.array(data.shape, np.int64))]
         parts.append(_node("Mul", [f"{lengths} as made", "pictures"], lengths))
-        parts.append(_node("Reshape", [made, lengths], name) if sides else _node("Identity", [made], name))
-        parts.append(_part(12, _end(name, sides or data.shape, data)))
-    parts.append(_part(11, _end("images", (batch, 3, *size), next(iter(outputs.values())))))
-    said = b"".join(_part(14, _text(1, name) + _text(2, value)) for name, value in facts.items())
-    path.write_bytes(_number(1, 8) + _part(7, _text(2, "test") + b"".join(parts)) + _part(8, _text(1, "") + _number(2, 17)) + said)
+        parts.append(_node("Reshape", [constant, lengths], name) if sides else _node("Identity", [constant], name))
+        parts.append(_part(12, _value_info(name, sides or data.shape, data)))
+    parts.append(_part(11, _value_info("images", (batch, 3, *size), next(iter(outputs.values())))))
+    metadata = b"".join(_part(14, _text(1, name) + _text(2, value)) for name, value in facts.items())
+    path.write_bytes(_number(1, 8) + _part(7, _text(2, "test") + b"".join(parts)) + _part(8, _text(1, "") + _number(2, 17)) + metadata)
     return path
 
 
@@ -46,7 +48,7 @@ def _constant(name: str, data: np.ndarray) -> bytes:
     return _part(5, lengths + _number(2, TYPES[data.dtype.name]) + _text(8, name) + _part(9, data.tobytes()))
 
 
-def _end(name: str, shape: Sides, like: np.ndarray) -> bytes:
+def _value_info(name: str, shape: Sides, like: np.ndarray) -> bytes:
     sides = b"".join(_part(1, _text(2, length) if isinstance(length, str) else _number(1, length)) for length in shape)
     return _text(1, name) + _part(2, _part(1, _number(1, TYPES[like.dtype.name]) + _part(2, sides)))
 

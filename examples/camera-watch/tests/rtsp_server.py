@@ -1,4 +1,4 @@
-"""rtsp_server.py PORT [USER PASSWORD]: a network camera on 127.0.0.1, at /stream. It knows as much of RTSP (RFC 2326) as FFmpeg asks for."""
+"""rtsp_server.py PORT [USER PASSWORD]: a network camera on 127.0.0.1, at /stream. Implements only the RTSP (RFC 2326) that FFmpeg needs."""
 
 from __future__ import annotations
 
@@ -17,13 +17,13 @@ import numpy as np
 
 FRAMES, RATE = 50, 25
 PACKET = 188 * 7  # bytes: whole packets of an MPEG transport stream (RFC 2250)
-MPEG_TS = 33  # how RTP calls it
-CLOCK = 90_000  # of RTP for it, ticks a second
+MPEG_TS = 33  # the RTP payload type
+CLOCK = 90_000  # the RTP clock rate, in ticks per second
 SESSION = f"v=0\r\no=- 0 0 IN IP4 127.0.0.1\r\ns=camera\r\nt=0 0\r\nm=video 0 RTP/AVP {MPEG_TS}\r\na=control:video\r\n"
 
 
 def film() -> bytes:
-    """Two seconds, from dark to bright."""
+    """Returns a two-second video that fades from dark to bright."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder, "film.ts")
         video = cv2.VideoWriter(str(path), cv2.CAP_FFMPEG, cv2.VideoWriter.fourcc(*"mp4v"), RATE, (320, 240))
@@ -34,7 +34,7 @@ def film() -> bytes:
 
 
 class Viewer(socketserver.StreamRequestHandler):
-    """One connection."""
+    """Handles one client connection."""
 
     def handle(self) -> None:
         with contextlib.suppress(ConnectionError):
@@ -60,7 +60,7 @@ class Viewer(socketserver.StreamRequestHandler):
         self.wfile.write(f"RTSP/1.0 {status}\r\nCSeq: {headers['CSeq']}\r\n{more}Content-Length: {len(body)}\r\n\r\n{body}".encode())
 
     def _play(self) -> None:
-        """The film again and again, until nobody listens."""
+        """Streams the video in a loop until the client disconnects."""
         pieces = [FILM[at : at + PACKET] for at in range(0, len(FILM), PACKET)]
         for number, piece in enumerate(itertools.cycle(pieces)):
             time.sleep(FRAMES / RATE / len(pieces))
@@ -70,7 +70,7 @@ class Viewer(socketserver.StreamRequestHandler):
 
 
 class Server(socketserver.ThreadingTCPServer):
-    """May begin again at the port of the one before."""
+    """Can restart on the port of its predecessor."""
 
     allow_reuse_address = daemon_threads = True
 

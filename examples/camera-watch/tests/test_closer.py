@@ -8,7 +8,7 @@ from watch.counting import ObjectCounter
 
 
 class Bright:
-    """A model that finds what is white, if it is at least a tenth of what it is shown."""
+    """A fake model that detects white areas that are at least a tenth as high as its input."""
 
     name = "bright"
 
@@ -27,7 +27,7 @@ class Bright:
 
 
 class Faint(Bright):
-    """In a whole picture it is not sure."""
+    """A fake model that gives a low score on the whole picture and a high score on a crop."""
 
     def look(self, picture: np.ndarray, least: float) -> list[Box]:
         score = 0.2 if picture.shape[0] == 1080 else 0.9
@@ -35,7 +35,7 @@ class Faint(Bright):
 
 
 def street(x: int | None, high: int = 60) -> np.ndarray:
-    """1080p, with somebody of that height at x."""
+    """Returns a 1080p picture with a person of the given height at x."""
     picture = np.zeros((1080, 1920, 3), np.uint8)
     if x is not None:
         picture[700 : 700 + high, x : x + 24] = 255
@@ -43,32 +43,32 @@ def street(x: int | None, high: int = 60) -> np.ndarray:
 
 
 class CloserTest(unittest.TestCase):
-    def test_somebody_small_is_found_when_he_moves(self) -> None:
+    def test_small_person_is_found_after_moving(self) -> None:
         model = CroppingModel(Bright(), 1)
         self.assertEqual([], model.look(street(1000), 0.3))
         [box] = model.look(street(1020), 0.3)
         np.testing.assert_allclose([box.left * 1920, box.top * 1080, box.right * 1920, box.bottom * 1080], [1020, 700, 1044, 760], atol=1)
 
-    def test_where_nothing_moves_it_does_not_look_again(self) -> None:
+    def test_static_scene_gets_no_crop_inference(self) -> None:
         bright = Bright()
         model = CroppingModel(bright, 3)
         for _ in range(5):
             model.look(street(1000), 0.3)
         self.assertEqual(5, bright.looks)
 
-    def test_who_is_found_twice_is_one(self) -> None:
+    def test_person_found_in_both_picture_and_crop_gives_one_box(self) -> None:
         model = CroppingModel(Bright(), 1)
         model.look(street(1000, high=300), 0.3)
         self.assertEqual(1, len(model.look(street(1020, high=300), 0.3)))
 
-    def test_whom_the_whole_look_finds_faintly_is_not_small(self) -> None:
-        """Otherwise a counter would wait for a closer look to learn that he has gone."""
+    def test_person_found_faintly_in_the_whole_picture_is_not_marked_only_in_crop(self) -> None:
+        """Otherwise a counter would wait for a crop to learn that the person has left."""
         model = CroppingModel(Faint(), 1)
         self.assertEqual([], model.look(street(1000, high=120), 0.3))
         self.assertEqual([(0.9, False)], [(box.score, box.only_in_crop) for box in model.look(street(1020, high=120), 0.3)])
 
-    def test_whom_only_a_closer_look_finds_well_still_counts_when_he_stands(self) -> None:
-        """Also three of them, of whom the one closer look of a frame shows one."""
+    def test_person_detected_well_only_in_crops_still_counts_when_standing_still(self) -> None:
+        """Also holds for three people, although each frame's single crop shows only one of them."""
         for pause, places in ((0.2, [900]), (1.0, [200, 900, 1600])):
             model, counting, numbers = CroppingModel(Faint(), 1), ObjectCounter(["person"], 0, 0.4), []
             for number in range(60):
@@ -78,8 +78,8 @@ class CloserTest(unittest.TestCase):
             self.assertEqual([len(places)] * 20, numbers[10:30])
             self.assertEqual(0, numbers[-1])
 
-    def test_what_moves_all_the_time_does_not_keep_the_look(self) -> None:
-        """A road below; somebody small above, who stands still after two seconds."""
+    def test_constant_motion_does_not_monopolise_the_crop(self) -> None:
+        """The picture has a busy road at the bottom, and a small person above it who stops after two seconds."""
         model, found = CroppingModel(Bright(), 1), []
         for number in range(60):
             picture = np.roll(street(900 + 20 * min(number, 10)), -600, axis=0)
@@ -87,15 +87,15 @@ class CloserTest(unittest.TestCase):
             found.append(len(model.look(picture, 0.3)))
         self.assertGreaterEqual(sum(found[30:]), 4)
 
-    def test_fast_frames_are_looked_at_by_turns_and_slow_ones_at_once(self) -> None:
+    def test_fast_frames_alternate_picture_and_crop_and_slow_frames_get_both(self) -> None:
         for pause, looks, both in ((0.2, 20, 0), (1.0, 39, 19)):
             bright = Bright()
             model = CroppingModel(bright, 1)
             parts = [model.detect_next(street(1000 + 20 * number), 0.3, number * pause)[1] for number in range(20)]
             self.assertEqual((looks, True, both), (bright.looks, any(parts), sum(WHOLE_FRAME in some for some in parts)))
 
-    def test_somebody_small_is_counted_by_a_slow_camera(self) -> None:
-        """So are two others elsewhere, and the one closer look of a frame goes from one to the next."""
+    def test_small_people_are_counted_at_a_low_frame_rate(self) -> None:
+        """Three people are far apart, so each frame's single crop must move from one to the next."""
         model, counting, numbers = CroppingModel(Bright(), 1), ObjectCounter(["person"], 0, 0.5), []
         for number in range(30):
             picture = np.max([street(x + 5 * number) for x in (200, 900, 1600)], axis=0)
@@ -107,20 +107,20 @@ class CloserTest(unittest.TestCase):
             numbers.append(counting.update(without_dropped(boxes), number, parts).counts["person"])
         self.assertEqual(0, numbers[-1])
 
-    def test_somebody_small_who_stands_is_found_wherever_that_is(self) -> None:
+    def test_small_standing_person_is_found_at_any_position(self) -> None:
         for x in range(1000, 1060, 6):
             model, found = CroppingModel(Bright(), 1), []
             for number in range(10):
                 found.append(len(model.look(street(x - 30 * max(4 - number, 0)), 0.3)))
             self.assertEqual([1] * 5, found[5:], x)
 
-    def test_a_part_has_the_shape_of_the_model(self) -> None:
+    def test_crop_has_the_aspect_ratio_of_the_model(self) -> None:
         moving = np.ones((18, 32))
         for width, height, ratio in ((1920, 1080, 960 / 544), (1080, 1920, 960 / 544), (1920, 1080, 0.5), (640, 480, 1)):
             [(_, _, wide, high)] = best_crops(moving, width, height, 1, ratio)
             self.assertAlmostEqual(1, wide * width / (high * height) / ratio, delta=0.1)
 
-    def test_each_square_is_elsewhere_and_in_the_picture(self) -> None:
+    def test_crops_are_distinct_and_inside_the_picture(self) -> None:
         moving = np.zeros((18, 32))
         moving[17, 31] = moving[0, 0] = 5
         found = best_crops(moving, 1920, 1080, 9)
@@ -128,7 +128,7 @@ class CloserTest(unittest.TestCase):
         for left, top, wide, high in found:
             self.assertTrue(0 <= left <= 1 - wide and 0 <= top <= 1 - high)
 
-    def test_a_picture_of_any_shape(self) -> None:
+    def test_pictures_of_extreme_shapes_raise_no_error(self) -> None:
         for shape in ((1, 1, 3), (5, 900, 3), (900, 5, 3)):
             model = CroppingModel(Bright(), 2)
             model.look(np.zeros(shape, np.uint8), 0.3)

@@ -9,18 +9,18 @@ from watch.silence import SilenceDetector
 
 
 class SettledTest(unittest.TestCase):
-    def test_it_takes_what_was_there_all_the_time(self) -> None:
+    def test_debounced_count_is_the_minimum_over_the_whole_period(self) -> None:
         settled = DebouncedCount(3)
         self.assertEqual([False, False, False, True], [settled.update(number, at) for at, number in enumerate([2, 3, 2, 4])])
         self.assertEqual(2, settled.value)
 
-    def test_a_break_begins_anew(self) -> None:
+    def test_interruption_restarts_the_debounce_period(self) -> None:
         settled = DebouncedCount(3)
         self.assertFalse(any(settled.update(number, at) for at, number in enumerate([1, 1, 1, 0, 1, 1, 1])))
 
 
 class SilenceTest(unittest.TestCase):
-    def test_a_silence_is_told_once_and_so_is_its_end(self) -> None:
+    def test_silence_and_its_end_are_each_reported_once(self) -> None:
         silence = SilenceDetector(60, 0)
         frames = {0, 1, 2, 200, 201}
         told = [(state, now) for now in range(300) if (state := silence.update(now in frames, now))]
@@ -34,7 +34,7 @@ class TurnTest(unittest.TestCase):
         self.folder = Path(folder.name)
         self.turn = turn.FrameGate(self.folder)
 
-    def test_one_frame_waits_at_most(self) -> None:
+    def test_at_most_one_frame_is_pending(self) -> None:
         self.assertTrue(self.turn.may_send(0))
         self.turn.record_sent("one", 0)
         self.assertFalse(self.turn.may_send(1))
@@ -45,13 +45,13 @@ class TurnTest(unittest.TestCase):
             turn.mark_taken(self.folder, id)
             self.assertTrue(self.turn.may_send(1))
 
-    def test_without_an_answer_frames_go_ever_more_seldom(self) -> None:
-        gone = []
+    def test_unacknowledged_frames_are_sent_with_increasing_delays(self) -> None:
+        sent_at = []
         for now in range(300):
             if self.turn.may_send(now):
                 self.turn.record_sent(str(now), now)
-                gone.append(now)
-        self.assertEqual([0, 10, 30, 70, 130, 190, 250], gone)
+                sent_at.append(now)
+        self.assertEqual([0, 10, 30, 70, 130, 190, 250], sent_at)
 
 
 class PlacesTest(unittest.TestCase):
@@ -60,7 +60,7 @@ class PlacesTest(unittest.TestCase):
             with self.assertRaisesRegex(ValueError, f"LINE.*{said}"):
                 zones.points(text, "LINE", 2, 2)
 
-    def test_a_concave_area(self) -> None:
+    def test_inside_handles_a_concave_area(self) -> None:
         area = zones.points("0,0 1,0 1,1 0.5,0.5 0,1", "AREA", 3, 100)
         self.assertTrue(zones.inside((0.2, 0.5), area))
         self.assertFalse(zones.inside((0.5, 0.9), area))

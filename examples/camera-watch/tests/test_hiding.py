@@ -10,55 +10,55 @@ NOISE = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
 
 
 def changed(what: str, *boxes: Box) -> np.ndarray:
-    """Which rows and columns of the picture are others after that."""
+    """Blurs the boxes in a picture of noise, and returns a mask of the changed pixels."""
     picture, hiding = NOISE.copy(), PersonBlurrer(what)
     hiding.blur(picture, hiding.update(boxes, 1))
     return (picture != NOISE).any(axis=2)
 
 
 class HidingTest(unittest.TestCase):
-    def test_a_head_is_hidden_and_all_else_stays(self) -> None:
+    def test_only_the_head_is_blurred(self) -> None:
         hidden = changed("faces", PERSON)
         self.assertGreater(hidden[96:168, 256:320].mean(), 0.95)
         self.assertFalse(hidden[190:].any() or hidden[:, :240].any() or hidden[:, 340:].any())
 
-    def test_of_who_is_cut_off_at_the_chest_the_larger_head_is_hidden(self) -> None:
+    def test_person_cut_off_at_the_chest_gets_a_larger_blurred_area(self) -> None:
         self.assertGreater(changed("faces", Box("person", 0.8, 0.2, 0.1, 0.8, 1))[48:310, 128:512].mean(), 0.95)
 
-    def test_a_whole_person_and_a_face_are_hidden_to_the_lower_end(self) -> None:
+    def test_whole_person_and_face_boxes_are_blurred_to_their_bottom_edge(self) -> None:
         for what, box in (("people", PERSON), ("faces", Box("Face", 0.8, 0.4, 0.2, 0.5, 0.8))):
             self.assertGreater(changed(what, box)[96:384, 256:320].mean(), 0.95)
 
-    def test_nobody_and_no_car_is_hidden_where_none_shall_be(self) -> None:
+    def test_mode_none_blurs_nothing_and_cars_are_never_blurred(self) -> None:
         self.assertFalse(changed("none", PERSON).any() or changed("faces", Box("Car", 0.8, 0.4, 0.2, 0.5, 0.8)).any())
 
-    def test_few_colours_are_left(self) -> None:
+    def test_blurred_area_has_few_colours(self) -> None:
         picture, hiding = NOISE.copy(), PersonBlurrer("people")
         hiding.blur(picture, [PERSON])
         self.assertLess(len(np.unique(picture[96:384, 256:320].reshape(-1, 3), axis=0)), 100)
 
-    def test_who_is_missed_for_a_moment_is_hidden_where_he_would_be(self) -> None:
+    def test_briefly_missed_person_is_blurred_at_the_predicted_position(self) -> None:
         hiding = PersonBlurrer("faces")
         for step in range(5):
             hiding.update([PERSON.shifted(step * 0.02, 0)], step / 5)
         [box] = hiding.update([], 1)
         self.assertAlmostEqual(PERSON.left + 0.1, box.left, delta=0.01)
 
-    def test_of_a_piece_of_somebody_new_all_is_hidden_and_what_is_above(self) -> None:
-        """Of whom the closer look at the lower half shows the legs."""
+    def test_partly_visible_new_person_is_blurred_including_the_area_above(self) -> None:
+        """The crop of the lower half shows only the legs."""
         picture, hiding, legs = NOISE.copy(), PersonBlurrer("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
         hiding.blur(picture, hiding.update([], 1, [(0.3, 0.5, 0.4, 0.5)], [legs]))
         self.assertGreater((picture != NOISE).any(axis=2)[96:384, 256:320].mean(), 0.95)
         hiding.update([PERSON], 2)
         self.assertEqual([PERSON], hiding.update([], 2.2, [(0.3, 0.5, 0.4, 0.5)], [legs]))
 
-    def test_a_piece_of_a_driver_is_hidden_although_it_is_in_the_box_of_his_forklift(self) -> None:
+    def test_partly_visible_driver_is_blurred_even_inside_the_forklifts_box(self) -> None:
         hiding, driver = PersonBlurrer("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
         hidden = hiding.update([Box("Forklift", 0.8, 0.3, 0.4, 0.7, 0.9)], 1, cut_off_boxes=[driver])
         self.assertTrue(any(box.left == driver.left and box.top < driver.top for box in hidden))
 
-    def test_where_the_model_has_not_looked_all_is_hidden(self) -> None:
-        """Somebody may have come there since the frame before."""
+    def test_uninspected_area_is_blurred_entirely(self) -> None:
+        """A person may have entered that area since the previous frame."""
         for what, hidden in (("faces", True), ("people", True), ("none", False)):
             picture = NOISE.copy()
             PersonBlurrer(what).blur(picture, [], [(0.25, 0.5, 0.5, 0.25)])
@@ -73,6 +73,6 @@ class HidingTest(unittest.TestCase):
         for label in "truck", "Road sign", "Vehicle":
             self.assertFalse(changed("faces", replace(PERSON, label=label)).any())
 
-    def test_boxes_at_the_border_and_tiny_ones(self) -> None:
+    def test_tiny_and_out_of_bounds_boxes_raise_no_error(self) -> None:
         for sides in ((-0.1, -0.1, 1.2, 1.2), (0.999, 0.999, 1, 1), (0.5, 0.5, 0.5, 0.5), (1.1, 1.1, 1.3, 1.3)):
             changed("faces", Box("Person", 0.8, *sides))

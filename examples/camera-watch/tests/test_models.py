@@ -11,14 +11,14 @@ from watch.models import CPU_PROVIDER, GPU_PROVIDER, open_model
 from tests import onnx_file
 
 NAMES = {"names": "{0: 'person', 1: 'bicycle', 2: 'car'}", "task": "detect"}
-PICTURE = np.zeros((240, 320, 3), np.uint8)  # in 320 x 320 the lower quarter is margin
+PICTURE = np.zeros((240, 320, 3), np.uint8)  # scaled into 320 x 320, the bottom quarter is padding
 
 
 def rows(count: int, *filled: list[float]) -> np.ndarray:
-    """So many rows, of which these say something."""
-    made = np.zeros((1, count, len(filled[0])), np.float32)
-    made[0, 5 : 5 + len(filled)] = filled
-    return made
+    """Returns a model output with `count` rows, which are zero except for the given ones."""
+    tensor = np.zeros((1, count, len(filled[0])), np.float32)
+    tensor[0, 5 : 5 + len(filled)] = filled
+    return tensor
 
 
 class OwnModelTest(unittest.TestCase):
@@ -28,7 +28,7 @@ class OwnModelTest(unittest.TestCase):
         self.folder = Path(folder.name)
 
     def found(self, output: np.ndarray, facts: dict[str, str] = NAMES, sides: onnx_file.Sides = ()) -> list[tuple[str, float, list[float]]]:
-        """Label, score and sides of each box that a model with this output finds. ``sides``: of the output, where the export leaves lengths open."""
+        """Returns the label, score and edges of each box found by a model with this output. ``sides`` is its dynamic output shape."""
         size = ("height", "width") if sides else (320, 320)
         path = onnx_file.write(self.folder / "model.onnx", size, {"output0": output}, facts, "batch" if sides else 1, sides)
         model = open_model(path, threads=1)
@@ -37,7 +37,7 @@ class OwnModelTest(unittest.TestCase):
             for box in model.look(PICTURE, 0.3)
         ]
 
-    def test_each_generation_of_yolo_says_the_same(self) -> None:
+    def test_each_yolo_generation_gives_the_same_boxes(self) -> None:
         expected = [("car", 0.81, [0.25, 0.5, 0.75, 1.0])]
         boxes = {
             "v5": rows(6300, [160, 180, 160, 120, 0.9, 0.1, 0, 0.9], [162, 180, 160, 120, 0.8, 0, 0, 0.9], [9, 9, 9, 9, 0.2, 1, 0, 0]),
@@ -48,8 +48,8 @@ class OwnModelTest(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(expected, self.found(output))
 
-    def test_exports_for_any_number_and_size_of_pictures_and_with_floats_of_16_bits(self) -> None:
-        """The names of the sides are those of Ultralytics' exporter, which writes 300 boxes with 6 numbers as `anchors` too."""
+    def test_dynamic_shape_and_float16_exports_are_supported(self) -> None:
+        """The dimension names are those of Ultralytics' exporter, which also uses `anchors` for an output of 300 boxes with 6 numbers."""
         eight = rows(2100, [160, 180, 160, 120, 0.1, 0, 0.81]).transpose(0, 2, 1)
         ten = rows(300, [80, 120, 240, 240, 0.81, 2])
         facts = {**NAMES, "imgsz": "[320, 320]"}
@@ -86,15 +86,15 @@ class OwnModelTest(unittest.TestCase):
             ):
                 self.found(output, facts)
 
-    def test_a_model_that_fails_with_one_picture_needs_no_other_export(self) -> None:
+    def test_inference_failure_with_batch_size_one_does_not_suggest_another_export(self) -> None:
         path = onnx_file.write(self.folder / "model.onnx", (320, 320), {"output0": rows(300, [80, 120, 240, 240, 0.81, 2])}, NAMES)
         with mock.patch("onnxruntime.InferenceSession.run", side_effect=RuntimeError("no memory")), self.assertRaises(ValueError) as refused:
             open_model(path, threads=1)
         self.assertRegex(str(refused.exception), r"found images 1 x 3 x 320 x 320 .*: no memory")
         self.assertNotIn("batch", str(refused.exception))
 
-    def test_a_gpu_that_can_not_be_used_is_told(self) -> None:
-        """ONNX Runtime goes on with the processor, as with onnxruntime-gpu on a machine without a driver or the libraries."""
+    def test_unusable_gpu_is_logged(self) -> None:
+        """ONNX Runtime falls back to the CPU, as onnxruntime-gpu does on a machine without the driver or the libraries."""
         path = onnx_file.write(self.folder / "model.onnx", (320, 320), {"output0": rows(300, [80, 120, 240, 240, 0.81, 2])}, NAMES)
         for older in (False, True):
             with (
@@ -103,14 +103,14 @@ class OwnModelTest(unittest.TestCase):
                 mock.patch("onnxruntime.InferenceSession.get_providers", return_value=[CPU_PROVIDER]),
                 mock.patch("onnxruntime.preload_dlls"),
                 warnings.catch_warnings(action="ignore"),
-                self.assertLogs("models", "WARNING") as told,
+                self.assertLogs("models", "WARNING") as logs,
             ):
                 if older:
                     del onnxruntime.preload_dlls
                 self.assertIn(CPU_PROVIDER, open_model(path, threads=1).name)
-            self.assertRegex(told.output[0], r"driver.*onnxruntime-gpu\[cuda,cudnn\]")
+            self.assertRegex(logs.output[0], r"driver.*onnxruntime-gpu\[cuda,cudnn\]")
 
-    def test_what_is_no_model_is_refused(self) -> None:
+    def test_invalid_or_missing_model_file_is_refused(self) -> None:
         for name, said in {"model.onnx": "can't be read", "model.pt": r"found '\.pt', expected \.onnx", "model.tflite": "can't be read"}.items():
             (self.folder / name).write_text("no model")
             with self.subTest(name), self.assertRaisesRegex(ValueError, said):
@@ -118,13 +118,13 @@ class OwnModelTest(unittest.TestCase):
         with self.assertRaisesRegex(ValueError, "there is no model .*MODEL"):
             open_model(self.folder / "none.onnx", threads=1)
 
-    def test_people_net_and_traffic_cam_net(self) -> None:
+    def test_peoplenet_and_trafficcamnet_outputs_are_decoded(self) -> None:
         for classes, labels in ((3, ["Person", "Face"]), (4, ["Car", "Person"])):
             sure, sides = np.zeros((1, classes, 34, 60), np.float32), np.zeros((1, 4 * classes, 34, 60), np.float32)
             for number in (0, 2):
                 sure[0, number, 10, 30] = 0.9  # this cell is at 480.5, 160.5 of 960 x 544
-                sides[0, 4 * number : 4 * number + 4, 10, 30] = 1, 2, 1, 3  # in 35 pixels: to its left, top, right, bottom
-            sure[0, 0, 10, 31], sides[0, :4, 10, 31] = 0.8, (1.5, 2, 0.5, 3)  # the next cell sees the same
+                sides[0, 4 * number : 4 * number + 4, 10, 30] = 1, 2, 1, 3  # left, top, right, bottom, in units of 35 pixels
+            sure[0, 0, 10, 31], sides[0, :4, 10, 31] = 0.8, (1.5, 2, 0.5, 3)  # the next cell detects the same object
             outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": sure}
             model = open_model(onnx_file.write(self.folder / "model.onnx", (544, 960), outputs, {}), threads=1)
             found = model.look(np.zeros((1080, 1920, 3), np.uint8), 0.4)

@@ -34,7 +34,7 @@ PERSON = Box("Person", 0.9, 0.4, 0.2, 0.6, 0.8)
 
 
 class OnePerson:
-    """A model that sees somebody in each picture."""
+    """A fake model that finds one person in every picture."""
 
     name = "one person"
 
@@ -58,7 +58,7 @@ def jpeg(width: int = 64, height: int = 48) -> bytes:
 
 
 def frame(age: float = 0) -> dict[str, object]:
-    """As the detector hands it on, so many seconds old."""
+    """Returns the metadata of a frame as the detector sends it. `age` is in seconds."""
     return {**frames.create_metadata("camera-001", 1e9, time.monotonic() - age), "boxes": to_metadata([PERSON])}
 
 
@@ -68,26 +68,26 @@ class ProgramsTest(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
         self.model = OnePerson()
-        self.enterContext(mock.patch("watch.page.OPEN_SECONDS", 60))  # seconds: a busy machine needs longer from one frame to the next
+        self.enterContext(mock.patch("watch.page.OPEN_SECONDS", 60))  # a busy machine needs longer between frames
 
     def detect(self, data: bytes, age: float = 0.0):
         taken = Kanban(data_path=str(self.folder), metadata=frames.create_metadata("camera-001", 1e9, time.monotonic() - age))
         return hand(Detector(self.model, 0.3).handle, taken, id="the frame", payloads={"frame": data})
 
-    def test_detector_hands_boxes_and_the_very_frame_on_and_tells_the_camera(self) -> None:
+    def test_detector_passes_on_boxes_and_the_unchanged_frame_and_acknowledges_it(self) -> None:
         data = jpeg()
         outcome = self.detect(data)
         self.assertEqual(to_metadata([PERSON]), outcome.outputs[0].metadata["boxes"])
         self.assertEqual([{"frame": data}], outcome.payloads)
         self.assertEqual("the frame", (self.folder / "taken").read_text())
 
-    def test_detector_passes_over_what_is_broken_or_old_and_goes_on(self) -> None:
+    def test_detector_skips_broken_and_old_frames_and_continues(self) -> None:
         for data, age in ((b"no picture", 0), (b"", 0), (jpeg()[:300], 0), (jpeg(), 60)):
             outcome = self.detect(data, age)
             self.assertEqual((None, []), (outcome.failure, outcome.outputs))
         self.assertEqual(1, len(self.detect(jpeg()).outputs))
 
-    def test_detector_takes_a_picture_that_a_person_has_sent(self) -> None:
+    def test_detector_accepts_a_picture_sent_as_a_file(self) -> None:
         path = self.folder / "me.jpg"
         path.write_bytes(jpeg())
         handle = Detector(self.model, 0.3).handle
@@ -110,14 +110,14 @@ class ProgramsTest(unittest.TestCase):
             assert shown is not None
             self.assertEqual((height, width, 3), shown.shape)
 
-    def test_counter_hands_on_only_the_frame_that_changes_something(self) -> None:
+    def test_counter_passes_on_only_the_frame_that_changes_a_count(self) -> None:
         counter = Counter(ObjectCounter(["person"], 1, 0.5), PersonBlurrer("faces"), Page(1), [])
         [(age, output)] = [
             (age, output) for age in range(9, 0, -1) for output in hand(counter.handle, frame(age), payloads={"frame": jpeg()}).outputs
         ]
         self.assertEqual((6, "changed", {"person": {"before": 0, "now": 1}}), (age, output.connection_key, output.metadata["changes"]))
 
-    def test_no_face_is_kept(self) -> None:
+    def test_faces_are_blurred_in_the_stored_frame(self) -> None:
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
         for what, most in (("faces", 20), ("none", 256)):
             counter = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer(what), Page(1), [])
@@ -128,12 +128,12 @@ class ProgramsTest(unittest.TestCase):
             self.assertLess(np.median(head), most)
             self.assertEqual(what == "none", np.median(head) > 20)
 
-    def test_whoever_comes_close_is_hidden_or_not_shown_while_a_closer_look_finds_a_piece_of_him_only(self) -> None:
+    def test_close_person_found_only_partly_in_a_crop_is_blurred_or_not_shown(self) -> None:
         noise = np.random.default_rng(1).integers(201, 256, (436, 80, 3), np.uint8)
         empty = np.zeros((480, 640, 3), np.uint8)
         close = empty.copy()
         close[24:460, 280:360] = noise
-        for pause, new in (0.2, False), (1.0, True):  # seconds from frame to frame; whether the second one is shown
+        for pause, new in (0.2, False), (1.0, True):  # seconds between frames; whether the second frame is shown
             detector, page = Detector(CroppingModel(Nearsighted(), 1), 0.3), Page(1)
             counter, now = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer("faces"), page, []), time.monotonic()
             for number, picture in enumerate((empty, close)):
@@ -147,12 +147,12 @@ class ProgramsTest(unittest.TestCase):
             assert shown is not None
             head = shown[40:120, 290:350].astype(int)
             if new:
-                self.assertGreater(head.min(), 100)  # he is in it
+                self.assertGreater(head.min(), 100)  # the person is in the picture
                 self.assertLess(np.median(np.abs(np.diff(head, axis=1))), 3)
             else:
-                self.assertLess(head.max(), 50)  # still the frame before
+                self.assertLess(head.max(), 50)  # still the previous frame
 
-    def test_whoever_comes_where_the_model_does_not_look_is_neither_shown_nor_kept(self) -> None:
+    def test_person_outside_the_inspected_crop_is_neither_shown_nor_stored(self) -> None:
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
         page, line = Page(1), [(0.75, 0.0), (0.75, 1.0)]
         counter = Counter(ObjectCounter(["car"], 3, 0.5, line=line), PersonBlurrer("faces"), page, line)
@@ -177,9 +177,9 @@ class ProgramsTest(unittest.TestCase):
         self.assertEqual(((str(file),), "camera-001: person 0 -> 1"), (output.file_list, output.metadata["alert"]))
         self.assertEqual(b"the frame", file.read_bytes())
 
-    def test_without_the_cache_a_frame_is_passed_over_and_an_alert_is_told_at_last(self) -> None:
+    def test_without_the_cache_frames_are_skipped_and_alerts_are_sent_on_the_last_attempt(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as server:
-            port = server.getsockname()[1]  # where nobody answers from now on
+            port = server.getsockname()[1]  # closed from here on
         here = aion.Environment("amqp://nowhere", "test", redis_host="127.0.0.1", redis_port=port)
         gone = {"in": "cache", "of": "camera_1", "key": "0191e0a0-0000-7000-8000-000000000001", "bytes": 3, "readers": 1}
         facts = {**frame(), "changes": {"person": {"before": 0, "now": 1}}, "aion-payloads": {"frame": gone}}
@@ -205,13 +205,13 @@ class ProgramsTest(unittest.TestCase):
                     outputs(handle, attempt)
             self.assertEqual(1, outputs(handle, ATTEMPTS))
 
-    def test_counter_reads_a_frame_only_if_somebody_wants_it(self) -> None:
+    def test_counter_reads_a_frame_only_if_it_is_needed(self) -> None:
         page = Page(1)
         counter = Counter(ObjectCounter(["car"], 0, 0.5), PersonBlurrer("faces"), page, [])
         gone = {"in": "cache", "of": "camera_1", "key": "0191e0a0-0000-7000-8000-000000000001", "bytes": 3, "readers": 1}
 
         def reads() -> bool:
-            return bool(hand(counter.handle, {**frame(), "aion-payloads": {"frame": gone}}).log)  # it is not there, which is logged
+            return bool(hand(counter.handle, {**frame(), "aion-payloads": {"frame": gone}}).log)  # reading the missing payload logs a line
 
         self.assertTrue(reads())
         hand(counter.handle, frame(), payloads={"frame": jpeg()})
@@ -227,29 +227,29 @@ class ProgramsTest(unittest.TestCase):
 
     def test_a_silent_camera_is_one_alert_and_so_is_its_return(self) -> None:
         alert = Alert(self.folder)
-        told = [
+        alerts = [
             output.metadata["alert"]
             for state in ("there", "silent", "silent", "there", "there")
             for output in hand(alert.handle, {"camera": "camera-001", "state": state, "at": 0}).outputs
         ]
-        self.assertEqual(["camera-001 sends no pictures", "camera-001 sends pictures again"], told)
+        self.assertEqual(["camera-001 sends no pictures", "camera-001 sends pictures again"], alerts)
 
-    def test_the_return_of_a_camera_is_told_although_alert_was_started_anew_meanwhile(self) -> None:
-        told = [
+    def test_camera_recovery_is_reported_after_a_restart_of_alert(self) -> None:
+        alerts = [
             len(hand(Alert(self.folder).handle, {"camera": "c", "state": state, "at": 0}, id=id).outputs)
             for state, id in (("silent", "a"), ("silent", "a"), ("silent", "b"), ("there", "c"), ("there", "d"))
         ]
-        self.assertEqual([1, 1, 0, 1, 0], told)
+        self.assertEqual([1, 1, 0, 1, 0], alerts)
 
-    def test_a_full_disk_ends_no_alerts_about_a_camera(self) -> None:
-        alert, told = Alert(self.folder), []
+    def test_camera_alerts_continue_on_a_full_disk(self) -> None:
+        alert, alerts = Alert(self.folder), []
 
         def full(file: Path, text: str) -> None:
             file.open("w").close()
             raise OSError(errno.ENOSPC, "No space left on device")
 
         def tell(state: str, id: str) -> None:
-            told.append(len(hand(alert.handle, {"camera": "c", "state": state, "at": 0}, id=id).outputs))
+            alerts.append(len(hand(alert.handle, {"camera": "c", "state": state, "at": 0}, id=id).outputs))
 
         tell("silent", "a")
         with mock.patch.object(Path, "write_text", full):
@@ -261,11 +261,11 @@ class ProgramsTest(unittest.TestCase):
         (self.folder / "c.state").write_text("")  # the machine lost its power
         alert = Alert(self.folder)
         tell("silent", "f")
-        self.assertEqual([1] * 6, told)
+        self.assertEqual([1] * 6, alerts)
 
     def test_the_state_of_a_camera_is_kept_longer_than_pictures(self) -> None:
         hand(Alert(self.folder).handle, {"camera": "c", "state": "silent", "at": 0})
         service = yaml.safe_load((replay.HERE / "services.yml").read_text())["microservices"]["alert"]
-        for folder in service["personalData"].get("folders", ["."]):  # AION deletes what is in these
+        for folder in service["personalData"].get("folders", ["."]):  # AION deletes the contents of these folders
             shutil.rmtree(self.folder / folder, ignore_errors=True)
         self.assertEqual(1, len(hand(Alert(self.folder).handle, {"camera": "c", "state": "there", "at": 0}).outputs))

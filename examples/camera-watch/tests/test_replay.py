@@ -11,7 +11,8 @@ from tests import onnx_file
 from tests.test_models import NAMES, rows
 from tests.test_source import film
 
-# In 320 x 320, of which the picture fills the upper 240: middle x and y, width, height, person, bicycle, car.
+# Boxes in 320 x 320 pixels, of which the picture fills the top 240 rows. Columns: centre x, centre y, width, height, and the scores for person,
+# bicycle and car.
 FOUND = (
     [60, 120, 40, 100, 0.9, 0, 0],
     [62, 120, 40, 100, 0.8, 0, 0],
@@ -31,7 +32,7 @@ class ReplayTest(unittest.TestCase):
         self.settings = {"MODEL": str(model), "COUNT": "person", "AREA": "0,0 0.5,0 0.5,1 0,1", "MOMENT_SECONDS": "1", "CLOSER_LOOKS": "0"}
         self.enterContext(mock.patch.dict(os.environ))
 
-    def test_each_box_has_the_rule_that_drops_it_and_a_change_shows(self) -> None:
+    def test_replay_names_the_rule_that_drops_each_box_and_shows_the_effect_of_an_override(self) -> None:
         ways = replay.create_runs(self.settings, {"AREA": ""})
         boxes: list[str] = []
         pictures: list[np.ndarray] = []

@@ -12,7 +12,7 @@ from tests.test_source import wait_for_line
 
 
 class RtspTest(unittest.TestCase):
-    """A camera in a process of its own, which can be killed and stopped."""
+    """Runs the camera in a separate process, so that tests can kill and suspend it."""
 
     def setUp(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as free:
@@ -29,7 +29,7 @@ class RtspTest(unittest.TestCase):
     def source(self, path: str = "/stream", login: str = "") -> Source:
         return self.enterContext(Source(f"rtsp://{login}127.0.0.1:{self.port}{path}", 10))
 
-    def test_frames_go_on_when_the_camera_is_back(self) -> None:
+    def test_frames_resume_after_a_camera_restart(self) -> None:
         with self.assertLogs("camera", "WARNING") as log:
             server = self.serve()
             source = self.source()
@@ -42,7 +42,7 @@ class RtspTest(unittest.TestCase):
             self.assertIsNotNone(source.take(30))
         self.assertIn("has stopped sending pictures", log.output[0])
 
-    def test_frames_go_on_when_the_network_was_away(self) -> None:
+    def test_frames_resume_after_a_network_outage(self) -> None:
         server = self.serve()
         with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.ANSWER", 1000):
             source = self.source()
@@ -54,13 +54,13 @@ class RtspTest(unittest.TestCase):
             self.assertIsNotNone(source.take(30))
         self.assertIn("has stopped sending pictures", log.output[0])
 
-    def test_a_wrong_address_is_told(self) -> None:
+    def test_wrong_address_is_logged(self) -> None:
         self.serve()
         with self.assertLogs("camera", "WARNING") as log:
             wait_for_line(log, self.source("/other"))
         self.assertIn("camera's address", log.output[0])
 
-    def test_a_camera_may_want_a_password(self) -> None:
+    def test_camera_password_is_checked_and_not_logged(self) -> None:
         self.serve("me", "secret")
         self.assertIsNotNone(self.source(login="me:secret@").take(20))
         for login in "", "me:wrong@":
@@ -69,6 +69,6 @@ class RtspTest(unittest.TestCase):
             self.assertIn("password", log.output[0])
             self.assertNotIn("wrong", log.output[0])
 
-    def test_a_password_may_have_the_signs_of_an_address(self) -> None:
+    def test_password_may_contain_url_delimiters(self) -> None:
         self.serve("me", "a/b?c#d@e+f")
         self.assertIsNotNone(self.source(login="me:a/b?c#d@e+f@").take(60))

@@ -10,7 +10,7 @@ MODEL, VIDEO = FILES / "ssd-mobilenet-v2.tflite", FILES / "sample.mp4"
 
 @unittest.skipUnless(MODEL.exists() and VIDEO.exists(), "the model or the video is not there, and examples/camera-watch/fetch could not get it")
 class ShippedModelTest(unittest.TestCase):
-    def test_it_finds_the_cars_of_a_street(self) -> None:
+    def test_shipped_model_finds_the_cars_in_the_sample_video(self) -> None:
         video = cv2.VideoCapture(str(VIDEO))
         for _ in range(30):
             video.grab()

@@ -13,7 +13,7 @@ from video_source import Source
 
 
 def film(path: Path, frames: int, rate: float = 25) -> Path:
-    """A video whose picture n is as bright as n."""
+    """Writes a video whose brightness increases with each frame."""
     video = cv2.VideoWriter(str(path), cv2.VideoWriter.fourcc(*"MJPG"), rate, (64, 48))
     for number in range(frames):
         video.write(np.full((48, 64, 3), number * 2, np.uint8))
@@ -22,7 +22,7 @@ def film(path: Path, frames: int, rate: float = 25) -> Path:
 
 
 class Webcam:
-    """As OpenCV shows a USB camera that has these sizes, each with its most frames a second."""
+    """Imitates OpenCV's view of a USB camera. `sizes` maps each supported size to its maximum frame rate."""
 
     def __init__(self, sizes: dict[tuple[int, int], float], frames: int = 1_000_000) -> None:
         self._sizes, self._size, self._left = sizes, (640, 480), frames
@@ -36,7 +36,7 @@ class Webcam:
             self._width = value
         elif what == cv2.CAP_PROP_FRAME_HEIGHT:
             self._size = min(self._sizes, key=lambda size: abs(size[0] - self._width) + abs(size[1] - value))
-        # At a new size OpenCV asks for the rate that the camera has granted before.
+        # After a size change, OpenCV requests the rate that the camera granted before.
         self._rate = min(value if what == cv2.CAP_PROP_FPS else self._rate, self._sizes[self._size])
         return True
 
@@ -51,11 +51,11 @@ class Webcam:
         return True, np.zeros((*self._size[::-1], 3), np.uint8)
 
     def release(self) -> None:
-        """Nothing to do."""
+        """Does nothing."""
 
 
 def wait_for_line(log: Any, source: Source, lines: int = 1) -> None:
-    """Takes frames until the log has so many lines, for 20 seconds at most."""
+    """Takes frames until the log has the given number of lines, for at most 20 seconds."""
     for _ in range(200):
         if len(log.output) >= lines:
             return
@@ -63,7 +63,7 @@ def wait_for_line(log: Any, source: Source, lines: int = 1) -> None:
 
 
 def wait_until_passed_over(source: Source, frames: int) -> None:
-    """For a minute at most."""
+    """Waits at most a minute until the source has skipped the given number of frames."""
     end = time.monotonic() + 60
     while source.passed_over < frames:
         assert time.monotonic() < end, "it passes over no frames"
@@ -79,7 +79,7 @@ class SourceTest(unittest.TestCase):
     def source(self, address: Path | str, rate: float = 60) -> Source:
         return self.enterContext(Source(str(address), rate))
 
-    def test_whoever_is_slow_gets_the_newest_frame(self) -> None:
+    def test_slow_reader_gets_the_newest_frame(self) -> None:
         source = self.source(film(self.folder / "a.avi", 100))
         self.assertIsNotNone(source.take(10))
         wait_until_passed_over(source, 5)
@@ -89,18 +89,18 @@ class SourceTest(unittest.TestCase):
         assert frame is not None
         self.assertGreaterEqual(frame.clock, later)
 
-    def test_a_file_begins_anew_when_it_ends(self) -> None:
+    def test_video_file_loops(self) -> None:
         source = self.source(film(self.folder / "a.avi", 5))
         self.assertTrue(all(source.take(10) for _ in range(12)))
 
-    def test_no_more_frames_than_asked_for(self) -> None:
+    def test_frame_rate_does_not_exceed_the_requested_rate(self) -> None:
         source = self.source(film(self.folder / "a.avi", 100), rate=4)
         first, end = source.take(10), time.monotonic() + 2
         frames = [frame for _ in range(20) if (frame := source.take(max(0.0, end - time.monotonic())))]
         self.assertIsNotNone(first)
         self.assertLessEqual(len(frames), 9)
 
-    def test_a_camera_that_is_not_there_is_told_once_and_found_later(self) -> None:
+    def test_missing_camera_is_logged_and_found_later(self) -> None:
         path = self.folder / "later.avi"
         with self.assertLogs("camera", "WARNING") as log:
             source = self.source(path)
@@ -109,7 +109,7 @@ class SourceTest(unittest.TestCase):
         film(self.folder / "b.avi", 50).rename(path)
         self.assertIsNotNone(source.take(20))
 
-    def test_what_is_no_video_is_told(self) -> None:
+    def test_invalid_video_file_is_logged(self) -> None:
         path = self.folder / "a.mp4"
         path.write_text("no video")
         with self.assertLogs("camera", "WARNING") as log:
@@ -127,14 +127,14 @@ class SourceTest(unittest.TestCase):
             assert frame is not None
             self.assertEqual(shape, frame.picture.shape)
 
-    def test_a_usb_camera_that_can_not_be_used_is_told_with_what_to_do(self) -> None:
+    def test_unusable_usb_camera_is_logged_with_advice(self) -> None:
         for fault, told in ((errno.ENOENT, "plugged in"), (errno.EACCES, "log in again"), (errno.EBUSY, "another program")):
             with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.os.open", side_effect=OSError(fault, "")):
                 wait_for_line(log, self.source("/dev/video9999"))
             self.assertIn(told, log.output[0])
             self.assertNotIn("password", log.output[0])
 
-    def test_each_time_that_a_camera_stops_is_told(self) -> None:
+    def test_each_camera_stop_is_logged(self) -> None:
         with (
             self.assertLogs("camera", "WARNING") as log,
             mock.patch("cv2.VideoCapture", side_effect=lambda *_: Webcam({(640, 480): 30.0}, frames=3)),
@@ -143,12 +143,12 @@ class SourceTest(unittest.TestCase):
             wait_for_line(log, self.source("/dev/video9999"), 2)
         self.assertIn("has stopped sending pictures", log.output[1])
 
-    def test_to_end_is_no_fault_of_the_camera(self) -> None:
+    def test_closing_the_source_logs_no_warning(self) -> None:
         camera = mock.patch("cv2.VideoCapture", return_value=Webcam({(640, 480): 30.0}))
         with self.assertNoLogs("camera", "WARNING"), camera, Source("/dev/video9999", 5) as source:
             self.assertIsNotNone(source.take(10))
 
-    def test_what_fails_is_told_without_the_address_and_tried_again(self) -> None:
+    def test_read_error_is_logged_without_the_address_and_retried(self) -> None:
         path = film(self.folder / "a.avi", 50)
         real, faults = cv2.VideoCapture, [OSError(5, "Input/output error", "me:secret")]
 
@@ -162,13 +162,13 @@ class SourceTest(unittest.TestCase):
         self.assertIn("it can't be read: Input/output error; retrying", log.output[0])
         self.assertNotIn("secret", log.output[0])
 
-    def test_an_address_may_be_long(self) -> None:
+    def test_long_address_is_logged_without_its_password(self) -> None:
         with self.assertLogs("camera", "WARNING") as log:
             wait_for_line(log, self.source("http://me:secret@127.0.0.1:1/" + "a" * 300))
         self.assertIn("can't be opened", log.output[0])
         self.assertNotIn("secret", log.output[0])
 
-    def test_a_log_has_no_password(self) -> None:
+    def test_shown_address_has_no_password(self) -> None:
         self.assertEqual("rtsp://***@10.0.0.2/a", shown("rtsp://me:sec@ret@10.0.0.2/a"))
         self.assertEqual("rtsp://***@10.0.0.2/a@b", shown("rtsp://me:secret@10.0.0.2/a@b"))
         self.assertEqual("rtsp://***@10.0.0.2/a", shown("rtsp://me:sec/ret@10.0.0.2/a"))

@@ -15,7 +15,7 @@ TEMPLATE = AION / "aionctl/src/main/resources/io/aion/ctl/new/detector"
 @unittest.skipUnless(MODEL.exists() and VIDEO.exists(), "the model or the video is not there, and examples/camera-watch/fetch could not get it")
 class TemplateTest(unittest.TestCase):
     def test_a_new_detector_has_all_modules_and_its_test_passes(self) -> None:
-        """As `aionctl new service --template detector` makes it of this example."""
+        """Builds the project from this example, as `aionctl new service --template detector` does."""
         with tempfile.TemporaryDirectory() as folder:
             for line in (TEMPLATE / "files").read_text().splitlines():
                 source, target = line.replace("{{snake}}", "new").split(" ")

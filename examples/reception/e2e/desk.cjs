@@ -5,7 +5,7 @@ const axe = require("axe-core");
 const ports = Number(process.env.PORTS);
 const DESK = `http://localhost:${ports}/`;
 const PHONE = `http://localhost:${ports + 1}/phone.html`;
-const FIRST_START = { timeout: 150_000 }; // it installs packages
+const FIRST_START = { timeout: 150_000 }; // the first start installs packages
 
 function api(path, options) {
   const token = readFileSync(`${process.env.AION_HOME}/token`, "utf8").trim();
@@ -19,7 +19,7 @@ async function openDesk(page) {
   await expect(page.locator(".person")).toHaveCount(4, FIRST_START);
 }
 
-/** No finding of axe in light and dark, and nothing beyond the sides of a phone or a tablet. */
+/** Expects no axe violations in light and dark mode, and no horizontal overflow on a phone or a tablet. */
 async function looksRight(page, name) {
   await page.evaluate(axe.source);
   for (const [colorScheme, width, height] of [["light", 1024, 768], ["dark", 1024, 768], ["light", 360, 700], ["dark", 360, 700]]) {
@@ -32,7 +32,7 @@ async function looksRight(page, name) {
   }
 }
 
-/** The desk must not become free while a slow machine looks at it. */
+/** Disables the desk's idle timeout, which could fire during the checks on a slow machine. */
 const neverIdle = (desk) =>
   desk.addInitScript(() => {
     const real = window.setTimeout;

@@ -1,4 +1,4 @@
-"""The microservice `guests` with dlib's public-domain model, which conda-forge has, in place of SFace."""
+"""Runs the microservice `guests` with dlib's public-domain model from conda-forge instead of SFace."""
 
 import io
 import sysconfig
@@ -14,10 +14,10 @@ MODELS = Path(sysconfig.get_path("purelib"), "face_recognition_models/models")
 
 
 class Dlib:
-    """A FaceModel."""
+    """Implements FaceModel with dlib."""
 
     name = "dlib_face_recognition_resnet_model_v1.dat"
-    limit = 0.5  # dlib's own 0.6 is for one pair of faces
+    limit = 0.5  # dlib's default of 0.6 is meant for comparing a single pair of faces
 
     def __init__(self) -> None:
         self._detector = dlib.get_frontal_face_detector()

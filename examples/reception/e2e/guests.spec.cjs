@@ -9,7 +9,7 @@ const kept = () => (existsSync(FOLDER) ? readdirSync(FOLDER) : []).map((name) =>
 const text = async (path) => (await api(path)).text();
 const button = (desk, name) => desk.getByRole("button", { name });
 
-/** The desk with a camera that shows what `stand` says. */
+/** Opens the desk with a fake camera that shows the pictures passed to `stand`. */
 async function openWithCamera(desk) {
   await neverIdle(desk);
   await desk.addInitScript(() => {
@@ -27,7 +27,7 @@ async function openWithCamera(desk) {
   await expect(desk.getByRole("status")).toContainText("No picture is kept", FIRST_START);
 }
 
-/** Puts these pictures before the camera, and waits until `guests` has handled several frames of them. */
+/** Shows these pictures to the camera, and waits until `guests` has handled several frames of them. */
 async function stand(desk, ...names) {
   const files = names.map((name) => readFileSync(`${__dirname}/faces/${name}.jpg`, "base64"));
   await desk.evaluate(async (files) => {
@@ -42,7 +42,7 @@ async function agree(desk, name) {
   await desk.keyboard.press("Enter");
 }
 
-/** By keyboard, which no guard against double taps delays. */
+/** Activates a button by keyboard, which the guard against double taps does not delay. */
 const activate = (desk, name) => button(desk, name).press("Enter");
 
 test.skip(!process.env.DLIB_PYTHON, "needs dlib");
@@ -115,6 +115,6 @@ test("only a guest who has agreed is greeted, until erase person", async ({ page
     await expect(greeting).toBeEmpty();
   });
 
-  // Otherwise `notice` takes the first frame of the next test for a movement.
+  // Otherwise `notice` would mistake the first frame of the next test for motion.
   await stand(desk);
 });

@@ -3,7 +3,7 @@ const { existsSync } = require("node:fs");
 const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 
 module.exports = {
-  // All tests stand at one desk.
+  // All tests share one desk.
   workers: 1,
   timeout: 180_000,
   expect: { timeout: 30_000 },

@@ -19,7 +19,7 @@ test.beforeAll(async () => {
   expect((await api("users/anna", { method: "PUT", body: JSON.stringify({ role: "screen", password: PASSWORD }) })).status).toBe(200);
 });
 
-test("a whole visit by keyboard, without permission for the camera", async ({ page: desk, browser }) => {
+test("a visit can be completed by keyboard, without camera permission", async ({ page: desk, browser }) => {
   await neverIdle(desk);
   await desk.context().grantPermissions(["geolocation"]); // denies all others
   await openDesk(desk);
@@ -55,7 +55,7 @@ test("a whole visit by keyboard, without permission for the camera", async ({ pa
 });
 
 test("the camera notices a visitor", async ({ page: desk }) => {
-  // Chromium's own fake camera never stands still.
+  // Replaces Chromium's fake camera, whose picture always moves.
   await desk.addInitScript(() => {
     const pen = Object.assign(document.createElement("canvas"), { width: 320, height: 240 }).getContext("2d");
     setInterval(() => {
@@ -74,14 +74,14 @@ test("the camera notices a visitor", async ({ page: desk }) => {
   await says(desk, "Whom would you like to see?");
 });
 
-test("if nobody answers, the desk says so and becomes free", async ({ page: desk }) => {
+test("the desk reports an unanswered call and returns to the welcome screen", async ({ page: desk }) => {
   const sent = [];
   desk.on("request", (request) => request.url().includes("/aion/send/") && sent.push(request.url()));
   await desk.clock.install();
   await openDesk(desk);
   await desk.getByRole("button", { name: "I am here" }).click();
   await desk.clock.fastForward("00:02");
-  // The date stands still, so that the next tap comes at once however slow the machine is.
+  // Freezes the clock, so that the next tap counts as a double tap even on a slow machine.
   await desk.clock.setFixedTime(Date.now() + 60_000);
   await desk.getByRole("button", { name: "Anna Berg" }).click();
   await says(desk, "Calling Anna Berg");
@@ -93,7 +93,7 @@ test("if nobody answers, the desk says so and becomes free", async ({ page: desk
   await says(desk, "Welcome");
 });
 
-test("a lost network and an old browser each get a sentence, and the desk goes on", async ({ page: desk }) => {
+test("the desk reports a lost network and an old browser, and recovers from the lost network", async ({ page: desk }) => {
   let [connected, socket] = [true, undefined];
   await desk.routeWebSocket("**/aion/socket", (route) => (connected ? (socket = route).connectToServer() : route.close()));
   await openDesk(desk);
@@ -108,7 +108,7 @@ test("a lost network and an old browser each get a sentence, and the desk goes o
   await expect(desk.locator("#problem")).toContainText("This browser is too old");
 });
 
-test("the open desk can't answer, and learns no address", async ({ page: desk }) => {
+test("the public desk can't answer calls or read mail addresses", async ({ page: desk }) => {
   await openDesk(desk);
   expect(await desk.evaluate(() => window.aion.connect().static.set("answer", {}).catch(({ code }) => code))).toBe("forbidden");
   const people = JSON.stringify(await desk.evaluate(() => window.aion.connect().static.read("people")));

@@ -1,4 +1,4 @@
-"""The refusals that the test in the browser can't bring about."""
+"""Tests the refusals that the browser test can't trigger."""
 
 import os
 import tempfile
@@ -52,7 +52,7 @@ class GuestsTest(unittest.TestCase):
         self.frame()
         self.assertEqual(self.refusal(), "unavailable")  # there is no static kanban
 
-    def test_a_name_is_a_short_text(self):
+    def test_name_must_be_a_short_text(self):
         self.assertEqual({self.refusal(name) for name in (None, " ", ["a"], "a" * 61)}, {"no name"})
 
     def test_files_of_another_model_and_broken_ones_greet_nobody(self):

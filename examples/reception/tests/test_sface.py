@@ -1,4 +1,4 @@
-"""OpenCV's own code on two small networks, whose inputs and outputs are those that its face_detect.cpp and face_recognize.cpp expect."""
+"""Runs OpenCV's face code on two small networks with the inputs and outputs that face_detect.cpp and face_recognize.cpp expect."""
 
 import functools
 import hashlib
@@ -32,10 +32,10 @@ def save(file, side, nodes, constants, outputs):
 
 
 def write_models(folder):
-    """A face is a cell of 32 x 32 pixels that is full of red, and is 64 pixels wide. Its embedding is its mean colour."""
+    """Writes fake models. Each fully red cell of 32 x 32 pixels is a face 64 pixels wide, and its embedding is its mean colour."""
     nodes, constants, outputs = [], {}, {}
     for stride in (8, 16, 32):
-        red = np.array([[0, 0, 0.1 * (stride == 32)]])  # OpenCV has blue first
+        red = np.array([[0, 0, 0.1 * (stride == 32)]])  # OpenCV uses BGR order
         heads = {"cls": (red, [-24]), "obj": (red, [-24]), "bbox": (np.zeros((4, 3)), [0.5, 0.5, math.log(2), math.log(2)])}
         nodes.append(make_node("AveragePool", ["input"], [f"cells_{stride}"], kernel_shape=[stride] * 2, strides=[stride] * 2))
         for head, (weight, bias) in (heads | {"kps": (np.zeros((10, 3)), LANDMARKS)}).items():
@@ -95,7 +95,7 @@ class SFaceTest(unittest.TestCase):
         source.unlink()
         self.assertEqual(download_if_missing(model, models).read_bytes(), b"weights")
 
-    def test_a_broken_file_is_one_sentence(self):
+    def test_broken_model_file_gives_a_clear_error(self):
         write_models(self.folder)
         (self.folder / SFACE.name).write_text("version https://git-lfs.github.com/spec/v1")
         with self.assertRaisesRegex(OSError, "OpenCV can't run .*; delete them"):

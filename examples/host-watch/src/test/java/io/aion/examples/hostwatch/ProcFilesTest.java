@@ -19,7 +19,7 @@ class ProcFilesTest {
     }
 
     @Test
-    void memoryIsWhatIsNotAvailable() {
+    void usedMemoryIsTotalMinusAvailable() {
         assertThat(ProcFiles.memory(List.of("MemTotal:       1000 kB", "MemFree:   100 kB", "MemAvailable:    250 kB")))
                 .containsEntry("memory.used", 0.75);
     }
@@ -32,7 +32,7 @@ class ProcFilesTest {
     }
 
     @Test
-    void networksAreReadInsideAndOut() {
+    void networkCountersHaveReceivedAndSentBytes() {
         assertThat(ProcFiles.network(List.of(
                         "Inter-|   Receive                            |  Transmit",
                         " face |bytes    packets errs|bytes",
@@ -41,7 +41,7 @@ class ProcFilesTest {
     }
 
     @Test
-    void ratesAreSharesBytesASecondAndGauges() {
+    void ratesAreCpuSharesBytesPerSecondAndUnchangedGauges() {
         Map<String, Double> rates = Rates.between(
                 Map.of("cpu.busy", 10.0, "cpu.total", 100.0, "net.lo.in", 1000.0, "memory.used", 0.1, "gone.in", 5.0),
                 Map.of("cpu.busy", 15.0, "cpu.total", 110.0, "net.lo.in", 1500.0, "memory.used", 0.2, "new.in", 5.0),
