@@ -48,7 +48,7 @@ func (b *broker) dropFirstConfirm() string {
 	return address.String()
 }
 
-func TestClusterReplacesTheChannelWhenNacksLast(t *testing.T) {
+func TestClusterReplacesTheChannelAfterPersistentNacks(t *testing.T) {
 	b := newBroker(t)
 	b.queue("full", amqp.Table{"x-queue-type": "classic", "x-max-length": int32(0), "x-overflow": "reject-publish"})
 	b.bind("full", "#", afterExchange(service))

@@ -14,7 +14,7 @@ func indentNegative(context.Context, *Work) error {
 	return nil
 }
 
-func TestPanicInALibraryNamesTheOwnLines(t *testing.T) {
+func TestPanicInALibraryNamesTheHandlersOwnLines(t *testing.T) {
 	reason := Try(context.Background(), indentNegative, Trial{Attempt: 5}).GivenUp
 	want := ` at kanban\.indent \(frames_test\.go:10\), from kanban\.indentNegative \(frames_test\.go:13\)$`
 	if !regexp.MustCompile(want).MatchString(reason) {

@@ -64,7 +64,7 @@ func TestStopCancelsABlockedAttemptOfAnOutage(t *testing.T) {
 	b.eventually("the kanban in its queue", func() bool { return b.ready() == 1 })
 }
 
-func TestDataFolderExistsAlsoAfterItWasDeleted(t *testing.T) {
+func TestDataFolderIsRecreatedAfterDeletion(t *testing.T) {
 	b := newBroker(t)
 	env := b.environment()
 	b.start(env, func(_ context.Context, work *Work) error {

@@ -12,7 +12,7 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 )
 
-func TestOutputThatRabbitMQDoesNotTakeIsRefusedAndTheOthersGoOn(t *testing.T) {
+func TestOutputRejectedByRabbitMQIsDeadLetteredAndOthersContinue(t *testing.T) {
 	largest, err := strconv.Atoi(os.Getenv("AION_TEST_RABBITMQ_LARGEST"))
 	if err != nil {
 		t.Skip("left out: AION_TEST_RABBITMQ_LARGEST is not set, the most bytes that RabbitMQ takes in a message")
@@ -41,7 +41,7 @@ func TestOutputThatRabbitMQDoesNotTakeIsRefusedAndTheOthersGoOn(t *testing.T) {
 	b.empty()
 }
 
-func TestTheOneThatIsNotTakenIsFoundBySendingSingly(t *testing.T) {
+func TestRejectedMessageIsIdentifiedByResendingOneAtATime(t *testing.T) {
 	l := unconfirmedMessages{pace: newPace(false)}
 	for _, key := range []string{"a", "b", "c"} {
 		l.add(&outstanding{key: key})
@@ -68,7 +68,7 @@ func TestTheOneThatIsNotTakenIsFoundBySendingSingly(t *testing.T) {
 	}
 }
 
-func TestABodyThatIsNotTakenAgainGoesIntoAFile(t *testing.T) {
+func TestOversizedDeadLetterBodyIsSavedToAFile(t *testing.T) {
 	env := Environment{Service: "a", Number: 1, Home: t.TempDir()}.withDefaults()
 	k := &held{trail: trail{id: "m"}, message: amqp.Delivery{ContentType: "text/plain", Body: []byte("much")}}
 	dead := newDeadMessage(env, k, "no lens", time.Now())

@@ -52,7 +52,7 @@ func TestASimulationCallsTimersOnItsClock(t *testing.T) {
 	}
 }
 
-func TestAnIgnoredErrorOfTheStateGivesTheKanbanUp(t *testing.T) {
+func TestIgnoredStateErrorDeadLettersTheKanban(t *testing.T) {
 	outcome := Try(context.Background(), func(_ context.Context, work *Work) error {
 		_ = work.SetTimer("t", time.Time{})
 		return work.Finish(Kanban{})
@@ -66,7 +66,7 @@ func storedAt(path string) *storedState {
 	return newStoredState(&journal{path: path, log: newLogger(io.Discard, time.Now, Environment{})})
 }
 
-func TestTheJournalStaysSmallAndKeepsAllThatCounts(t *testing.T) {
+func TestJournalStaysSmallAndKeepsTheCurrentState(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	stored, id := storedAt(path), newID(time.Now())
 	err := stored.commit(record{Timers: map[string]*string{"t": &id}, Unsent: &unsent{ID: "open"}})

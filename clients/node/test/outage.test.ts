@@ -23,12 +23,12 @@ test('the stack trace has the causes, but no other properties', () => {
   assert.doesNotMatch(trace, /s3cret/);
 });
 
-test('an outage counts as a cause, but not behind GiveUp', () => {
+test('an Outage is recognised as a cause, except as the cause of GiveUp', () => {
   assert.equal(reasonToGiveUp(new Error('no stock', { cause: new Outage() }), 9, 5), undefined);
   assert.equal(reasonToGiveUp(new GiveUp('too late', { cause: new Outage() }), 1, 5), 'too late');
 });
 
-broker('a stop abandons a blocked attempt of an outage', async (scene) => {
+broker('a stop abandons an attempt that is blocked during an outage', async (scene) => {
   let isBlocked = false;
   const client = scene.receiving(async ({ attempt }) => {
     isBlocked = attempt > 1;
@@ -43,7 +43,7 @@ broker('a stop abandons a blocked attempt of an outage', async (scene) => {
   await eventually('the kanban in its queue', async () => (await scene.count('before.watch.001')) === 1);
 });
 
-broker('the data folder exists, also after it was deleted', async (scene) => {
+broker('the data folder is recreated after deletion', async (scene) => {
   const client = scene.receiving(({ attempt, finish }) => {
     rmdirSync(client.environment.dataPath);
     finish({ metadata: { attempt } });

@@ -12,14 +12,14 @@ import { LEFT_OUT, Scene, eventually } from './scene.js';
 const LARGEST = Number(process.env['AION_TEST_RABBITMQ_LARGEST']);
 const skip = LEFT_OUT || (!LARGEST && 'left out: AION_TEST_RABBITMQ_LARGEST is not set, the most bytes that RabbitMQ takes in a message');
 
-test('an output that RabbitMQ does not take is refused, and the others go on', { skip, timeout: 60_000 }, async (t) => {
+test('an output that RabbitMQ rejects is dead-lettered, and the others continue', { skip, timeout: 60_000 }, async (t) => {
   const scene = await (await Scene.open(t)).wire();
   scene.receiving((work) => {
     const n = Number(work.kanban.metadata['n']);
     work.finish({ metadata: { n, text: n === 20 || n === 21 ? 'x'.repeat(LARGEST) : '' } });
   });
   for (let n = 0; n < 40; n++) scene.put({ metadata: { n } }, { messageId: `m${n}` });
-  // Each once or more: what was on its way when RabbitMQ closed the channel is sent again.
+  // Outputs may be duplicated: messages in flight when RabbitMQ closed the channel are sent again.
   const came = new Set<number>();
   while (came.size < 38) came.add((await scene.next()).body.metadata.n);
   assert.ok(!came.has(20) && !came.has(21));
@@ -33,7 +33,7 @@ test('an output that RabbitMQ does not take is refused, and the others go on', {
   await eventually('all is settled', async () => (await scene.left()) === 0);
 });
 
-test('the one that is not taken is found by sending singly', () => {
+test('the rejected message is identified by resending one at a time', () => {
   const unconfirmed = new UnconfirmedMessages(32);
   const entries = ['a', 'b', 'c'].map((key): Entry => ({ message: { exchange: 'e', key, body: Buffer.alloc(0), properties: () => ({}) }, properties: {}, sequence: 0, returned: false, done: () => {} }));
   entries.forEach((entry, index) => unconfirmed.sending(entry, index + 1));
@@ -48,7 +48,7 @@ test('the one that is not taken is found by sending singly', () => {
   assert.equal(unconfirmed.size, 0);
 });
 
-test('a body that is not taken again goes into a file', () => {
+test('an oversized dead-letter body is saved to a file', () => {
   const home = mkdtempSync(join(tmpdir(), 'aion-node-'));
   try {
     const environment = environmentOf({ AION_AMQP_URL: 'amqp://x', SERVICE_NAME: 'a', AION_HOME: home });

@@ -39,7 +39,7 @@ test('a change inside a value is stored under any name, unless the handler fails
   assert.deepEqual(Object.entries(run.state), [['__proto__', ['a', 'b']]]);
 });
 
-test('a value that would not come back the same is refused, and so is a time that is none', async () => {
+test('values that do not survive JSON and invalid timer times are refused', async () => {
   for (const value of [NaN, new Date(), undefined]) {
     assert.match((await hand((work) => work.state.set('v', value as Json), {})).givenUp ?? '', /the state's entry 'v'/);
   }
@@ -52,7 +52,7 @@ function folderOf(t: TestContext): { folder: string; open: () => StoredState } {
   return { folder, open: () => new StoredState(new Journal(folder, new Log('test', 1, () => {}))) };
 }
 
-test('the journal stays small and keeps all that counts', (t) => {
+test('the journal stays small and keeps the current state', (t) => {
   const { folder, open } = folderOf(t);
   const stored = open();
   stored.commit({ timers: { t: firstId(5_000) }, unsent: { id: 'open', flow: 'f', traceparent: '', entered: 1, left: 2, outputs: [] } });

@@ -11,7 +11,7 @@ from aion.work import Handler
 
 
 def reason(handler: Handler) -> str:
-    """As it stands in ``dead``, with each place in this file replaced by the text of its line."""
+    """Returns the dead-letter reason for the handler's failure, with each location in this file replaced by the text of its line."""
     failure = hand(handler).failure
     assert failure is not None
     lines = Path(__file__).read_text().splitlines()
@@ -22,7 +22,7 @@ def parse() -> object:
     return json.loads("{")
 
 
-def test_the_reason_names_the_own_lines_and_not_those_of_python() -> None:
+def test_reason_names_the_handlers_lines_and_not_the_standard_librarys() -> None:
     def handle(_: aion.Work) -> None:
         parse()
 
@@ -73,7 +73,7 @@ def test_a_connection_error_mentions_outage() -> None:
     assert "aion.Outage" in reason(handle)
 
 
-def test_an_outage_counts_as_a_cause_but_not_as_a_context_or_behind_give_up() -> None:
+def test_outage_is_recognised_as_a_cause_but_not_as_a_context_or_inside_give_up() -> None:
     def failed(error: Exception, cause: Exception | None, context: Exception | None = None) -> Failed:
         error.__cause__, error.__context__ = cause, context
         return Failed(error)

@@ -1,4 +1,4 @@
-"""The log's copies of what a source sends in memory."""
+"""Tests the batches that copy a source's in-memory kanban to the kanban log."""
 
 import asyncio
 import gzip
@@ -12,7 +12,7 @@ from conftest import PATIENCE, Rabbit
 
 
 @pytest.mark.parametrize(("cycle", "parents", "packed"), [("", (), True), ("1000", (), False), ("", ("p",), False)])
-def test_a_batch_is_packed_if_nothing_waits_for_it(rabbit: Rabbit, cycle: str, parents: tuple[str, ...], packed: bool) -> None:
+def test_batch_is_compressed_if_nothing_waits_for_it(rabbit: Rabbit, cycle: str, parents: tuple[str, ...], packed: bool) -> None:
     here = Environment.current({"SERVICE_NAME": "a", "AION_AMQP_URL": rabbit.url, "AION_CYCLE_MICROS": cycle})
     ids = [f"k{number}" for number in range(40)]
 

@@ -7,7 +7,7 @@ from aion.marks import Marks
 
 
 @pytest.mark.parametrize("broken", [b"", b"\0", b"\xff", b"one"])
-def test_a_broken_mark_counts_anew(tmp_path: Path, broken: bytes) -> None:
+def test_corrupt_mark_restarts_the_count(tmp_path: Path, broken: bytes) -> None:
     marks = Marks(tmp_path / "marks")
     assert [marks.begin("a"), marks.begin("a"), marks.begin("b")] == [1, 2, 1]
     for mark in (tmp_path / "marks").iterdir():

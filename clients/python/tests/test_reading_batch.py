@@ -1,4 +1,4 @@
-"""A receiver of batches of readings, on a real RabbitMQ."""
+"""Tests receiving batches of readings, on a real RabbitMQ."""
 
 import asyncio
 import gzip
@@ -93,7 +93,7 @@ def test_only_the_bad_reading_and_a_damaged_batch_are_dead_letters(rabbit: Rabbi
     assert properties and (properties.message_id, properties.app_id, body) == (id_of(1), "plcs", b'{"metadata": {"n": 1}}')
 
 
-def test_the_ids_of_a_batch_take_one_place() -> None:
+def test_ids_of_a_batch_occupy_one_slot_of_known_ids() -> None:
     known = KnownIds(2)
     for reading in range(130):
         known.add(id_of(reading), batched=True)

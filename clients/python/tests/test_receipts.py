@@ -1,4 +1,4 @@
-"""What the log hears of kanban that gave no output."""
+"""Tests the receipts that tell the kanban log about kanban without output."""
 
 import asyncio
 import contextlib
@@ -12,16 +12,16 @@ from conftest import PATIENCE, Rabbit
 
 
 @pytest.mark.parametrize(("count", "trial", "packed"), [(40, False, True), (1, False, False), (40, True, False)])
-def test_a_large_receipt_is_packed_except_in_a_trial(rabbit: Rabbit, count: int, trial: bool, packed: bool) -> None:
+def test_large_receipt_is_compressed_except_in_a_dry_run(rabbit: Rabbit, count: int, trial: bool, packed: bool) -> None:
     ids = [f"k{number}" for number in range(count)]
 
     async def send() -> None:
-        sender, told = Sender(rabbit.url, "test", False, lambda: 1), asyncio.Event()
+        sender, confirmed = Sender(rabbit.url, "test", False, lambda: 1), asyncio.Event()
         sender.start()
         receipts = Receipts(rabbit.here(trial=trial), sender, contextlib.nullcontext, packs=True)
         for one in ids:
-            receipts.add(Trail(flow=one, parents=(one,)), told.set)
-        await asyncio.wait_for(told.wait(), PATIENCE)
+            receipts.add(Trail(flow=one, parents=(one,)), confirmed.set)
+        await asyncio.wait_for(confirmed.wait(), PATIENCE)
         await sender.close(PATIENCE)
 
     asyncio.run(send())

@@ -1,4 +1,4 @@
-"""What RabbitMQ does not take as it is does not hold up what is behind it."""
+"""Tests that a message that RabbitMQ rejects does not block later messages."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def everything(rabbit: Rabbit, queue: str) -> list[tuple[str, Any, Any]]:
 
 
 @pytest.mark.skipif(not LARGEST, reason="left out: AION_TEST_RABBITMQ_LARGEST is not set")
-def test_an_output_that_rabbitmq_does_not_take_is_refused_and_the_others_go_on(rabbit: Rabbit, tmp_path: Path) -> None:
+def test_output_rejected_by_rabbitmq_is_dead_lettered_and_the_others_continue(rabbit: Rabbit, tmp_path: Path) -> None:
     for number in range(40):
         rabbit.put({"metadata": {"n": number}}, f"m{number}")
 
@@ -33,7 +33,7 @@ def test_an_output_that_rabbitmq_does_not_take_is_refused_and_the_others_go_on(r
         work.finish({"n": number, "text": "x" * LARGEST if number in (20, 21) else ""})
 
     run(rabbit, tmp_path, handler)
-    # Each once or more: what was on its way when RabbitMQ closed the channel is sent again.
+    # Outputs may be duplicated: messages in flight when RabbitMQ closed the channel are sent again.
     assert {message[2]["metadata"]["n"] for message in everything(rabbit, "out")} == {*range(20), *range(22, 40)}
     dead = {message[1].message_id: message[1].headers["aion-dead-reason"] for message in everything(rabbit, "dead")}
     assert dead.keys() == {"m20", "m21"}
@@ -41,7 +41,7 @@ def test_an_output_that_rabbitmq_does_not_take_is_refused_and_the_others_go_on(r
     assert rabbit.waiting() == []
 
 
-def test_the_one_that_is_not_taken_is_found_by_sending_singly() -> None:
+def test_rejected_message_is_identified_by_resending_one_at_a_time() -> None:
     unconfirmed: UnconfirmedMessages[str] = UnconfirmedMessages()
     for name in "abc":
         unconfirmed.sent(unconfirmed.add(name), ord(name))
@@ -59,7 +59,7 @@ def test_the_one_that_is_not_taken_is_found_by_sending_singly() -> None:
     assert found == ["b"] and not len(unconfirmed)
 
 
-def test_a_body_that_is_not_taken_again_goes_into_a_file(tmp_path: Path) -> None:
+def test_oversized_dead_letter_body_is_saved_to_a_file(tmp_path: Path) -> None:
     here = aion.Environment(url="amqp://x", service="a", home=tmp_path)
     dead = DeadMessage(here, 5, BasicProperties(content_type="text/plain", message_id="m"), b"much", "m", "no lens")
     assert dead.shrink("message size 4 is larger than configured max size 3")

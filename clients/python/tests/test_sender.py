@@ -1,4 +1,4 @@
-"""Sends that wait for one another, on a real RabbitMQ."""
+"""Tests concurrent sends on a real RabbitMQ."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from conftest import PATIENCE, Rabbit
 BASIC_ACK = bytes([0, 60, 0, 80])  # the class and method that follow the 7 bytes of a frame's header
 
 
-def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -> None:
+def test_concurrent_sends_keep_the_confirm_window_full_and_stay_in_order(rabbit: Rabbit) -> None:
     count, lengths = 4 * IN_FLIGHT, []
 
     async def main() -> None:
@@ -29,7 +29,7 @@ def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -
             await (await sender.send(message)).confirmed
 
         sending = [asyncio.create_task(send(number)) for number in range(count)]
-        await asyncio.sleep(0)  # all of them wait by now
+        await asyncio.sleep(0)  # all sends are waiting now
         sender.start()
         await asyncio.gather(*sending)
         await sender.close(PATIENCE)
@@ -40,7 +40,7 @@ def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -
 
 
 @pytest.mark.parametrize(("size", "together"), [(10, 50), (20_000, 1)])
-def test_small_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch, size: int, together: int) -> None:
+def test_small_concurrent_sends_share_one_socket_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch, size: int, together: int) -> None:
     writes, send = [], socket.socket.send
 
     def counted(connection: socket.socket, data: bytes) -> int:
@@ -58,13 +58,13 @@ def test_small_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeyp
     assert [message[2]["metadata"]["reading"] for message in (rabbit.take() for _ in range(51)) if message] == list(range(51))
 
 
-def test_a_send_that_is_cancelled_when_its_turn_has_come_holds_up_no_other(rabbit: Rabbit) -> None:
+def test_send_cancelled_at_its_turn_does_not_block_others(rabbit: Rabbit) -> None:
     async def main() -> None:
         sender = Sender(rabbit.url, "test", True, lambda: 0)  # strict: one after the other
         first, second, third = (Message("after.a", "default.1", body, Trail()) for body in (b"1", b"2", b"3"))
         await sender.send(first)
         cancelled, last = asyncio.create_task(sender.send(second)), asyncio.create_task(sender.send(third))
-        await asyncio.sleep(0)  # both wait by now
+        await asyncio.sleep(0)  # both sends are waiting now
         first.confirmed.add_done_callback(lambda _: cancelled.cancel())
         sender.start()
         await (await last).confirmed

@@ -1,4 +1,4 @@
-"""What SIGTERM does to a microservice, to the processes that its handler forks, and afterwards."""
+"""Tests signal handling in processes that a handler forks, and after `receive` returns."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from conftest import PATIENCE, Rabbit
 FORK = multiprocessing.get_context("fork")
 
 
-def test_a_forked_process_ends_when_its_handler_ends_it() -> None:
+def test_forked_process_ends_on_sigterm() -> None:
     with stop_by_signals(lambda: None):
         process = FORK.Process(target=time.sleep, args=(PATIENCE,), daemon=True)
         process.start()
@@ -23,7 +23,7 @@ def test_a_forked_process_ends_when_its_handler_ends_it() -> None:
     assert process.exitcode == -signal.SIGTERM
 
 
-def test_signals_mean_what_they_did_before_when_receive_has_returned(rabbit: Rabbit, tmp_path: Path) -> None:
+def test_signal_handlers_are_restored_when_receive_returns(rabbit: Rabbit, tmp_path: Path) -> None:
     before = [signal.getsignal(number) for number in (signal.SIGTERM, signal.SIGINT)]
     with aion.SyncClient(rabbit.here(home=tmp_path)) as client:
         client.receive(lambda work: None, idle=0)

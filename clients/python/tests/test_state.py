@@ -1,4 +1,4 @@
-"""State and timers, beside the conformance cases: the journal's faults, the simulation, and kills at random moments."""
+"""Tests state and timers beyond the conformance cases: journal faults, the simulation, and kills at random moments."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def test_a_change_inside_a_value_is_stored_unless_the_handler_fails() -> None:
 
 
 @pytest.mark.parametrize("value", [{1: "a key that would become a text"}, {2, 3}, float("nan"), START])
-def test_a_value_that_would_not_come_back_the_same_is_refused(value: object) -> None:
+def test_value_that_does_not_survive_json_is_refused(value: object) -> None:
     assert "the state's entry 'v'" in hand(lambda work: work.state.update(v=value)).given_up
 
 
@@ -51,7 +51,7 @@ def test_a_time_without_a_zone_is_refused() -> None:
     assert "time zone" in hand(lambda work: work.set_timer("t", datetime.fromisoformat("2026-01-01T06:00"))).given_up
 
 
-def test_the_journal_stays_small_and_keeps_all_that_counts(tmp_path: Path) -> None:
+def test_journal_stays_small_and_keeps_the_current_state(tmp_path: Path) -> None:
     stored = StoredState(Journal(tmp_path))
     stored.commit({"timers": {"t": ids.first_id(5_000)}, "unsent": {"id": "open"}})
     for n in range(MAX_HANDLED_IDS + 500):
@@ -100,9 +100,9 @@ aion.run(handle)
 def test_kills_at_random_moments_change_no_sum(rabbit: Rabbit, tmp_path: Path) -> None:
     seed = int(os.environ.get("AION_SEED") or random.randrange(10**9))
     print(f"AION_SEED={seed}")
-    moments, kills = random.Random(seed), 5
+    rng, kills = random.Random(seed), 5
     environment = os.environ | {"AION_AMQP_URL": rabbit.url, "SERVICE_NAME": "a", "AION_HOME": str(tmp_path), "PYTHONPATH": os.pathsep.join(sys.path)}
-    # In the future, so that only kanban call the timers.
+    # The ids lie in the future, so that only kanban, not the wall clock, fire the timers.
     start = time.time_ns() // 1000 + 86_400_000_000
     sums: dict[str, int] = {}
 
@@ -122,12 +122,12 @@ def test_kills_at_random_moments_change_no_sum(rabbit: Rabbit, tmp_path: Path) -
     for run in range(kills + 1):
         with subprocess.Popen([sys.executable, "-c", SUMS], env=environment) as process:
             try:
-                # It works off all that came again: RabbitMQ would change their order after a further kill.
+                # Lets the process finish all redelivered kanban first, because another kill would make RabbitMQ reorder them.
                 collect(10 * run)
                 if run < kills:
                     put(range(100 * run + 1, 100 * run + 101))
                     collect(10 * run + 1)
-                    time.sleep(moments.random() / 100)
+                    time.sleep(rng.random() / 100)
             finally:
                 process.kill()
     assert list(sums.values()) == [sum(range(n, n + 10)) for n in range(0, 100 * kills, 10)]

@@ -1,4 +1,4 @@
-"""Subscriptions where status-kanban stops, or is left; the real one is asked by the conformance kit."""
+"""Tests subscriptions when status-kanban stops or the subscriber leaves. The conformance kit tests against the real service."""
 
 from __future__ import annotations
 
@@ -14,7 +14,10 @@ from conftest import PATIENCE
 
 
 class Gateway(ThreadingHTTPServer):
-    """Answers the calls one after the other with ``answers``: a status, or the last id of what it sends before it is gone."""
+    """Answers each request with the next entry of ``answers``: an error status, or an id to send before it disconnects.
+
+    After the last entry it keeps the connection open, and sets ``left`` when the client closes it.
+    """
 
     daemon_threads = True
 
@@ -80,7 +83,7 @@ def test_a_subscription_that_is_refused_ends() -> None:
         gateway.shutdown()
 
 
-def test_an_async_subscription_that_is_left_ends_its_connection(stopping: Gateway) -> None:
+def test_leaving_an_async_subscription_closes_its_connection(stopping: Gateway) -> None:
     async def main() -> list[str]:
         ids: list[str] = []
         async for one in AsyncStaticKanban(stopping.static).subscribe("t"):

@@ -1,4 +1,4 @@
-"""How the client uses pika, where that is pika's own affair."""
+"""Tests the client's use of pika's private API."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from aion.wire import services
 from pika.adapters import asyncio_connection
 
 
-def test_a_pika_with_other_classes_reads_and_writes_in_its_own_way(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_client_falls_back_to_pikas_default_io_without_the_private_adapter(monkeypatch: pytest.MonkeyPatch) -> None:
     loop = asyncio.new_event_loop()
     try:
         assert services(loop) is not loop

@@ -1,4 +1,4 @@
-// The client against a scripted server. UserPagesTest in system-tests checks that AION speaks the same messages.
+// Tests the client against a scripted server. UserPagesTest in system-tests checks that AION uses the same messages.
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -15,7 +15,7 @@ const state = (position, problem = "") => ({ type: "state", position, state: { u
 const kanban = (position, service, more) => ({ type: "kanban", position, age: 0, gap: false, kanban: { id: `k${position}`, service }, ...more });
 const next = (subscribe) => new Promise((resolve) => subscribe(resolve));
 
-/** A page and its server. `answer` gets each call and returns status and body. */
+/** Creates a page and its server. `answer` receives each HTTP request and returns its status and body. */
 async function scene(t, answer = () => [200, { flow: "f" }], { hash = "", sentences } = {}) {
   const server = createServer(async (request, response) => {
     let body = "";
@@ -42,7 +42,7 @@ async function scene(t, answer = () => [200, { flow: "f" }], { hash = "", senten
     server.close().closeAllConnections();
   };
   t.after(() => (page.close(), stop()));
-  /** The next message of the page that fits. */
+  /** Returns the page's next message that matches, with its socket and a function `say` that replies. */
   async function wanted(fits = () => true) {
     for (;;) {
       const [message, socket] = (await messages.next()).value;
@@ -57,7 +57,7 @@ test("the package has at most 8 KB compressed", () => {
   assert.ok(gzipSync(Buffer.concat(sources)).length <= 8000);
 });
 
-test("a question carries its files, and gets its answer over the next connection", async (t) => {
+test("ask sends its files, and receives its answer after a reconnect", async (t) => {
   const calls = [];
   const { page, wanted } = await scene(t, (request, body) => (calls.push(request.url, body), [200, { flow: "f" }]));
   (await wanted()).say(state(5));
@@ -70,7 +70,7 @@ test("a question carries its files, and gets its answer over the next connection
   await wanted(({ flows }) => flows.length === 0);
 });
 
-test("after a lost connection it says so, and goes on behind the last kanban", async (t) => {
+test("the client reports a lost connection, and resumes after the last kanban", async (t) => {
   const { page, wanted } = await scene(t);
   const [seen, statuses] = [[], []];
   page.follow("camera", ({ id, gap }) => seen.push([id, gap]));
@@ -95,7 +95,7 @@ test("a long whole number keeps its digits", async (t) => {
   assert.deepEqual((await got).metadata, { ...JSON.parse(metadata), code: "340123450000000017" });
 });
 
-test("each failure is a sentence with a code", async (t) => {
+test("each failure has a message and a code", async (t) => {
   const answer = (request) => (request.url.includes("static") ? [429, { detail: "maxRate" }] : [200, { flow: "f" }]);
   const { page, wanted, stop } = await scene(t, answer, { sentences: { busy: "Bitte warten." } });
   (await wanted()).say(state(5));
@@ -107,7 +107,7 @@ test("each failure is a sentence with a code", async (t) => {
   await assert.rejects(page.send("desk"), { code: "offline" });
 });
 
-test("it takes its session out of the address, and leads to the sign-in when that ends", async (t) => {
+test("the client removes its session from the URL, and redirects to the sign-in when the session ends", async (t) => {
   const { server, wanted } = await scene(t, undefined, { hash: "#aion-session=s-1#list" });
   const { session, socket } = await wanted();
   assert.deepEqual([session, location.hash], ["s-1", "#list"]);
@@ -127,7 +127,7 @@ test("latest begins with the newest kanban, follow does not, and neither gets on
   assert.deepEqual([states, events], [["k4", "k6", "k7"], ["k6", "k7"]]);
 });
 
-test("its data are not current after a sleep, nor while it may have missed kanban", async (t) => {
+test("data count as stale after a sleep, and while kanban may have been missed", async (t) => {
   const { page, wanted } = await scene(t);
   const first = await wanted();
   first.say(state(5));
@@ -140,13 +140,13 @@ test("its data are not current after a sleep, nor while it may have missed kanba
   assert.ok(page.status.online && page.age() >= 3600000);
 });
 
-test("it loads again when its page has changed", async (t) => {
+test("the client reloads when the page's version changes", async (t) => {
   const { wanted, server } = await scene(t);
   (await wanted()).say(...["a", "b"].map((version) => ({ ...state(5), state: { ...state(0).state, version } })));
   await once(server, "reloaded");
 });
 
-test("a history comes on the browser's clock", async (t) => {
+test("history times are converted to the browser's clock", async (t) => {
   const curve = { from: 0, to: 60000, step: 5000, points: [{ at: 55000, min: 1, mean: 2, max: 3, gap: false }] };
   const { page, wanted } = await scene(t, ({ url }) => (url === "/aion/history/press?field=a%26b&span=60000" ? [200, curve] : [404, {}]));
   (await wanted()).say(state(5));
@@ -156,7 +156,7 @@ test("a history comes on the browser's clock", async (t) => {
   assert.deepEqual(points, [{ at: to - 5000, min: 1, mean: 2, max: 3, gap: false }]);
 });
 
-test("hooks show what comes, and nothing of a topic that they have left", async (t) => {
+test("hooks render incoming data, and drop the data of a topic that they have left", async (t) => {
   globalThis.IS_REACT_ACT_ENVIRONMENT = true;
   const { page, wanted } = await scene(t);
   const Screen = ({ topic }) => JSON.stringify([useStatus(page).online, useLatest(page, "camera")?.id, useStatic(page, topic)]);

@@ -20,7 +20,7 @@ class SalesTest {
     }
 
     @Test
-    void itRunsOnItsOwnSpringBootAndJava() {
+    void applicationRunsOnItsOwnSpringBootAndJavaVersions() {
         assertThat(SpringBootVersion.getVersion()).isEqualTo("BOOT");
         assertThat(Runtime.version().feature()).isGreaterThanOrEqualTo(JAVA);
     }

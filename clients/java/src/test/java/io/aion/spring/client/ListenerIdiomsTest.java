@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 import tools.jackson.databind.JsonNode;
 
-/** Each usual way to write a Spring bean works as a listener, or stops the start with its cause. */
+/** Checks that each common way to write a Spring bean either works as a listener or fails the startup with a reason. */
 class ListenerIdiomsTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -35,7 +35,7 @@ class ListenerIdiomsTest {
     record Part(@Positive int n) {}
 
     @Test
-    void annotationsOfAnInterfaceCountAlsoWithTwoValidators() {
+    void interfaceAnnotationsApplyEvenWithTwoValidators() {
         application
                 .withBean(Implementing.class)
                 .withBean("validator", LocalValidatorFactoryBean.class)
@@ -50,7 +50,7 @@ class ListenerIdiomsTest {
     }
 
     @Test
-    void eachBeanOfAScopeListensAndItsOutputHasTheFlushedValues() {
+    void scopedBeanListensAndItsOutputHasTheFlushedValues() {
         SimpleThreadScope scope = new SimpleThreadScope();
         application
                 .withInitializer(context -> context.getBeanFactory().registerScope("refresh", scope))
@@ -64,7 +64,7 @@ class ListenerIdiomsTest {
     }
 
     @Test
-    void anInactiveScopeOrAsyncStopsTheStart() {
+    void inactiveScopeOrAsyncFailsTheStartup() {
         Map.of(Refreshed.class, "refresh", Later.class, "remove @Async")
                 .forEach((listener, cause) -> application
                         .withUserConfiguration(listener)
@@ -74,7 +74,7 @@ class ListenerIdiomsTest {
     }
 
     @Test
-    void onlyAnArrayNodeIsSeveralOutputs() {
+    void onlyAnArrayNodeProducesSeveralOutputs() {
         Map<String, Object> tree = Map.of("order", Map.of("id", 1L), "buyer", Map.of("id", 2L));
         application.withBean(Tree.class).run(context -> {
             assertThat(outputs(context, Map.of("it", tree))).containsExactly(tree);
@@ -85,7 +85,7 @@ class ListenerIdiomsTest {
     }
 
     @Test
-    void propertiesThatFollowAionsRedisAreFoundUnlessOverridden() {
+    void propertiesAffectedByAionsRedisVariablesAreFoundUnlessOverridden() {
         MockEnvironment environment = new MockEnvironment()
                 .withProperty("spring.data.redis.host", "${REDIS_HOST:localhost}")
                 .withProperty("spring.data.redis.port", "${REDIS_PORT}")

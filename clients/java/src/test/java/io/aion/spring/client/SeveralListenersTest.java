@@ -87,7 +87,7 @@ class SeveralListenersTest {
     }
 
     @Test
-    void anAmbiguousPairStopsTheStart() {
+    void ambiguousListenersFailTheStartup() {
         application
                 .withUserConfiguration(ByKey.class, BySender.class)
                 .run(context -> assertThat(context.getStartupFailure())

@@ -45,7 +45,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
-/** The starter without AION. clients/java/guide/run also runs this class on Spring Boot 3.5 and Java 17. */
+/** Tests the starter without AION. clients/java/guide/run also runs this class on Spring Boot 3.5 and Java 17. */
 class SpringHabitsTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -88,7 +88,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void aKanbanThatDoesNotFitIsGivenUpWithItsField() {
+    void invalidKanbanIsDeadLetteredAndItsFieldIsNamed() {
         application.withBean(Echo.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             assertThat(aion.hand(count(5.0)).handled()).isTrue();
@@ -106,7 +106,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void everyWayOutUsesTheApplicationsJackson() {
+    void everyOutputPathUsesTheApplicationsJacksonSettings() {
         application.withBean(EveryWay.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             Map<String, Object> login = Map.of("user_name", "ada", "share", 0.1, "key", "AQ==");
@@ -121,7 +121,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void aLazyListenerIsFoundAndATimerHasNoRecord() {
+    void lazyListenerIsFoundAndATimerCallPassesNullForTheRecord() {
         application
                 .withInitializer(context ->
                         context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
@@ -135,7 +135,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void anOutputThatIsRefusedRollsTheListenerBack() {
+    void refusedOutputRollsBackTheListenersTransaction() {
         application.withUserConfiguration(Database.class).withBean(Stores.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             assertThat(aion.hand(Map.of("count", 1)).outputs()).hasSize(1);
@@ -146,7 +146,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void sendGoesOnlyAfterTheCommit() {
+    void sendIsDeferredUntilTheCommit() {
         application.withUserConfiguration(Database.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             MicroserviceClient client = context.getBean(MicroserviceClient.class);
@@ -191,7 +191,7 @@ class SpringHabitsTest {
     }
 
     @Test
-    void aListenerThatCantWorkStopsTheStart() {
+    void unusableListenerFailsTheStartup() {
         application
                 .withBean(Later.class)
                 .run(context -> assertThat(context.getStartupFailure())

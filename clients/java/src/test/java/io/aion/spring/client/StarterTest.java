@@ -54,7 +54,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 @OnRabbitMq
 class StarterTest {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String QUEUE = Names.beforeQueue("watch", 1);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -87,7 +87,7 @@ class StarterTest {
     }
 
     @Test
-    void aMethodThatReturnsAKanbanIsAMicroservice() {
+    void listenersReturnValueIsPublishedAndCounted() {
         application.withUserConfiguration(Watch.class).run(context -> {
             put("k1", 0.5);
             put("k2", 0.93);
@@ -104,7 +104,7 @@ class StarterTest {
             assertThat(Objects.requireNonNull(health.health()).getStatus()).isEqualTo(Status.UP);
             MeterRegistry meters = context.getBean(MeterRegistry.class);
             context.getBean(MeterBinder.class).bindTo(meters);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> meters.get("aion.microservice.kanban.handled")
                                     .functionCounter()
                                     .count()
@@ -131,7 +131,7 @@ class StarterTest {
     }
 
     @Test
-    void whatItGivesUpIsFoundWithItsReason() {
+    void giveUpDeadLettersTheKanbanWithItsReason() {
         application.withUserConfiguration(Refuses.class).run(_ -> {
             put("k1", 1);
             assertThat(String.valueOf(out("dead").getProps().getHeaders().get("aion-dead-reason")))
@@ -154,7 +154,7 @@ class StarterTest {
     }
 
     @Test
-    void whatIsInTheListenerWhenTheApplicationEndsIsFinished() throws Exception {
+    void kanbanInProgressIsFinishedAtShutdown() throws Exception {
         Slow slow = new Slow();
         application.withBean(Slow.class, () -> slow).run(_ -> {
             put("k1", 1);
@@ -167,20 +167,20 @@ class StarterTest {
     }
 
     @Test
-    void oneThatIsStartedByAKanbanEndsWhenItsQueueIsEmpty() throws Exception {
+    void applicationEndsWhenIdleIfConfigured() throws Exception {
         put("k1", 0.5);
         application
                 .withUserConfiguration(Watch.class)
                 .withPropertyValues("aion.microservice.end-when-idle=3s")
                 .run(context -> {
                     out("out");
-                    await().atMost(SOON)
+                    await().atMost(TIMEOUT)
                             .until(() -> !context.getSourceApplicationContext().isActive());
                 });
     }
 
     @Test
-    void withoutAListenerItOnlySends() {
+    void applicationWithoutAListenerCanSend() {
         application.run(context -> {
             context.getBean(MicroserviceClient.class)
                     .send(Kanban.of(Map.of("load", 1)))
@@ -200,13 +200,13 @@ class StarterTest {
             }
         };
         tasks.setWaitForTasksToCompleteOnShutdown(true);
-        tasks.setAwaitTerminationMillis(SOON.toMillis());
+        tasks.setAwaitTerminationMillis(TIMEOUT.toMillis());
         application
                 .withBean(ThreadPoolTaskExecutor.class, () -> tasks)
                 .withUserConfiguration(Watch.class)
                 .run(context -> {
                     MicroserviceClient client = context.getBean(MicroserviceClient.class);
-                    await().atMost(SOON).until(client::isConnected);
+                    await().atMost(TIMEOUT).until(client::isConnected);
                     var _ = tasks.submit(() -> {
                         destroying.await();
                         return client.send(Kanban.of(Map.of("listening", client.isConnected())));
@@ -216,7 +216,7 @@ class StarterTest {
     }
 
     @Test
-    void whatIsNoListenerIsNamed() {
+    void invalidListenersAndSettingsFailTheStartupWithAReason() {
         application
                 .withUserConfiguration(Watch.class, Refuses.class)
                 .run(context -> assertThat(context.getStartupFailure())
@@ -237,7 +237,7 @@ class StarterTest {
     }
 
     @Test
-    void aTestConnectsOnlyIfItAsksTo(@TempDir Path folder) throws Exception {
+    void testContextConnectsOnlyIfConfiguredExplicitly(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("aion.env"), "SERVICE_NAME='watch'\nAION_AMQP_URL=" + host.amqp());
         String imported = "spring.config.import=file:" + file + "[.properties]";
         Map<String, Object> variables = Map.of("AION_AMQP_URL", host.amqp(), "SERVICE_NAME", "watch");
@@ -266,7 +266,7 @@ class StarterTest {
     }
 
     @Test
-    void aTraceGoesThroughSendToTheListener() {
+    void traceContextPropagatesThroughSendToTheListener() {
         Propagation tracer = new Propagation();
         ObservationRegistry registry = ObservationRegistry.create();
         registry.observationConfig().observationHandler(tracer);
@@ -327,7 +327,7 @@ class StarterTest {
     }
 
     private GetResponse out(String queue) {
-        return await().atMost(SOON).until(() -> channel.basicGet(queue, true), Objects::nonNull);
+        return await().atMost(TIMEOUT).until(() -> channel.basicGet(queue, true), Objects::nonNull);
     }
 
     @Configuration(proxyBeanMethods = false)
