@@ -77,8 +77,8 @@ class BackupTest extends CommandTest {
     @Test
     void restoreOnTheSameDeviceKeepsNewerErasuresAndRepeatsThem() throws Exception {
         write("token", "the token");
-        Path backup =
-                Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
+        Path backup = Path.of(
+                runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         Path sweeper = Files.createDirectories(other.resolve("state/home/Data/.sweeper"));
         Files.writeString(other.resolve("state/home/token"), "the token");
         Files.writeString(sweeper.resolve("erasures.key"), "key");
@@ -102,8 +102,8 @@ class BackupTest extends CommandTest {
         write("token", "the token");
         write("audit/2026-08.jsonl", "complete\n");
         write("audit/2026-09.jsonl", "before\n");
-        Path backup =
-                Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
+        Path backup = Path.of(
+                runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         Path audit = Files.createDirectories(other.resolve("state/home/audit"));
         Files.writeString(audit.resolveSibling("token"), "the token");
         Files.writeString(audit.resolve("2026-08.jsonl"), "comp");
@@ -307,7 +307,8 @@ class BackupTest extends CommandTest {
         byte[] model = new byte[300_000];
         new Random(1).nextBytes(model);
         Files.write(write("Runtime/model", ""), model);
-        Path file = Path.of(runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
+        Path file = Path.of(
+                runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         assertThat(restore("another", file).err()).contains("passphrase is wrong");
         byte[] intact = Files.readAllBytes(file);
         byte[] flipped = intact.clone();

@@ -83,7 +83,9 @@ class DeviceCommandsTest extends CommandTest {
         String unavailable = "{\"status\":503,\"detail\":\"send-anything does not answer\"}";
         aion.on("GET /api/devices", 200, """
                 [{"name":"edge-1","addr":"10.0.0.1","sshPort":22,"username":"","aionHome":"/var/lib/aion"}]\
-                """).on("GET /api/trust", 503, unavailable).on("GET /api/transfers", 503, unavailable);
+                """)
+                .on("GET /api/trust", 503, unavailable)
+                .on("GET /api/transfers", 503, unavailable);
         CommandResult run = run("get", "devices");
         assertThat(run.code()).isZero();
         assertThat(run.out()).contains("edge-1  10.0.0.1");

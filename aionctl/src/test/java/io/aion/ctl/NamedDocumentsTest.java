@@ -23,8 +23,10 @@ class NamedDocumentsTest {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern PAGE_REFERENCE = Pattern.compile("(?<![\\w/.-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
-    private static final String TEXT_FILES = "[\\w-]+|.*\\.(md|java|py|go|ts|tsx|js|sh|ya?ml|json|properties|service|1)";
-    private static final String SKIPPED_FOLDERS = "\\..*|target|node_modules|dist|build|generated|__pycache__|test-results|files";
+    private static final String TEXT_FILES =
+            "[\\w-]+|.*\\.(md|java|py|go|ts|tsx|js|sh|ya?ml|json|properties|service|1)";
+    private static final String SKIPPED_FOLDERS =
+            "\\..*|target|node_modules|dist|build|generated|__pycache__|test-results|files";
     private static final Pattern HEADING = Pattern.compile("(?m)^(?:#+ +|<a id=\")(.*?)(?:\"></a>)?$");
 
     /** Covers references in documents, messages and comments, such as "(docs/reference/ports.md)". */

@@ -32,7 +32,8 @@ final class TerminalPicture {
                   <g font-family="ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="13" fill="#e6edf3">
                 """.formatted(width, height, width, height, escaped(title)));
         for (int i = 0; i < lines.size(); i++) {
-            svg.append(text(lines.get(i), MARGIN + (i + 1) * LINE_HEIGHT - LINE_HEIGHT / 4)).append('\n');
+            svg.append(text(lines.get(i), MARGIN + (i + 1) * LINE_HEIGHT - LINE_HEIGHT / 4))
+                    .append('\n');
         }
         return svg.append("  </g>\n</svg>\n").toString();
     }

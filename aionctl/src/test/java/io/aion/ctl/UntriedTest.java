@@ -52,11 +52,13 @@ class UntriedTest extends CommandTest {
     @Test
     void tryReportsAChangeAsSameDifferentOrNotTried() throws IOException {
         assertTryResult("bar > 180", "bar > 190", 0, "too-high +finished 1, and would produce the same outputs");
-        assertTryResult("bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
+        assertTryResult(
+                "bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
         assertTryResult("bar > 1}", "bar > 2}", 8, "unused +not tried: no kanban");
         assertTryResult("INT * 0.1", "INT * 10", 8, "press +not tried: this built-in connector has changed");
         assertTryResult("Hello", "Goodbye", 8, "notice +not tried: .* never run in a dry run");
-        assertTryResult("{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .the setting 'columns.bar'");
+        assertTryResult(
+                "{bar}", "{baar}", 1, "would reject 3: the metadata has no field 'baar' .the setting 'columns.bar'");
         assertTryResult("600", "601", 8, "checker +not tried: .* did not allow it to run");
     }
 

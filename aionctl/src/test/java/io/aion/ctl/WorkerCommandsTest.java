@@ -115,7 +115,8 @@ class WorkerCommandsTest extends CommandTest {
         CommandResult dead = run("dead", "list");
         CommandResult explain = run("explain", "press");
 
-        assertThat(collapseSpaces(services)).contains("press-1 0s press 1 failed", "press-2 4m press unknown 3 was running");
+        assertThat(collapseSpaces(services))
+                .contains("press-1 0s press 1 failed", "press-2 4m press unknown 3 was running");
         assertThat(collapseSpaces(dead)).contains("press-1 k1");
         assertThat(explain.out()).contains("press-001 on press-1  failed", "To do on press-1: mend it");
         assertThat(List.of(services, dead, explain))

@@ -154,7 +154,8 @@ class ArchitectureTest {
                             .and(resideOutsideOfPackages(
                                     layers.subList(0, i + 1).toArray(String[]::new)))));
         }
-        assertRule(slices().assignedFrom(new FilesOf("io.aion.messaging")).should().beFreeOfCycles());
+        assertRule(
+                slices().assignedFrom(new FilesOf("io.aion.messaging")).should().beFreeOfCycles());
     }
 
     /** Limits the feature packages of a service. The package of its HTTP API does not count. */

@@ -51,7 +51,9 @@ class ConfigurationTest {
                     if (name.startsWith("aion.")) {
                         String meaning = Objects.toString(property.get("description"), "");
                         assertThat(meaning).as(name + " has a description").hasSizeGreaterThan(10);
-                        lines.put(name, "| `%s` | %s | %s |%n".formatted(name, defaultValue(property), markdown(meaning)));
+                        lines.put(
+                                name,
+                                "| `%s` | %s | %s |%n".formatted(name, defaultValue(property), markdown(meaning)));
                     }
                 }
             }

@@ -34,8 +34,10 @@ class PortsTest {
     void everyPortIsInTheDocs() throws IOException {
         StringBuilder table = new StringBuilder("| process | HTTP | Actuator | others |\n|---|---|---|---|\n");
         String all = Files.readString(Path.of("src/main/resources/application.yml"));
-        String additionalPorts =
-                AionService.all().stream().flatMap(PortsTest::additionalPorts).sorted().collect(Collectors.joining(", "));
+        String additionalPorts = AionService.all().stream()
+                .flatMap(PortsTest::additionalPorts)
+                .sorted()
+                .collect(Collectors.joining(", "));
         row(table, "all-in-one", port(all, "(?m)^server:"), port(all, "(?m)^  server:"), additionalPorts);
         for (AionService service : AionService.all()) {
             row(

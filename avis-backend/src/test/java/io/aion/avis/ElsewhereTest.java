@@ -106,10 +106,13 @@ class ElsewhereTest {
                 .isEqualTo(200);
         // send-anything uses this header to call on behalf of a viewer on the master.
         String asViewer = "Viewer " + service.token();
-        assertThat(send(viaProxy("/api/services").header("Authorization", asViewer)).statusCode())
+        assertThat(send(viaProxy("/api/services").header("Authorization", asViewer))
+                        .statusCode())
                 .isEqualTo(200);
         assertProblem(send(viaProxy("/api/services").header("Authorization", "Viewer guessed")), 401, "sign-in");
-        assertThat(send(viaProxy("/api/sweeps").header("Authorization", asViewer).POST(BodyPublishers.noBody()))
+        assertThat(send(viaProxy("/api/sweeps")
+                                .header("Authorization", asViewer)
+                                .POST(BodyPublishers.noBody()))
                         .statusCode())
                 .isIn(401, 403);
         assertThat(service.get("/api/services").statusCode()).isEqualTo(200);
@@ -285,8 +288,8 @@ class ElsewhereTest {
     }
 
     private static void addUser(String name, String role) throws Exception {
-        HttpResponse<String> added = send(
-                withToken("PUT", "/api/users/" + name, "{\"role\":\"" + role + "\",\"password\":\"" + PASSWORD + "\"}"));
+        HttpResponse<String> added = send(withToken(
+                "PUT", "/api/users/" + name, "{\"role\":\"" + role + "\",\"password\":\"" + PASSWORD + "\"}"));
         assertThat(added.statusCode()).as(added.body()).isEqualTo(200);
     }
 

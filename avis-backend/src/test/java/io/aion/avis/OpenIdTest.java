@@ -77,11 +77,15 @@ class OpenIdTest {
      */
     private static HttpResponse<String> signIn(Service service, boolean sameBrowser) throws Exception {
         HttpResponse<String> redirectToProvider = send(viaProxy(service, "/api/openid?provider=the-Works"));
-        assertThat(redirectToProvider.statusCode()).as(redirectToProvider.body()).isEqualTo(302);
-        HttpResponse<String> providerResponse = send(HttpRequest.newBuilder(URI.create(header(redirectToProvider, "Location"))));
+        assertThat(redirectToProvider.statusCode())
+                .as(redirectToProvider.body())
+                .isEqualTo(302);
+        HttpResponse<String> providerResponse =
+                send(HttpRequest.newBuilder(URI.create(header(redirectToProvider, "Location"))));
         String callback = header(providerResponse, "Location");
         assertThat(callback).startsWith(PAGE);
-        return send(viaProxy(service, callback.substring(PAGE.length())).header("Cookie", sameBrowser ? cookie(redirectToProvider) : "a=b"));
+        return send(viaProxy(service, callback.substring(PAGE.length()))
+                .header("Cookie", sameBrowser ? cookie(redirectToProvider) : "a=b"));
     }
 
     private static void assertRefused(HttpResponse<String> answer) {

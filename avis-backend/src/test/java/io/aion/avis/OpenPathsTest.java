@@ -112,7 +112,8 @@ class OpenPathsTest {
                     .isEqualTo(200);
             for (HttpRequest.Builder call : kanban) {
                 assertProblem(send(viaProxy(call)), 401, "sign-in");
-                assertThat(send(withToken(viaProxy(call), service)).statusCode()).isEqualTo(200);
+                assertThat(send(withToken(viaProxy(call), service)).statusCode())
+                        .isEqualTo(200);
                 assertThat(send(call).statusCode()).as("on the machine itself").isEqualTo(200);
                 assertThat(send(fromOtherMachine(call)).statusCode())
                         .as("programs on other machines, which know no token")
@@ -121,7 +122,8 @@ class OpenPathsTest {
             }
             assertProblem(send(fromOtherMachine(print)), 401, "sign-in");
             assertThat(send(print).statusCode()).as("on the machine itself").isEqualTo(200);
-            assertProblem(send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
+            assertProblem(
+                    send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }
     }
 

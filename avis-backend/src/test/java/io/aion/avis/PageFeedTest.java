@@ -44,7 +44,8 @@ class PageFeedTest {
     private final int port = FreePorts.next();
 
     @Test
-    void screenReceivesTheKanbanSentWhileItAndAionWereOffline(TestVirtualHost host, @TempDir Path home) throws Exception {
+    void screenReceivesTheKanbanSentWhileItAndAionWereOffline(TestVirtualHost host, @TempDir Path home)
+            throws Exception {
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("services.yml"), """
                 microservices:
                   press: {readyMade: {modbus: {host: plc, read: {bar: 40001}, write: {speed: 40002 INT 0..1500}}}}

@@ -53,7 +53,8 @@ class SignInTest {
     }
 
     private static String code(Service service) throws Exception {
-        HttpResponse<String> response = send(service.post(CODES, "").header("Authorization", "Bearer " + service.token()));
+        HttpResponse<String> response =
+                send(service.post(CODES, "").header("Authorization", "Bearer " + service.token()));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return JsonMapper.shared().readTree(response.body()).path("code").asString();
     }

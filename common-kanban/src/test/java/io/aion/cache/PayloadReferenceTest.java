@@ -35,10 +35,13 @@ class PayloadReferenceTest {
         withoutReaders.remove("readers");
         assertThat(PayloadReference.fromMetadata(withoutReaders).readers()).isEqualTo(1);
         assertThat(GOOD.cacheKey()).isEqualTo("aion:payload:camera_1:" + KEY);
-        assertThat(PayloadReference.fromMetadata(metadataWith("bytes", 9.0)).bytes()).isEqualTo(9);
-        assertThat(PayloadReference.fromMetadata(metadataWith("of", "x".repeat(255))).of())
+        assertThat(PayloadReference.fromMetadata(metadataWith("bytes", 9.0)).bytes())
+                .isEqualTo(9);
+        assertThat(PayloadReference.fromMetadata(metadataWith("of", "x".repeat(255)))
+                        .of())
                 .hasSize(255);
-        assertThat(PayloadReference.fromMetadata(metadataWith("of", "..a")).of()).isEqualTo("..a");
+        assertThat(PayloadReference.fromMetadata(metadataWith("of", "..a")).of())
+                .isEqualTo("..a");
     }
 
     @Test
@@ -176,7 +179,8 @@ class PayloadReferenceTest {
         byte[] large = new byte[CacheSettings.MAX_VALUE + 1];
         assertThat(PayloadMetadata.allReferences(
                         attach(Kanban.empty(), Map.of("a", Payload.of(large))).kanban()))
-                .hasEntrySatisfying("a", reference -> assertThat(reference.place()).isEqualTo(Place.FILE));
+                .hasEntrySatisfying(
+                        "a", reference -> assertThat(reference.place()).isEqualTo(Place.FILE));
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() ->
                         attach(Kanban.empty(), Map.of("a", Payload.of(large).in(Place.CACHE))))

@@ -163,7 +163,8 @@ class PayloadsTest {
     void payloadFallsBackToAFileUnlessTheCacheWasRequested() {
         try (Cache noCache = Cache.at(CacheSettings.NONE);
                 Payloads withoutCache = new Payloads(camera, home, noCache, settings, Clock.systemUTC())) {
-            Kanban kanban = withoutCache.write(withoutCache.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES))))
+            Kanban kanban = withoutCache
+                    .write(withoutCache.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES))))
                     .kanban();
             assertThat(reference(kanban).place()).isEqualTo(Place.FILE);
             assertThat(withoutCache.read(kanban, "image")).isEqualTo(BYTES);

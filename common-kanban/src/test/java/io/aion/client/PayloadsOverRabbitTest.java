@@ -166,9 +166,9 @@ class PayloadsOverRabbitTest {
             sending.send(Kanban.empty(), Map.of("image", Payload.of(BYTES))).get(60, TimeUnit.SECONDS);
             redis.keys("aion:payload:" + camera + "*").forEach(redis::del);
             receiving.receive(work -> work.payload("image"));
-            assertThat(String.valueOf(
-                            Objects.requireNonNull(awaitMessage("dead").getProps().getHeaders())
-                                    .get("aion-dead-reason")))
+            assertThat(String.valueOf(Objects.requireNonNull(
+                                    awaitMessage("dead").getProps().getHeaders())
+                            .get("aion-dead-reason")))
                     .startsWith(
                             "its payload 'image' is gone: the Redis cache has no key aion:payload:" + camera + "_1:");
         }

@@ -182,7 +182,8 @@ class KanbanCodecTest {
         assertOverLimit(Kanban.empty().withFiles("", List.of("a", "b", "c")), limits, "more than 2 entries");
         assertOverLimit(Kanban.empty().withFiles("123456789", List.of()), limits, "dataPath is longer than 8");
         KanbanLimits small = new KanbanLimits(30, 10, 2, 3, 10, 8);
-        assertOverLimit(Kanban.of(Map.of("a", "x".repeat(9))).withTimes("12345678", "12345678"), small, "the limit is 30");
+        assertOverLimit(
+                Kanban.of(Map.of("a", "x".repeat(9))).withTimes("12345678", "12345678"), small, "the limit is 30");
     }
 
     /** Without a scan of the bytes before parsing, a mebibyte of these values becomes half a million objects. */

@@ -65,7 +65,8 @@ class TraceContextTest {
 
     @Test
     void invalidTraceparentAndNonUuidIdsStillYieldValidSpans() {
-        for (String bad : List.of("", "x", TRACEPARENT + "-more", TRACEPARENT.replace("4", "G"), "00-" + "0".repeat(32))) {
+        for (String bad :
+                List.of("", "x", TRACEPARENT + "-more", TRACEPARENT.replace("4", "G"), "00-" + "0".repeat(32))) {
             Trail odd = new Trail("id of mine", "flow of mine", List.of(), "a", 1, 1, 0, 0, bad);
             TraceContext context = TraceContext.of(odd);
             assertThat(context.traceId()).matches("[0-9a-f]{32}");

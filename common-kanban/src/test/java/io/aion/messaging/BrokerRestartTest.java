@@ -59,7 +59,8 @@ class BrokerRestartTest {
                 assertThat(received).as("each once, in order").isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
                 assertThat(sender.stats().reordered()).isZero();
 
-                try (TestBroker.Changed _ = broker.changed(setMemoryLimit("0.000001"), setMemoryLimit("{absolute, \"400MB\"}"))) {
+                try (TestBroker.Changed _ =
+                        broker.changed(setMemoryLimit("0.000001"), setMemoryLimit("{absolute, \"400MB\"}"))) {
                     Thread waiting = Thread.startVirtualThread(() -> sendAll(sender, KANBAN_COUNT, KANBAN_COUNT + 100));
                     assertThat(waiting.join(Duration.ofSeconds(2)))
                             .as("it waits")

@@ -83,8 +83,8 @@ class LimitsFileTest {
     @Test
     void theHeaderGivesADelayItsUnit() {
         Map.of("Delay (ms)", 5L, "Delay_ms", 5L, "Verzögerung [min]", 300_000L, "遅延時間（秒）", 5_000L)
-                .forEach((header, millis) -> assertThat(
-                                sharedLimits("Tag,High," + header + "\na,1,5\nb,1,2s").map(Limit::delayMillis))
+                .forEach((header, millis) -> assertThat(sharedLimits("Tag,High," + header + "\na,1,5\nb,1,2s")
+                                .map(Limit::delayMillis))
                         .containsExactly(millis, 2_000L));
         assertThat(file("Tag,High,Delay (scans)\na,1,5").faults().toString()).contains("'5scans' is not a duration");
     }
@@ -113,7 +113,8 @@ class LimitsFileTest {
                         "Tag,Condition,Text\nheat,>= 80,Hot", "heat high 80  Hot",
                         "Tag,Bit,High,Description\nheat,,80,Oil\nrun,3,,Running", "heat high 80  ")
                 .forEach((csv, expected) -> assertThat(sharedLimits(csv)
-                                .map(limit -> String.join(" ", limit.tag(), limit.triggerText(), limit.priority(), limit.text())))
+                                .map(limit -> String.join(
+                                        " ", limit.tag(), limit.triggerText(), limit.priority(), limit.text())))
                         .containsExactly(expected));
         assertThat(file("Tag,Text,Condition,Value\na,,GE,80\nb,,too much,80\nc,,>,")
                         .errors())
@@ -132,7 +133,8 @@ class LimitsFileTest {
                         bar,bar < 2.5 bar
                         level,PVHH,95%
                         flow,LO_ALM,3 m3/h
-                        """).map(limit -> (limit.key() + ": " + limit.triggerText() + " " + limit.text()).strip()))
+                        """)
+                        .map(limit -> (limit.key() + ": " + limit.triggerText() + " " + limit.text()).strip()))
                 .containsExactly(
                         "jam: != 0 Belt … is blocked",
                         "ready (= 0): = 0",
@@ -197,7 +199,8 @@ class LimitsFileTest {
     }
 
     private static Stream<String> levels(String csv) {
-        return sharedLimits(csv).map(limit -> limit.key() + " " + limit.low() + ".." + limit.high() + " " + limit.priority());
+        return sharedLimits(csv)
+                .map(limit -> limit.key() + " " + limit.low() + ".." + limit.high() + " " + limit.priority());
     }
 
     @Test

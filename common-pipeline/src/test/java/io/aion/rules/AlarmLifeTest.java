@@ -28,7 +28,8 @@ class AlarmLifeTest {
 
     @Test
     void acknowledgingEmitsOneKanbanForOneAlarmEvenWithoutARouteForSeen() {
-        RuleBench bench = new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
+        RuleBench bench =
+                new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
         bench.take();
 
         assertThat(bench.act(5, Kind.SEEN, GROUP_A).act(6, Kind.SEEN, GROUP_A).take())
@@ -67,7 +68,8 @@ class AlarmLifeTest {
 
     @Test
     void shelvedAlarmIsMutedUntilTheShelvingExpires() {
-        RuleBench bench = new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").act(10, Kind.SHELVE, GROUP_A);
+        RuleBench bench =
+                new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").act(10, Kind.SHELVE, GROUP_A);
         for (int time = 20; time < 30; time += 2) {
             bench.live(time, "{f: a, t: 1}").live(time + 1, "{f: a, t: 9}");
         }

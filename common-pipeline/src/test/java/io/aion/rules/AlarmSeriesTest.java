@@ -183,7 +183,9 @@ class AlarmSeriesTest {
             assertThat(bench.coverage("p1").checkedCount()).isEqualTo(rule.equals(LIMITS) ? 2 : 0);
             assertThat(bench.coverage("p1").blind()).hasSize(rule.equals(LIMITS) ? 0 : 1);
 
-            bench = bench(rule + modbusSender("m1", "{heat: 40001, n: 40002}") + modbusSender("m2", "{bar: 40001, n: 40002}"));
+            bench = bench(rule
+                    + modbusSender("m1", "{heat: 40001, n: 40002}")
+                    + modbusSender("m2", "{bar: 40001, n: 40002}"));
             assertThat(bench.live(0, reading.formatted(90, "m1")).take("machine.name"))
                     .containsExactly("p1");
         }
@@ -191,9 +193,10 @@ class AlarmSeriesTest {
 
     @Test
     void checkNamesASharedMachineWhoseTagsAreInFiles() {
-        SourceGraph machines = new SourceGraph(RuleBench.parse(WHEN + modbusSender("m1", "a.csv") + modbusSender("m2", "b.csv"))
-                .file()
-                .orElseThrow());
+        SourceGraph machines =
+                new SourceGraph(RuleBench.parse(WHEN + modbusSender("m1", "a.csv") + modbusSender("m2", "b.csv"))
+                        .file()
+                        .orElseThrow());
 
         assertThat(machines.sharedMachineWarnings(_ -> List.of(), _ -> List.of("heat"))
                         .toString())

@@ -32,8 +32,10 @@ class CoverageTest {
         assertThat(bench.until(6_999).take()).isEmpty();
         assertThat(bench.until(7_000).take("alarm.text")).containsExactly("p, heat has no valid value: it is NaN");
 
-        RuleBench hot =
-                bench(",heat,80\n").live(0, readingWith("heat: 200")).live(1_000, BROKEN).until(9_000);
+        RuleBench hot = bench(",heat,80\n")
+                .live(0, readingWith("heat: 200"))
+                .live(1_000, BROKEN)
+                .until(9_000);
         assertThat(hot.takeKeys()).containsExactly("raised 0");
         assertThat(hot.coverage().checkedCount()).isZero();
     }
@@ -64,8 +66,8 @@ class CoverageTest {
         RuleBench bench = bench(",heat,80\n,level,90\n").live(0, readingWith("heat: 1"));
 
         assertThat(bench.coverage("p", "q").blind())
-                .extracting(spot ->
-                        spot.machine() + " " + spot.tag() + " " + spot.limits() + " " + spot.cause() + " " + spot.trouble())
+                .extracting(spot -> spot.machine() + " " + spot.tag() + " " + spot.limits() + " " + spot.cause() + " "
+                        + spot.trouble())
                 .containsExactly("p level 1 missing true", "q  2 unheard true");
         assertThat(bench.until(18_000).coverage().blind())
                 .extracting(Coverage.BlindSpot::text)

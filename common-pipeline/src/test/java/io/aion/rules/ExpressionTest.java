@@ -121,7 +121,8 @@ class ExpressionTest {
 
     @Test
     void listsTextsAndTimesFollowTheReference() {
-        assertResult("[parts.mm = [1, 3], parts[0] = {'mm': 1}, zones[1] = null, null in zones]", "[true,true,true,true]");
+        assertResult(
+                "[parts.mm = [1, 3], parts[0] = {'mm': 1}, zones[1] = null, null in zones]", "[true,true,true,true]");
         assertResult("$sort($distinct(mm))", "[9.5,10]");
         assertResult("$sort([1..500], function($a, $b) {$a % 7 > $b % 7})[[0..2]]", "[7,14,21]");
         assertResult("$match('a1b2', /[0-9]/, 1).match", "1");
@@ -129,7 +130,9 @@ class ExpressionTest {
         assertResult("$replace('7 kg', /([0-9]+) kg/, function($m) {'$' & $m.groups[0]})", "$7");
         assertResult("$split('a, b,c', /, */)", "[\"a\",\"b\",\"c\"]");
         assertResult("$substring('𠮷田さん', 1, 1) & $pad('7', -3, '0')", "田007");
-        assertResult("$formatNumber(-1234.5, '#.##0,00', {'decimal-separator': ',', 'grouping-separator': '.'})", "-1.234,50");
+        assertResult(
+                "$formatNumber(-1234.5, '#.##0,00', {'decimal-separator': ',', 'grouping-separator': '.'})",
+                "-1.234,50");
         assertResult("$encodeUrl('http://a/b c') & $decodeUrl('+%20%2F')", "http://a/b%20c+ %2F");
         assertResult("$fromMillis($toMillis('2027-01-01'), '[X0001]-W[W01], [w] of [xNn]')", "2026-W53, 5 of December");
         assertResult("$fromMillis($toMillis('10:20:30.5', '[H]:[m]:[s].[f]'))", "2026-03-02T10:20:30.500Z");

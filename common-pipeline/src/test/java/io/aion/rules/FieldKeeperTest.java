@@ -25,8 +25,8 @@ class FieldKeeperTest {
         assertThat(bench.take().getFirst().metadata()).doesNotContainKey("order");
 
         assertThat(bench.change(JOIN).kept())
-                .extracting(
-                        entry -> entry.fields().get("order") + " " + entry.fields().get("most"))
+                .extracting(entry ->
+                        entry.fields().get("order") + " " + entry.fields().get("most"))
                 .containsExactly("A 3");
         bench.change(fewer)
                 .until(Duration.ofDays(4).toMillis())

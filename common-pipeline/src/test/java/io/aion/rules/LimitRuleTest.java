@@ -213,7 +213,8 @@ class LimitRuleTest {
 
     @Test
     void operatorCanShelveOneTagAndForgetAMachine() {
-        RuleBench bench = bench(",a,,1\n,b,,1").live(0, reading("p", "a: 2, b: 2")).live(0, reading("q", "a: 2"));
+        RuleBench bench =
+                bench(",a,,1\n,b,,1").live(0, reading("p", "a: 2, b: 2")).live(0, reading("q", "a: 2"));
         bench.take();
 
         bench.act(1, Kind.SHELVE, Map.of("machine.name", "p", "tag", "a")).live(2, reading("p", "a: 0"));

@@ -130,7 +130,8 @@ class ModelTest {
 
     @Test
     void environmentIsTakenAsItIsWritten() {
-        Microservice a = serviceA("microservices: {a: {env: {V: 1.10, O: 0755, B: yes, Q: \"no\", N: , D: 2024-01-01}}}");
+        Microservice a =
+                serviceA("microservices: {a: {env: {V: 1.10, O: 0755, B: yes, Q: \"no\", N: , D: 2024-01-01}}}");
         assertThat(a.env())
                 .isEqualTo(Map.of("V", "1.10", "O", "0755", "B", "yes", "Q", "no", "N", "", "D", "2024-01-01"));
     }
@@ -138,7 +139,8 @@ class ModelTest {
     @Test
     void numberFormatsOfTheOriginalAionAreAccepted() {
         assertThat(serviceA("microservices: {a: {interval: 1e3}}").interval()).contains(Duration.ofSeconds(1));
-        assertThat(serviceA("microservices: {a: {interval: 60_000}}").interval()).contains(Duration.ofMinutes(1));
+        assertThat(serviceA("microservices: {a: {interval: 60_000}}").interval())
+                .contains(Duration.ofMinutes(1));
         assertThat(serviceA("microservices: {a: {interval: 0x3E8}}").interval()).contains(Duration.ofSeconds(1));
         assertThat(serviceA("microservices: {a: {scale: 2.0}}").scale()).isEqualTo(2);
         assertThat(serviceA("microservices: {a: {scale: 010}}").scale()).isEqualTo(8);

@@ -81,7 +81,8 @@ class ServicesParserPropertyTest {
                 lines.addAll(line, List.of(new String(other, StandardCharsets.UTF_8).split("\n", -1)));
             }
             case 6 -> lines.set(line, old + unusualValue(random));
-            case 7 -> lines.set(line, old.replaceFirst("(\\w+):", Matcher.quoteReplacement(unusualValue(random) + ":")));
+            case 7 ->
+                lines.set(line, old.replaceFirst("(\\w+):", Matcher.quoteReplacement(unusualValue(random) + ":")));
             default -> {
                 byte[] bytes = Arrays.copyOf(content, content.length);
                 if (bytes.length > 0) {

@@ -197,7 +197,8 @@ class LogFollowerTest {
     }
 
     private RecordingHandler follow(LogStart first, LogReaderSettings settings) {
-        RecordingHandler handler = new RecordingHandler(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
+        RecordingHandler handler =
+                new RecordingHandler(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
         handler.follower.start();
         return handler;
     }

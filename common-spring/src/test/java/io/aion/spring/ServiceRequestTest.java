@@ -41,8 +41,9 @@ class ServiceRequestTest {
         String url = serve(exchange -> answer(exchange, calls.get() == 1 ? 409 : 401, "{\"detail\":\"not now\"}"));
 
         for (String reason : List.of("not now", "AION_HOME/token")) {
-            try (ServiceResponse answer =
-                    new ServiceRequest("PUT", url, LONG_TIMEOUT).json(List.of(1)).send()) {
+            try (ServiceResponse answer = new ServiceRequest("PUT", url, LONG_TIMEOUT)
+                    .json(List.of(1))
+                    .send()) {
                 assertThatThrownBy(answer::orThrow).hasMessageEndingWith(reason);
             }
         }
@@ -68,7 +69,8 @@ class ServiceRequestTest {
         });
 
         for (String method : List.of("POST", "PUT", "DELETE")) {
-            assertThatThrownBy(new ServiceRequest(method, url, LONG_TIMEOUT)::send).isInstanceOf(IOException.class);
+            assertThatThrownBy(new ServiceRequest(method, url, LONG_TIMEOUT)::send)
+                    .isInstanceOf(IOException.class);
         }
         assertThat(calls).hasValue(3);
     }

@@ -201,7 +201,10 @@ class ApplicationTest {
         }
         String except =
                 ", \"exclude_files\": [\"a.jpg\"], \"exclude_file_extensions\": [\"mp4\", \".json\", \"tar.gz\"]";
-        assertThat(callOriginalApi(true, day + except + "}").body().path("files").intValue())
+        assertThat(callOriginalApi(true, day + except + "}")
+                        .body()
+                        .path("files")
+                        .intValue())
                 .isEqualTo(1);
         assertThat(folder.resolve("b.jpg")).doesNotExist();
         assertThat(folder.resolve("night/d.jpg")).exists();

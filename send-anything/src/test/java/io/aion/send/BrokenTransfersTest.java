@@ -158,7 +158,10 @@ class BrokenTransfersTest extends FileTransferFixture {
                     }
                     proxy.released.countDown();
                     assertThat(devices.dead().reason())
-                            .contains(scenario.equals("grows") ? "was modified while it was being sent" : "does not exist");
+                            .contains(
+                                    scenario.equals("grows")
+                                            ? "was modified while it was being sent"
+                                            : "does not exist");
                     soon().until(() -> !arrived.isEmpty());
                     assertThat(arrived.removeFirst().trail().id()).isEqualTo("next " + scenario);
                     soon().until(() -> files.below("recorder_1").isEmpty());

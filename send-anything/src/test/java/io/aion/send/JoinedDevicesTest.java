@@ -48,8 +48,8 @@ class JoinedDevicesTest {
                 RunningDevice two = new RunningDevice(devices.there, devices.receiver.amqp(), RECEIVING);
                 RunningDevice one = new RunningDevice(devices.here, devices.sender.amqp(), sending(two.port));
                 KanbanReader recorder = devices.record(arrived)) {
-            Path file =
-                    Files.createDirectories(devices.here.resolve("Data/sensor_1")).resolve("note");
+            Path file = Files.createDirectories(devices.here.resolve("Data/sensor_1"))
+                    .resolve("note");
             Files.writeString(file, "hello");
             devices.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() ->

@@ -49,7 +49,10 @@ class ExplainAloneTest {
                     "http://127.0.0.1:" + broker.getEnvironment().getProperty("local.server.port") + "/api/services/");
             Function<String, String> explained = service -> ask(http, services.resolve(service + "/explain"));
             await().untilAsserted(() -> assertThat(explained.apply("clock"))
-                    .contains("broker-unreachable", "starts no microservice until it responds", "127.0.0.1:" + unusedPort));
+                    .contains(
+                            "broker-unreachable",
+                            "starts no microservice until it responds",
+                            "127.0.0.1:" + unusedPort));
             await().untilAsserted(() -> assertThat(explained.apply("report")).contains("broker-unreachable"));
             await().untilAsserted(() -> assertThat(explained.apply("elsewhere")).contains("other-node", "edge-9"));
         }

@@ -26,7 +26,8 @@ class WrongClockTest {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder))) {
             assertThat(servicesAfterStart(store, clock, "before")).containsExactly("before");
             assertThat(servicesAfterStart(store, ahead, "jumped")).containsExactlyInAnyOrder("before", "jumped");
-            assertThat(servicesAfterStart(store, ahead, "restarted")).containsExactlyInAnyOrder("before", "jumped", "restarted");
+            assertThat(servicesAfterStart(store, ahead, "restarted"))
+                    .containsExactlyInAnyOrder("before", "jumped", "restarted");
             Clock hoursLater = Clock.offset(ahead, Duration.ofHours(7));
             assertThat(servicesAfterStart(store, hoursLater, "stood")).contains("stood");
             assertThat(servicesAfterStart(store, hoursLater, "believed")).doesNotContain("before");

@@ -82,7 +82,8 @@ class CrashPollerTest {
         scene.say("ERROR no such file: labels.onnx");
         await().until(() -> !scene.picks().isEmpty());
         Instant now = Instant.now();
-        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, now) + "," + crashedInstance(2, now.plusSeconds(120)) + "]}]";
+        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, now) + ","
+                + crashedInstance(2, now.plusSeconds(120)) + "]}]";
         poller.poll();
         poller.poll();
         assertThat(scene.views())

@@ -192,7 +192,9 @@ class PickSchedulerTest {
                 assertThat(requestCount("/api/services")).isEqualTo(1 + round);
             }
             scheduler.runRound(4);
-            assertThat(requestCount("/api/services")).as("while nothing is printed").isEqualTo(4);
+            assertThat(requestCount("/api/services"))
+                    .as("while nothing is printed")
+                    .isEqualTo(4);
         }
     }
 }

@@ -55,14 +55,16 @@ class LoweredLimitTest {
             scene.fill(queue, 1, 41);
             Set<Long> received = new HashSet<>();
             Map<String, GetResponse> dead;
-            try (TestBroker.Changed _ = broker.changed(SAVE_LIMIT + setLimit(Integer.toString(LIMIT)), setLimit(SAVED_LIMIT));
+            try (TestBroker.Changed _ =
+                            broker.changed(SAVE_LIMIT + setLimit(Integer.toString(LIMIT)), setLimit(SAVED_LIMIT));
                     BrokerConnection receiving = BrokerConnection.open(scene.address, "test receive");
                     KanbanSender sender =
                             KanbanSender.open(scene.address, SenderSettings.DEFAULT.withWaitForExchange(true), CLOCK);
                     KanbanReceiver receiver = receiver(receiving, sender, queue, folder)) {
                 // Outputs may be duplicated: those in flight when RabbitMQ closed the channel are sent again.
                 soon().until(() -> {
-                    scene.drain(finished).forEach(m -> received.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))));
+                    scene.drain(finished)
+                            .forEach(m -> received.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))));
                     return received.size() == 39;
                 });
                 soon().until(() -> receiver.stats().parked() == 2);

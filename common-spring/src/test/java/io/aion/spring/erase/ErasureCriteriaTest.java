@@ -26,7 +26,8 @@ class ErasureCriteriaTest {
     /** An item with a future date was created before the clock was set back. */
     @Test
     void erasureCoversEarlierItemsAndItemsDatedInTheFuture() {
-        ErasureCriteria criteria = CRITERIA.includingFuture(REQUESTED_AT.plusSeconds(1)).asDryRun();
+        ErasureCriteria criteria =
+                CRITERIA.includingFuture(REQUESTED_AT.plusSeconds(1)).asDryRun();
         assertThat(isErased(criteria, REQUESTED_AT.minusSeconds(1))).isTrue();
         assertThat(isErased(criteria, REQUESTED_AT.plusSeconds(1))).isFalse();
         assertThat(isErased(criteria, REQUESTED_AT.plus(HOUR).plusSeconds(2))).isTrue();

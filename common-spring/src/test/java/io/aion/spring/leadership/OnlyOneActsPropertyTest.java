@@ -105,7 +105,8 @@ class OnlyOneActsPropertyTest {
                     }
                     case 1 -> {
                         // While a machine sleeps, only its wall clock advances.
-                        broker.monotonicOffset -= sleeps ? Math.max(0, now + pause - Math.max(now, broker.pausedUntil)) : 0;
+                        broker.monotonicOffset -=
+                                sleeps ? Math.max(0, now + pause - Math.max(now, broker.pausedUntil)) : 0;
                         broker.pausedUntil = Math.max(broker.pausedUntil, now + pause);
                     }
                     default -> broker.disconnectedUntil = now + random.nextInt(60_000);
@@ -186,7 +187,8 @@ class OnlyOneActsPropertyTest {
                 if (!ours) {
                     heldLease = heldLease.afterLoss();
                 }
-                boolean free = seenHolder.isEmpty() || observedLease.age(moment()).compareTo(DURATION) > 0;
+                boolean free =
+                        seenHolder.isEmpty() || observedLease.age(moment()).compareTo(DURATION) > 0;
                 if (!ours && !free) {
                     schedule(800 + random.nextInt(1_000), this::poll);
                     return;

@@ -145,8 +145,8 @@ class ErasureAttemptTest {
                     asked.toCriteria("key", List.of("person"), false));
             attempt.run(FILE);
             assertThat(markRequests)
-                    .extracting(
-                            request -> request.kanban().stream().map(LogCalls.Ref::id).toList() + " " + request.remove())
+                    .extracting(request ->
+                            request.kanban().stream().map(LogCalls.Ref::id).toList() + " " + request.remove())
                     .containsExactly("[free, outside, linked] true", "[needed] false");
             assertThat(home.resolve("Data/door_1/free")).doesNotExist();
             assertThat(channel.messageCount(Names.deviceQueue("before")))

@@ -109,7 +109,8 @@ class RetentionEnforcerTest {
         assertThat(former.update(after, start)).containsOnlyKeys("new");
 
         file("door_1/x");
-        RetentionEnforcer enforcer = newEnforcer(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
+        RetentionEnforcer enforcer =
+                newEnforcer(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
         former.update(services("{door: {personalData: {keep: 1h}}}"), start);
         enforcer.enforce(services("{gate: {renamedFrom: door}}"));
         assertThat(enforcer.statuses()).extracting(RetentionStatus::service).contains("door");

@@ -65,8 +65,9 @@ class AlertNotifierTest {
         }
 
         assertThat(sent)
-                .extracting(notification -> notification.at("/metadata/alarm/state").asString() + " "
-                        + notification.at("/metadata/alarm/text").asString())
+                .extracting(
+                        notification -> notification.at("/metadata/alarm/state").asString() + " "
+                                + notification.at("/metadata/alarm/text").asString())
                 .containsExactly("raised hall: the backup has failed", "cleared hall: the backup has failed");
         assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
         assertThat(beats).hasValue(30);
@@ -87,7 +88,9 @@ class AlertNotifierTest {
         notices.remove("dead.erp");
         startAndRun(5, PERSONAL);
 
-        assertThat(sent).extracting(notification -> notification.toString().contains("B-4711")).containsExactly(true, false);
+        assertThat(sent)
+                .extracting(notification -> notification.toString().contains("B-4711"))
+                .containsExactly(true, false);
     }
 
     @Test

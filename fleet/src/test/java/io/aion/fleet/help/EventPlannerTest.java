@@ -24,7 +24,8 @@ class EventPlannerTest {
                     throw new IllegalStateException("no API server");
                 }));
         assertThat(eventsAt(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
-        assertThat(eventsAt(40, PipelineTrouble.CRASHING.createAlert("press", ""))).isEmpty();
+        assertThat(eventsAt(40, PipelineTrouble.CRASHING.createAlert("press", "")))
+                .isEmpty();
         assertThat(eventsAt(3_500, DOWN)).hasSize(1);
         assertThat(eventsAt(3_510)).containsExactly("Cleared: Over: press is down");
     }

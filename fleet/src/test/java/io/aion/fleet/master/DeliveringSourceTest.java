@@ -128,7 +128,10 @@ class DeliveringSourceTest {
         fleet = new FleetStore(config);
         file = DesiredFile.open(
                 new DeliveringSource(
-                        new StubSource(), new ServicesDir(config, home, false), new DeliveredFiles(home, config), fleet),
+                        new StubSource(),
+                        new ServicesDir(config, home, false),
+                        new DeliveredFiles(home, config),
+                        fleet),
                 new DesiredSettings(config, 1 << 20, 5, Duration.ofHours(1)),
                 fleet,
                 _ -> List.of(),

@@ -33,7 +33,9 @@ class LinkCallsTest {
             byte[] largest = new byte[LinkCall.MAX_BODY_BYTES];
             new Random(1).nextBytes(largest);
 
-            assertThat(master.call(new LinkCall("PUT", "/echo", Map.of(), largest, true, LinkCall.MAX_BODY_BYTES), TIMEOUT)
+            assertThat(master.call(
+                                    new LinkCall("PUT", "/echo", Map.of(), largest, true, LinkCall.MAX_BODY_BYTES),
+                                    TIMEOUT)
                             .body())
                     .isEqualTo(largest);
             assertThat(worker.call(LinkCall.get("/echo"), TIMEOUT).status()).isEqualTo(200);

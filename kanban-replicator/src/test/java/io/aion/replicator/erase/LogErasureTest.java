@@ -147,7 +147,8 @@ class LogErasureTest {
         onEachStore(store -> {
             write(store);
             LogErasure erasure = new LogErasure(store, AT_END);
-            erasure.markErased(new LogCalls.MarkRequest("e1", found(erasure, person(ID_WITH_SPECIAL_CHARACTERS)), true));
+            erasure.markErased(
+                    new LogCalls.MarkRequest("e1", found(erasure, person(ID_WITH_SPECIAL_CHARACTERS)), true));
             Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ID_WITH_SPECIAL_CHARACTERS)), "a");
             Documents.write(store, List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
             ErasureCriteria noCriteria = new ErasureCriteria(null, null, END, List.of(), false);

@@ -154,7 +154,8 @@ class BucketsTest {
 
         assertThat(buckets().countDocuments()).isEqualTo(2);
         assertThat(pages(bucketed, LogSelection.ALL, 5)).hasSize(12);
-        assertThat(pages(bucketed, LogSelection.ALL.before(Entries.START + 1), 5)).hasSize(1);
+        assertThat(pages(bucketed, LogSelection.ALL.before(Entries.START + 1), 5))
+                .hasSize(1);
     }
 
     @Test

@@ -168,8 +168,8 @@ class KanbanDocumentTest {
     @Test
     void foreignMessageWithoutAnIdGetsAStableId() {
         AMQP.BasicProperties noProperties = new AMQP.BasicProperties.Builder().build();
-        KanbanDocument once =
-                KanbanDocument.of(Entries.entry(noProperties, bytes("hello")), NOW).getFirst();
+        KanbanDocument once = KanbanDocument.of(Entries.entry(noProperties, bytes("hello")), NOW)
+                .getFirst();
         KanbanDocument again = KanbanDocument.of(Entries.entry(noProperties, bytes("hello")), NOW + 99)
                 .getFirst();
         assertThat(again.document().get(KanbanFields.ID))

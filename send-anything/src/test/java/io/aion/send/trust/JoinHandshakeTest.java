@@ -57,11 +57,16 @@ class JoinHandshakeTest {
     void manInTheMiddleCannotJoinWithoutTheCode() throws Exception {
         try (SocketDevice two = new SocketDevice("edge-2");
                 ServerSocket between = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            DeviceTls impostorTls = new DeviceTls(Files.createTempDirectory("his-"), Duration.ofDays(1), Clock.systemUTC());
+            DeviceTls impostorTls =
+                    new DeviceTls(Files.createTempDirectory("his-"), Duration.ofDays(1), Clock.systemUTC());
             Thread.ofVirtual().start(() -> {
                 try (Socket in = between.accept();
                         TlsSocket tls = new TlsSocket(
-                                in, in.getInputStream(), in.getOutputStream(), impostorTls.newServerEngine(), _ -> {})) {
+                                in,
+                                in.getInputStream(),
+                                in.getOutputStream(),
+                                impostorTls.newServerEngine(),
+                                _ -> {})) {
                     tls.handshake();
                     DataOutputStream out = new DataOutputStream(tls.getOutputStream());
                     out.writeUTF("edge-1");

@@ -105,7 +105,8 @@ public final class FakeLeases {
             synchronized (FakeLeases.this) {
                 ObjectNode current = lease;
                 switch (exchange.getRequestMethod()) {
-                    case "GET" -> respond(exchange, current == null ? 404 : 200, current == null ? status(404, "none") : current);
+                    case "GET" ->
+                        respond(exchange, current == null ? 404 : 200, current == null ? status(404, "none") : current);
                     case "POST" -> {
                         if (current != null) {
                             respond(exchange, 409, status(409, "there is one"));

@@ -99,7 +99,9 @@ class DrainTest {
                 .containsExactly(
                         new Drain.QueueResult("before.gone.001", "before.other 1", 2, ""),
                         new Drain.QueueResult("before.gone.002", "before.other 1", 1, ""));
-        assertThat(takeMessages("before.other.001", 3)).extracting(DrainTest::text).containsExactly("one", "two", "three");
+        assertThat(takeMessages("before.other.001", 3))
+                .extracting(DrainTest::text)
+                .containsExactly("one", "two", "three");
     }
 
     @Test

@@ -68,8 +68,8 @@ class QueueEmptierTest {
         channel = connection.createChannel();
         channel.confirmSelect();
         reconciler.setDesired(Files.file(Files.startup("slow", 2, Map.of())));
-        await().until(() ->
-                reconciler.status().inPlace() && reconciler.queue("before.slow.002").isPresent());
+        await().until(() -> reconciler.status().inPlace()
+                && reconciler.queue("before.slow.002").isPresent());
         publish(1, IntStream.range(0, 100).mapToObj(i -> "k" + i).toList());
         publish(2, List.of("second"));
     }

@@ -171,7 +171,8 @@ class InstancePlanPropertyTest {
         long killers = 1 + device.mostKillersOfAQueue();
         Duration rest = LIMITS.maxBackoff().plusSeconds(30).multipliedBy(LIMITS.maxAttempts() * (killers + 1));
         Instant end = device.now.plus(rest);
-        boolean hasScheduledStarts = device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
+        boolean hasScheduledStarts =
+                device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
         for (int quietTurns = 0; quietTurns < QUIET_TURNS && device.now.isBefore(end); ) {
             int actions = device.history.size();
             loop.turn(Duration.ofSeconds(10));

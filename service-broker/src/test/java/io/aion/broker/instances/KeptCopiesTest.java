@@ -16,7 +16,15 @@ class KeptCopiesTest extends PlannedInstance {
 
     private void keep(boolean atStart, int minInstances, int maxInstances) {
         wanted = new DesiredInstance(
-                KEY, StartMode.ALWAYS, atStart, minInstances, maxInstances, Optional.empty(), wanted.queue(), wanted.launch(), false);
+                KEY,
+                StartMode.ALWAYS,
+                atStart,
+                minInstances,
+                maxInstances,
+                Optional.empty(),
+                wanted.queue(),
+                wanted.launch(),
+                false);
     }
 
     @Test

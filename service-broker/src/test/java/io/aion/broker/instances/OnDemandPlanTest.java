@@ -142,7 +142,9 @@ class OnDemandPlanTest extends PlannedInstance {
         assertThat(reason()).contains("5 times in 15 s, next try in 16 s");
         now = now.plusSeconds(16);
         Action.InspectHead inspection = (Action.InspectHead) runOnce(7);
-        assertThat(inspection.suspectId()).as("the next one has all its attempts").isEmpty();
+        assertThat(inspection.suspectId())
+                .as("the next one has all its attempts")
+                .isEmpty();
     }
 
     @Test

@@ -277,7 +277,9 @@ final class NamedWorld {
         rights.forEach((access, permissions) -> {
             if (!access.user().equals("aion-aion")) {
                 all.add("rights " + access
-                        + (permissions.equals(UserPermissions.LEGACY_MANAGEMENT_USER) ? UserPermissions.MANAGEMENT_USER : permissions));
+                        + (permissions.equals(UserPermissions.LEGACY_MANAGEMENT_USER)
+                                ? UserPermissions.MANAGEMENT_USER
+                                : permissions));
             }
         });
         hosts.forEach((name, host) -> {

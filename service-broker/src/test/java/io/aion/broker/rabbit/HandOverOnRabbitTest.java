@@ -163,7 +163,8 @@ class HandOverOnRabbitTest {
             reader.basicConsume("before.old.001", false, (tag, delivery) -> deliveries.incrementAndGet(), tag -> {});
             awaitTrue(() -> deliveries.get() == 1);
             reconciler.setDesired(RENAMED);
-            awaitTrue(() -> reconciler.status().pending().stream().anyMatch(reason -> reason.contains("still has a consumer")));
+            awaitTrue(() ->
+                    reconciler.status().pending().stream().anyMatch(reason -> reason.contains("still has a consumer")));
             publish(channel, 3);
             assertThat(host.countMessages("before.new.001")).isZero();
             reader.abort(); // Requeues the unacknowledged kanban.
@@ -287,8 +288,8 @@ class HandOverOnRabbitTest {
             own.basicConsume(
                     queue,
                     true,
-                    (tag, delivery) ->
-                            receivedNumbers.add(Integer.parseInt(new String(delivery.getBody(), StandardCharsets.UTF_8))),
+                    (tag, delivery) -> receivedNumbers.add(
+                            Integer.parseInt(new String(delivery.getBody(), StandardCharsets.UTF_8))),
                     tag -> {});
             await().until(() -> new HashSet<>(copy(receivedNumbers)).size() >= atLeast);
         }

@@ -26,7 +26,11 @@ final class LogEntries implements AutoCloseable {
         Channel channel = Objects.requireNonNull(connection.createChannel());
         channel.basicQos(1_000);
         channel.basicConsume(
-                Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, each) -> received.add(each), tag -> {});
+                Names.LOG_STREAM,
+                false,
+                Map.of("x-stream-offset", "first"),
+                (tag, each) -> received.add(each),
+                tag -> {});
     }
 
     static LogEntries of(TestVirtualHost host) throws Exception {

@@ -176,7 +176,8 @@ class MovedEdgeTest extends OwnedTopology {
             owner.bypassedBacklogs()
                     .setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 
-            sendUntil(() -> emptier.progress("b").filter(state -> !state.running()).isPresent());
+            sendUntil(() ->
+                    emptier.progress("b").filter(state -> !state.running()).isPresent());
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             assertThat(file.preview(CHAIN).faults().toString())
                     .contains("around b", "moves them to the dead-letter queue");

@@ -116,8 +116,8 @@ class NamedQueueMonitorTest {
         send("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
         send("{not JSON");
         send("{\"plain\":2}");
-        SOON.until(() ->
-                readerState().hasReceivedKanban() && readerState().timeWithoutConsumer().isPositive());
+        SOON.until(() -> readerState().hasReceivedKanban()
+                && readerState().timeWithoutConsumer().isPositive());
         assertThat(aion.messageCount(KANBAN)).isEqualTo(3);
 
         program.consume("in");

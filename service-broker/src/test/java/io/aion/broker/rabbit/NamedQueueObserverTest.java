@@ -26,7 +26,8 @@ class NamedQueueObserverTest {
     private static final int POLLS = 60;
 
     @Test
-    void concurrentlyDeletedVirtualHostIsObservedConsistently(TestVirtualHost own, @TempDir Path home) throws Exception {
+    void concurrentlyDeletedVirtualHostIsObservedConsistently(TestVirtualHost own, @TempDir Path home)
+            throws Exception {
         String host = own.name() + "-restless";
         AtomicBoolean stop = new AtomicBoolean();
         CompletableFuture<Void> churn = CompletableFuture.runAsync(() -> {

@@ -46,7 +46,9 @@ class RabbitAwayTest {
             broker.stopApp();
             await().until(() -> !reconciler.isReachable());
             await().untilAsserted(() -> {
-                assertThat(reconciler.status().trouble()).contains("did not respond").doesNotContain(host.name() + ":");
+                assertThat(reconciler.status().trouble())
+                        .contains("did not respond")
+                        .doesNotContain(host.name() + ":");
                 assertThat(reconciler.status().alarm()).isEqualTo("RabbitMQ accepts no kanban: it is unreachable");
             });
             assertThat(reconciler.queue("before.before.001")).isPresent(); // The last observed state.
@@ -105,7 +107,8 @@ class RabbitAwayTest {
                     """));
             await().untilAsserted(() -> assertThatThrownBy(reconciler::queues).isInstanceOf(IOException.class));
             broker.startApp();
-            await().until(() -> NamedHosts.view(reconciler, "vision", "in").state().equals("ok"));
+            await().until(() ->
+                    NamedHosts.view(reconciler, "vision", "in").state().equals("ok"));
         }
     }
 }

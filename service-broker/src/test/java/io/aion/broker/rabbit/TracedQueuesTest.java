@@ -182,7 +182,9 @@ class TracedQueuesTest {
         api().delete("/policies/" + host + "/small");
         try (NamedHosts.Client identify = hosts.client(user, "pw", host)) {
             List<GetResponse> received = take(identify.channel(), "my.queue", 21);
-            assertThat(received).extracting(each -> text(each.getBody())).containsExactlyInAnyOrderElementsOf(bodies(20));
+            assertThat(received)
+                    .extracting(each -> text(each.getBody()))
+                    .containsExactlyInAnyOrderElementsOf(bodies(20));
         }
         await().until(() -> waiting(host, BRIDGE) == 0);
     }
@@ -250,7 +252,8 @@ class TracedQueuesTest {
         assertThat(reconciler.bridgeWaitReason(bridges(file, "register"))).isEmpty();
         term.set(1);
         reconciler.wake();
-        await().until(() -> reconciler.bridgeWaitReason(bridges(file, "identify")).isEmpty());
+        await().until(() ->
+                reconciler.bridgeWaitReason(bridges(file, "identify")).isEmpty());
     }
 
     private ServicesFile apply(String yaml) {
@@ -259,11 +262,11 @@ class TracedQueuesTest {
                 topology.status().inPlace() && topology.microserviceUrl().isPresent());
         ServicesFile file = NamedHosts.file(yaml);
         reconciler.setDesired(file);
-        await().until(() ->
-                reconciler.queues().stream().noneMatch(view -> view.state().equals("fault"))
-                        && file.microservices().keySet().stream()
-                                .allMatch(name -> reconciler.bridgeWaitReason(bridges(file, name))
-                                        .isEmpty()));
+        await().until(() -> reconciler.queues().stream()
+                        .noneMatch(view -> view.state().equals("fault"))
+                && file.microservices().keySet().stream()
+                        .allMatch(name ->
+                                reconciler.bridgeWaitReason(bridges(file, name)).isEmpty()));
         return file;
     }
 

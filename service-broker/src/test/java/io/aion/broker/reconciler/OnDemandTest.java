@@ -197,8 +197,7 @@ class OnDemandTest {
     }
 
     @Test
-    void alwaysOnInstanceWaitsForItsQueueAndSurvivesALostConnection(TestVirtualHost host)
-            throws Exception {
+    void alwaysOnInstanceWaitsForItsQueueAndSurvivesALostConnection(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
             world.channel.queueDelete(OnDemandWorld.QUEUE);
             world.fixture.apply(FILE + "    always: yes\n    startup: yes\n");

@@ -36,7 +36,8 @@ class QueueHeadInspectorTest {
     /** An inspection that took only the first kanban would requeue it behind the others that the receiver returned. */
     @ParameterizedTest
     @CsvSource({"32, 0", "500, 0", "64, 1"})
-    void inspectionKeepsTheOrderAfterAReceiverDiedWithManyUnacknowledged(int prefetch, int handledByNextRun) throws Exception {
+    void inspectionKeepsTheOrderAfterAReceiverDiedWithManyUnacknowledged(int prefetch, int handledByNextRun)
+            throws Exception {
         List<String> all = IntStream.rangeClosed(1, prefetch + 100)
                 .mapToObj(String::valueOf)
                 .toList();
@@ -69,7 +70,10 @@ class QueueHeadInspectorTest {
             }
             List<String> read = new CopyOnWriteArrayList<>();
             channel.basicConsume(
-                    QUEUE, true, (_, message) -> read.add(new String(message.getBody(), StandardCharsets.UTF_8)), _ -> {});
+                    QUEUE,
+                    true,
+                    (_, message) -> read.add(new String(message.getBody(), StandardCharsets.UTF_8)),
+                    _ -> {});
             await().atMost(LIMIT).until(() -> read.size() == rest.size());
             assertThat(read).isEqualTo(rest);
         }

@@ -122,7 +122,8 @@ class HandOverTest {
             world.messages.put("before.b.001", 3);
             world.consumers.put("before.b.001", 1);
             for (int i = 0; i < 20; i++) {
-                assertThat(reconcileOnce(TopologyCompiler.compile(file, Files.LIMITS)).unroutedSenders())
+                assertThat(reconcileOnce(TopologyCompiler.compile(file, Files.LIMITS))
+                                .unroutedSenders())
                         .doesNotContain("a");
                 advanceSeconds(3);
             }
@@ -316,7 +317,9 @@ class HandOverTest {
             reconcileOnce(last);
             advanceSeconds(2);
         }
-        assertThat(reconcileOnce(last).unroutedSenders()).as("behind full queues").doesNotContain("a", "scanner");
+        assertThat(reconcileOnce(last).unroutedSenders())
+                .as("behind full queues")
+                .doesNotContain("a", "scanner");
         world.full.clear();
         converge(last);
         assertThat(waiting()).isEqualTo(before);

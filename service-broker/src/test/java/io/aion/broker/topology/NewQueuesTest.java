@@ -81,14 +81,15 @@ class NewQueuesTest {
                         Files.startup("b", 1, Map.of()),
                         Files.startup("other", 1, Map.of())),
                 Files.LIMITS);
-        List<TopologyAction> first =
-                TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT_DELAY).actions();
+        List<TopologyAction> first = TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT_DELAY)
+                .actions();
         for (int done = 0; done < first.size(); done++) {
             World cut = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
             cut.carryOut(first.subList(0, done), forked, _ -> {});
 
             cut.carryOut(
-                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT_DELAY).actions(),
+                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT_DELAY)
+                            .actions(),
                     forked,
                     action -> assertThat(cut.reach("after.fork", "default.1"))
                             .as("after %s", action)

@@ -256,8 +256,8 @@ class TopologyPlanPropertyTest {
     }
 
     private static void assertDelivered(World world, ExpectedRoute route, TopologyAction action) {
-        boolean drains =
-                route.removed() && world.messages.getOrDefault(Names.beforeQueue(route.service(), route.number()), 0) > 0;
+        boolean drains = route.removed()
+                && world.messages.getOrDefault(Names.beforeQueue(route.service(), route.number()), 0) > 0;
         if (route.byNew().isEmpty() && !drains) {
             return;
         }

@@ -55,11 +55,25 @@ final class Gateway implements AutoCloseable {
     private final GrpcServer server;
 
     Gateway(Wires wires, DeliveryLimits rules, String servicesYml) throws IOException {
-        this(wires, rules, LONG_CONFIRM_TIMEOUT, Pings.QUICK, servicesYml, TestRedis.get().url(), STATICS);
+        this(
+                wires,
+                rules,
+                LONG_CONFIRM_TIMEOUT,
+                Pings.QUICK,
+                servicesYml,
+                TestRedis.get().url(),
+                STATICS);
     }
 
     Gateway(Wires wires, Pings pings, String servicesYml) throws IOException {
-        this(wires, RULES, LONG_CONFIRM_TIMEOUT, pings, servicesYml, TestRedis.get().url(), STATICS);
+        this(
+                wires,
+                RULES,
+                LONG_CONFIRM_TIMEOUT,
+                pings,
+                servicesYml,
+                TestRedis.get().url(),
+                STATICS);
     }
 
     Gateway(Wires wires, Duration confirmWithin, String servicesYml) throws IOException {

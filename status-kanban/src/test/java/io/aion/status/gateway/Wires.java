@@ -150,7 +150,9 @@ public final class Wires implements AutoCloseable {
     /** Removes and returns all messages that are in a queue now. */
     public List<Taken> take(String queue) throws IOException {
         List<Taken> taken = new ArrayList<>();
-        for (GetResponse message = channel.basicGet(queue, true); message != null; message = channel.basicGet(queue, true)) {
+        for (GetResponse message = channel.basicGet(queue, true);
+                message != null;
+                message = channel.basicGet(queue, true)) {
             taken.add(new Taken(
                     KanbanCodec.decode(message.getProps().getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),

@@ -56,7 +56,8 @@ class RoutesBeforeWorkTest extends HostedRules {
                 recordRoutes(LOWERED);
                 await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
                 put(wires, "hot", 2_000, Map.of("n", 87));
-                assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 87L);
+                assertThat(take(wires, raised, 1).getFirst().kanban().metadata())
+                        .containsEntry("n", 87L);
             }
         }
     }

@@ -38,7 +38,8 @@ class StalledVolumeTest extends HostedRules {
 
                 put(wires, "hot", 0, Map.of("n", 85));
 
-                assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
+                assertThat(take(wires, raised, 1).getFirst().kanban().metadata())
+                        .containsEntry("n", 85L);
                 assertThat(host.file.isStalled()).isTrue();
             } finally {
                 try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {

@@ -86,7 +86,10 @@ class LedgerPropertyTest {
                     open.stream().filter(handed -> handed.streamId == streamId).toList();
             assertThat(window).hasSizeLessThanOrEqualTo(RULES.maxKanban());
             assertThat(window.size() < 2
-                            || window.stream().mapToLong(kanban -> kanban.sizeBytes).sum() <= RULES.maxBytes())
+                            || window.stream()
+                                            .mapToLong(kanban -> kanban.sizeBytes)
+                                            .sum()
+                                    <= RULES.maxBytes())
                     .as(
                             "bytes handed out: %s",
                             window.stream().map(kanban -> kanban.sizeBytes).toList())

@@ -90,7 +90,8 @@ final class Engine {
                     ? ""
                     : container.getLogs().strip();
             container.stop();
-            throw new NotOpen("container of " + container.getDockerImageName() + " did not start: " + rootCauseMessage(e)
+            throw new NotOpen("container of " + container.getDockerImageName() + " did not start: "
+                    + rootCauseMessage(e)
                     + (logs.isEmpty() ? "" : "; its last lines: " + logs.substring(Math.max(0, logs.length() - 1000))));
         }
     }
@@ -173,7 +174,9 @@ final class Engine {
             client().inspectImageCmd(image).exec();
             return Optional.empty();
         } catch (NotFoundException e) {
-            return pull ? PULL_RESULTS.computeIfAbsent(image, Engine::pull) : Optional.of("image " + image + " is not here");
+            return pull
+                    ? PULL_RESULTS.computeIfAbsent(image, Engine::pull)
+                    : Optional.of("image " + image + " is not here");
         }
     }
 

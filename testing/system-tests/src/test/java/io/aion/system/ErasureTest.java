@@ -108,8 +108,12 @@ class ErasureTest {
             Aionctl aionctl = device.aionctl();
             aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--dry-run").exits(0);
             assertThat(done).exists();
-            String output = aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--yes").exits(0).out();
-            assertThat(output).contains("RabbitMQ's log stream still has copies").doesNotContain("Jane");
+            String output = aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--yes")
+                    .exits(0)
+                    .out();
+            assertThat(output)
+                    .contains("RabbitMQ's log stream still has copies")
+                    .doesNotContain("Jane");
             device.allInOne().kill();
             device.allInOne().start();
             device.awaitReady();

@@ -90,10 +90,12 @@ class StoredStateTest {
         JsonNode answers = JsonMapper.shared().readTree(Files.readString(extracted.resolve("answers.json")));
         Path state = extracted.resolve("state");
         byte[] file = Files.readAllBytes(state.resolve("home/config/services.yml"));
-        try (Device device = new Device(state, TestBroker.own(), (host, redis) -> fill(extracted, host, redis), KEEP_ALL)) {
+        try (Device device =
+                new Device(state, TestBroker.own(), (host, redis) -> fill(extracted, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
                 String path = withoutNewerKanban(answer.getKey(), answer.getValue());
-                JsonNode recorded = path.startsWith("/api/kanban?") ? inCurrentOrder(answer.getValue()) : answer.getValue();
+                JsonNode recorded =
+                        path.startsWith("/api/kanban?") ? inCurrentOrder(answer.getValue()) : answer.getValue();
                 await(path).atMost(Progress.LIMIT).untilAsserted(() -> {
                     JsonNode now = recorded.isString() ? StringNode.valueOf(device.text(path)) : device.get(path);
                     assertThat(containsAllOf(now, recorded))
@@ -167,7 +169,8 @@ class StoredStateTest {
         if (recorded.isObject()) {
             return recorded.properties().stream()
                     .filter(field -> !field.getKey().equals("virtualHost"))
-                    .allMatch(field -> now.has(field.getKey()) && containsAllOf(now.get(field.getKey()), field.getValue()));
+                    .allMatch(field ->
+                            now.has(field.getKey()) && containsAllOf(now.get(field.getKey()), field.getValue()));
         }
         if (recorded.isArray()) {
             return now.size() == recorded.size()
@@ -175,7 +178,9 @@ class StoredStateTest {
         }
         // The reason of an unrouted kanban ends with a hint from today's services.yml, which is not stored.
         return now.equals(recorded)
-                || (recorded.isString() && now.isString() && now.asString().startsWith(recorded.asString() + ". The keys "));
+                || (recorded.isString()
+                        && now.isString()
+                        && now.asString().startsWith(recorded.asString() + ". The keys "));
     }
 
     /** Earlier versions listed kanban of the same microsecond in any order. The current version sorts them by ID. */
@@ -194,7 +199,8 @@ class StoredStateTest {
 
     /** Returns the IDs of the kanban that were in the queue, in order. */
     private static List<String> waiting(Path extracted, String queue) throws IOException {
-        Predicate<JsonNode> inQueue = message -> message.path("queue").asString().equals(queue);
+        Predicate<JsonNode> inQueue =
+                message -> message.path("queue").asString().equals(queue);
         List<String> ids = messages(extracted).stream()
                 .map(JsonMapper.shared()::readTree)
                 .filter(inQueue)

@@ -207,7 +207,10 @@ class TrialTest {
                                     step % 2)));
                 }
                 int rules = file.toString().split("readyMade").length - 1;
-                assertThat(awaitIdenticalDryRun("--all").out().lines().filter(line -> line.matches(".*finished [1-9].*")))
+                assertThat(awaitIdenticalDryRun("--all")
+                                .out()
+                                .lines()
+                                .filter(line -> line.matches(".*finished [1-9].*")))
                         .hasSizeGreaterThan(rules / 2);
             }
         });

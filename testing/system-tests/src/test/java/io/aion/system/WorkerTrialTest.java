@@ -43,8 +43,10 @@ class WorkerTrialTest {
     void masterRunsADryRunOnTheLogOfAWorker() throws Exception {
         try (Device master = device("master");
                 Device press = device("press-1")) {
-            String code =
-                    master.aionctl().run("device", "invite", TIMEOUT_OPTION).exits(0).out();
+            String code = master.aionctl()
+                    .run("device", "invite", TIMEOUT_OPTION)
+                    .exits(0)
+                    .out();
             press.aionctl()
                     .run("device", "join", code.strip(), "--manage", TIMEOUT_OPTION)
                     .exits(0);

@@ -58,9 +58,13 @@ class WorkersTest {
             one.aionctl()
                     .run("device", "join", joinCode(master), "--manage", TIMEOUT_OPTION)
                     .exits(0);
-            two.aionctl().run("device", "join", joinCode(master), TIMEOUT_OPTION).exits(0);
+            two.aionctl()
+                    .run("device", "join", joinCode(master), TIMEOUT_OPTION)
+                    .exits(0);
             awaitStates(master, "press-1 unused");
-            two.aionctl().run("device", "allow", "master", "--manage", TIMEOUT_OPTION).exits(0);
+            two.aionctl()
+                    .run("device", "allow", "master", "--manage", TIMEOUT_OPTION)
+                    .exits(0);
             awaitStates(master, "press-1 unused, press-2 unused");
 
             aMissingSecretChangesNoDevice(master, one, two, file);
@@ -144,7 +148,10 @@ class WorkersTest {
                 .contains("gets its configuration in a later step", "aionctl rollout status");
         soon().until(() -> !master.get("/api/rollout").path("state").asString().equals("running"));
 
-        assertThat(master.aionctl().run("rollout", "status", TIMEOUT_OPTION).exits(7).out())
+        assertThat(master.aionctl()
+                        .run("rollout", "status", TIMEOUT_OPTION)
+                        .exits(7)
+                        .out())
                 .contains("rolled back: broken ");
         awaitStates(master, "press-1 current, press-2 current");
         assertThat(List.of(one.text("/api/file"), two.text("/api/file"))).isEqualTo(parts);
@@ -194,11 +201,16 @@ class WorkersTest {
 
     private void aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(Device master, Device one, String file)
             throws IOException {
-        one.aionctl().run("device", "allow", "master", "--no-manage", TIMEOUT_OPTION).exits(0);
+        one.aionctl()
+                .run("device", "allow", "master", "--no-manage", TIMEOUT_OPTION)
+                .exits(0);
         one.allInOne().kill();
         awaitStates(master, "press-1 away, press-2 current");
         assertThat(apply(master, file).exits(0).err()).contains("press-1: away");
-        assertThat(master.aionctl().run("get", "services", TIMEOUT_OPTION).exits(0).out())
+        assertThat(master.aionctl()
+                        .run("get", "services", TIMEOUT_OPTION)
+                        .exits(0)
+                        .out())
                 .containsPattern("press-1 +\\d+[sm] +check +unknown");
 
         one.allInOne().start();
@@ -206,7 +218,9 @@ class WorkersTest {
         awaitStates(master, "press-1 refused, press-2 current");
         assertThat(one.text("/api/file")).contains("10.0.4.1");
 
-        one.aionctl().run("device", "allow", "master", "--manage", TIMEOUT_OPTION).exits(0);
+        one.aionctl()
+                .run("device", "allow", "master", "--manage", TIMEOUT_OPTION)
+                .exits(0);
         awaitStates(master, "press-1 current, press-2 current");
         assertThat(one.text("/api/file")).contains("10.0.4.8");
     }
@@ -224,7 +238,11 @@ class WorkersTest {
     }
 
     private static String joinCode(Device master) {
-        return master.aionctl().run("device", "invite", TIMEOUT_OPTION).exits(0).out().strip();
+        return master.aionctl()
+                .run("device", "invite", TIMEOUT_OPTION)
+                .exits(0)
+                .out()
+                .strip();
     }
 
     private Aionctl.Result apply(Device master, String text, String... options) throws IOException {

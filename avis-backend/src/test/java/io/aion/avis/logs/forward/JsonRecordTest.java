@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class JsonRecordTest {
 
-    private static final long EVENT_TIME = Instant.parse("2026-01-31T10:00:00.250Z").toEpochMilli();
+    private static final long EVENT_TIME =
+            Instant.parse("2026-01-31T10:00:00.250Z").toEpochMilli();
     private static final long ARRIVAL = 7;
 
     private static long date(String fields) {

@@ -23,7 +23,10 @@ class LogRetentionTest {
     }
 
     private List<Long> idsToDelete() {
-        return RETENTION.plan(index, NOW).toDelete().stream().map(Block::id).sorted().toList();
+        return RETENTION.plan(index, NOW).toDelete().stream()
+                .map(Block::id)
+                .sorted()
+                .toList();
     }
 
     @Test

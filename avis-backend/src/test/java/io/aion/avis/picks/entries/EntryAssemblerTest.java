@@ -21,7 +21,8 @@ class EntryAssemblerTest {
     private long sequence;
 
     private StoredLine line(int number, StandardStream output, String text) {
-        return new StoredLine(++sequence, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
+        return new StoredLine(
+                ++sequence, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
     }
 
     private static List<String> trace(String name) throws IOException {
@@ -145,8 +146,10 @@ class EntryAssemblerTest {
                         "frame 8 read");
         assertThat(entries.stream().filter(LogicalEntry::isError)).hasSize(2).allMatch(LogicalEntry::isTrace);
 
-        assertOneErrorWhenInterleaved("java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
-        assertOneErrorWhenInterleaved("python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
+        assertOneErrorWhenInterleaved(
+                "java-caused", "java.io.FileNotFoundException: labels.onnx (No such file or directory)");
+        assertOneErrorWhenInterleaved(
+                "python-logged", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
         assertOneErrorWhenInterleaved("go-panic", "runtime error: index out of range [5] with length 1");
         assertOneErrorWhenInterleaved("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
     }
@@ -262,7 +265,10 @@ class EntryAssemblerTest {
                 lines.add("Error: disk full");
                 entries.clear();
                 read(lines);
-                assertThat(messages()).startsWith(exception).endsWith("disk full").hasSize(2 + between.size());
+                assertThat(messages())
+                        .startsWith(exception)
+                        .endsWith("disk full")
+                        .hasSize(2 + between.size());
             }
         }
     }
@@ -310,7 +316,8 @@ class EntryAssemblerTest {
     @Test
     void messageExcludesTimestampAndLevel() {
         assertMessage("2026-01-31 10:20:30,123 INFO reader: label 5 read", "reader: label 5 read");
-        assertMessage("2026-01-31T10:20:30.123Z  INFO 12345 --- [app] c.e.Reader : Started", "[app] c.e.Reader : Started");
+        assertMessage(
+                "2026-01-31T10:20:30.123Z  INFO 12345 --- [app] c.e.Reader : Started", "[app] c.e.Reader : Started");
         assertMessage("E0131 10:20:30.123456 reader.go:12] no label", "reader.go:12] no label");
         assertMessage("ERROR:root:no label", "root:no label");
         assertMessage("\u001B[31m[warn]\u001B[0m no label", "no label");

@@ -29,7 +29,8 @@ class CallerTest {
 
     @Test
     void forwardedHeadersAreTrustedOnlyFromKnownProxies() {
-        assertThat(forwarded(LOOPBACK, "198.51.100.9", "https")).isEqualTo(new Caller(true, true, true, "198.51.100.9"));
+        assertThat(forwarded(LOOPBACK, "198.51.100.9", "https"))
+                .isEqualTo(new Caller(true, true, true, "198.51.100.9"));
         assertThat(forwarded("10.1.2.3", "198.51.100.9", "https"))
                 .isEqualTo(new Caller(true, true, true, "198.51.100.9"));
         assertThat(forwarded("192.0.2.7", "198.51.100.9", "https"))
@@ -81,7 +82,8 @@ class CallerTest {
 
     @Test
     void addressSuppliedByTheCallerIsIgnoredEvenIfTheProxyHidesTheRealOne() {
-        assertThat(forwarded(LOOPBACK, "203.0.113.1, unknown", "https").address()).isEmpty();
+        assertThat(forwarded(LOOPBACK, "203.0.113.1, unknown", "https").address())
+                .isEmpty();
     }
 
     @Test

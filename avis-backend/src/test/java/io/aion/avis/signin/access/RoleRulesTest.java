@@ -33,7 +33,8 @@ class RoleRulesTest {
 
     @Test
     void refusalListsTheReceivedGroupsOrClaims() {
-        assertThat(GROUPS.refusalReason(claimsWithGroups("/guests\n", "/canteen"))).contains("[/guests, /canteen]", "[maintenance]");
+        assertThat(GROUPS.refusalReason(claimsWithGroups("/guests\n", "/canteen")))
+                .contains("[/guests, /canteen]", "[maintenance]");
         assertThat(GROUPS.refusalReason(Map.of("sub", "4711", "roles", "x")))
                 .contains("no value for the role claim groups", "[roles, sub]")
                 .doesNotContain("4711");

@@ -26,7 +26,8 @@ class UserTest {
     @Test
     void namesAreNormalizedAndInvalidNamesRejected() {
         assertThat(User.name("u\u0308nal")).isEqualTo(User.name(" \u00fcnal ")).isPresent();
-        for (String invalid : List.of("", " ", "a:b", "a b", "a\nb", "a/b", "<b>", "x".repeat(65), "x".repeat(1 << 20))) {
+        for (String invalid :
+                List.of("", " ", "a:b", "a b", "a\nb", "a/b", "<b>", "x".repeat(65), "x".repeat(1 << 20))) {
             assertThat(User.name(invalid)).isEmpty();
         }
     }

@@ -70,10 +70,12 @@ class FollowedKanbanTest {
         for (int i = 0; i < 2_001; i++) {
             finish("camera", "{}");
         }
-        assertThat(followed.since(positionAtDisconnect, DOOR).kanban()).singleElement().satisfies(item -> {
-            assertThat(item.kanban().json()).contains("\"open\":true");
-            assertThat(item.gap()).isTrue();
-        });
+        assertThat(followed.since(positionAtDisconnect, DOOR).kanban())
+                .singleElement()
+                .satisfies(item -> {
+                    assertThat(item.kanban().json()).contains("\"open\":true");
+                    assertThat(item.gap()).isTrue();
+                });
         assertThat(followed.since(currentPosition, DOOR).kanban()).isEmpty();
         assertThat(followed.since(currentPosition, DOOR).servicesWithGap()).isEmpty();
     }
@@ -96,7 +98,11 @@ class FollowedKanbanTest {
         String link = link();
         restartAfter(Duration.ofDays(3));
         assertThat(followed.logPosition()).extracting(LogPosition::offset).isEqualTo(offset);
-        assertThat(followed.since(positionAtDisconnect, DOOR).kanban().getFirst().kanban().json())
+        assertThat(followed.since(positionAtDisconnect, DOOR)
+                        .kanban()
+                        .getFirst()
+                        .kanban()
+                        .json())
                 .contains("Kim \ud83d");
         assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
         assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");

@@ -89,7 +89,8 @@ class PodCausesTest {
 
     @ParameterizedTest
     @CsvSource({"out-of-memory, OUT_OF_MEMORY", "crash-loop, CRASH_LOOP"})
-    void livenessFailureOfAnEarlierContainerDoesNotHideTheCurrentCause(String recorded, CauseCode code) throws IOException {
+    void livenessFailureOfAnEarlierContainerDoesNotHideTheCurrentCause(String recorded, CauseCode code)
+            throws IOException {
         PodFacts all = Recorded.facts(recorded);
         Event earlier = new EventBuilder(all.events().getFirst())
                 .withReason("Killing")

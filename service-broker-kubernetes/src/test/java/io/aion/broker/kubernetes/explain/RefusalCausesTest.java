@@ -39,6 +39,9 @@ class RefusalCausesTest {
     void diagnosesEachRejection(String code, String expectedText, String serverMessage) {
         Cause cause = RefusalCauses.diagnose("camera-001", serverMessage);
         assertThat(cause.code().apiName()).isEqualTo(code);
-        assertThat(cause.problem()).startsWith("camera-001: ").contains(expectedText).doesNotContain("Error creating");
+        assertThat(cause.problem())
+                .startsWith("camera-001: ")
+                .contains(expectedText)
+                .doesNotContain("Error creating");
     }
 }

@@ -13,7 +13,8 @@ class StartErrorsTest {
 
     @Test
     void detectsAProgramBuiltForAnotherArchitecture() {
-        assertThat(notExecutableProblem("exec /made/camera: exec format error\n")).contains("/made/camera can't be run");
+        assertThat(notExecutableProblem("exec /made/camera: exec format error\n"))
+                .contains("/made/camera can't be run");
         assertThat(notExecutableProblem("standard_init_linux.go:228: exec user process caused: exec format error"))
                 .contains("its program can't be run");
     }

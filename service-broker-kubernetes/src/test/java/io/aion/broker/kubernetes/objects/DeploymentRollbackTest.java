@@ -43,7 +43,8 @@ class DeploymentRollbackTest {
                                 replicaSet("d", 3, CHANGED)),
                         RunObservation.describeFailure(stuck, PODS, id -> List.of()))
                 .orElseThrow();
-        assertThat(rolledBack.getSpec()
+        assertThat(rolledBack
+                        .getSpec()
                         .getTemplate()
                         .getSpec()
                         .getContainers()

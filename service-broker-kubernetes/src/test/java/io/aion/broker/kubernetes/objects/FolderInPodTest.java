@@ -105,9 +105,11 @@ class FolderInPodTest {
         assertThat(launch.fingerprint()).isEqualTo(onClaim("two").fingerprint());
         var pod = Compiled.deployment(launch).getSpec().getTemplate();
         assertThat(pod.getSpec().getVolumes()).singleElement().matches(volume -> volume.getHostPath() == null);
-        var affinityTerms = pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
+        var affinityTerms =
+                pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
         assertThat(pod.getMetadata().getLabels())
-                .containsAllEntriesOf(affinityTerms.getFirst().getLabelSelector().getMatchLabels());
+                .containsAllEntriesOf(
+                        affinityTerms.getFirst().getLabelSelector().getMatchLabels());
     }
 
     @Test

@@ -61,7 +61,8 @@ class ObjectsTest {
 
     @Test
     void portsAreBehindAService() throws IOException {
-        assertMatchesGoldenFile("service", Compiled.launch(ALL).kubernetesService().orElseThrow());
+        assertMatchesGoldenFile(
+                "service", Compiled.launch(ALL).kubernetesService().orElseThrow());
     }
 
     @Test

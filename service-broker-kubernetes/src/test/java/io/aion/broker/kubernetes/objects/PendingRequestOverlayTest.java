@@ -70,7 +70,8 @@ class PendingRequestOverlayTest {
         PendingRequest again = start("always: yes", crashed.run().runId()).asAccepted("d", NOW);
         PendingRequestOverlay overlay = overlay(List.of(crashed), again);
         assertThat(singleRun(overlay).isAlive()).isTrue();
-        assertThat(singleRun(overlay).startingReason().orElseThrow()).contains("is restarting it", "exited 1", "no camera");
+        assertThat(singleRun(overlay).startingReason().orElseThrow())
+                .contains("is restarting it", "exited 1", "no camera");
         assertThat(overlay.completedRequests()).isEmpty();
         assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
                         .completedRequests())
@@ -79,8 +80,11 @@ class PendingRequestOverlayTest {
         PendingRequestOverlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
         assertThat(next.completedRequests()).containsExactly(again);
         assertThat(singleRun(next).isUp()).isTrue();
-        PendingRequestOverlay crashedAgain = overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
-        assertThat(singleRun(crashedAgain).isAlive()).as("its next life has ended").isFalse();
+        PendingRequestOverlay crashedAgain =
+                overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
+        assertThat(singleRun(crashedAgain).isAlive())
+                .as("its next life has ended")
+                .isFalse();
     }
 
     @Test

@@ -85,10 +85,13 @@ class RunObservationTest {
                 .withDeletionTimestamp("2026-01-01T10:10:00Z")
                 .endMetadata()
                 .build();
-        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(terminating)).startingReason())
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(terminating))
+                        .startingReason())
                 .contains("its pod is being created");
         Pod next = Told.pod("new", "ReplicaSet", "rs", "2026-01-01T10:09:00Z", Told.running(0));
-        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(next, terminating)).runId()).isEqualTo("new/0");
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(next, terminating))
+                        .runId())
+                .isEqualTo("new/0");
     }
 
     @Test
@@ -128,7 +131,8 @@ class RunObservationTest {
                 .endCondition()
                 .endStatus()
                 .build();
-        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(unscheduled)).startingReason())
+        assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(unscheduled))
+                        .startingReason())
                 .contains("no node accepts it: 0/2 nodes are available");
     }
 
@@ -140,7 +144,8 @@ class RunObservationTest {
         assertThat(run.isUp()).isTrue();
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(3));
         assertThat(run.kind()).isEqualTo(Run.Kind.POD);
-        Run ended = singleRun(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
+        Run ended = singleRun(
+                List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
         assertThat(ended.exit().orElseThrow().isSuccess())
                 .as("before Kubernetes counts it")
                 .isTrue();
@@ -161,7 +166,8 @@ class RunObservationTest {
     void activeRunIsPreferredAndOtherwiseTheLatest() {
         Job first = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
         Job second = Told.ended(Told.job("j2", 2, "scale: 1"), "Failed");
-        assertThat(singleRun(List.of(), List.of(second, first), List.of()).runId()).isEqualTo("j2");
+        assertThat(singleRun(List.of(), List.of(second, first), List.of()).runId())
+                .isEqualTo("j2");
         assertThat(singleRun(List.of(), List.of(Told.job("j0", 0, "scale: 1"), second, first), List.of())
                         .runId())
                 .isEqualTo("j0");
