@@ -1,4 +1,4 @@
-"""What .ci/run chooses, and when it is red. `scripts/test ci` runs these."""
+"""Tests which suites .ci/run chooses, and when it fails. `scripts/test ci` runs these tests."""
 
 import os
 import shutil
@@ -20,27 +20,27 @@ SUITES = [
 ]
 
 
-def running(changed=(), turn=0, suites=SUITES, times=TIMES):
+def planned_suites(changed=(), turn=0, suites=SUITES, times=TIMES):
     return [choice.suite.name for choice in plan(suites, times, changed, turn) if choice.runs]
 
 
 class Plan(unittest.TestCase):
-    def test_the_suite_that_has_the_turn_gets_its_time_before_those_of_the_change(self):
-        self.assertEqual(running(["run", "go/a"], turn=1), ["unit", "page", "package"])
+    def test_suite_in_rotation_is_scheduled_before_changed_suites(self):
+        self.assertEqual(planned_suites(["run", "go/a"], turn=1), ["unit", "page", "package"])
 
-    def test_changed_suites_get_the_time_in_the_order_of_the_table(self):
-        self.assertEqual(running(["page/a", "go/a"], turn=2), ["unit", "package", "go"])
+    def test_changed_suites_are_scheduled_in_table_order(self):
+        self.assertEqual(planned_suites(["page/a", "go/a"], turn=2), ["unit", "package", "go"])
 
-    def test_the_nearest_suite_goes_first(self):
+    def test_most_specific_suite_is_scheduled_first(self):
         suites = [*SUITES, Suite("go-cache", "", 40, paths=["go/cache/*"])]
-        self.assertEqual(running(["go/cache/a", "docs/go.md"], turn=2, suites=suites), ["unit", "package", "go-cache"])
+        self.assertEqual(planned_suites(["go/cache/a", "docs/go.md"], turn=2, suites=suites), ["unit", "package", "go-cache"])
 
-    def test_the_turn_moves_by_one_whatever_the_size_of_a_submission_and_the_pause_before_it(self):
+    def test_rotation_advances_by_one_per_submission_regardless_of_size_and_pause(self):
         submissions = [[100], [110, 111, 112, 119], [5000, 5009], [5012, 5013, 5014]]
         self.assertEqual([rotation_number([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
 
-    def test_a_suite_of_every_run_needs_no_time_left(self):
-        self.assertEqual(running(times=TimeLimits(1, 1, 1)), ["unit"])
+    def test_always_suite_runs_even_without_remaining_budget(self):
+        self.assertEqual(planned_suites(times=TimeLimits(1, 1, 1)), ["unit"])
         self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
 
 
@@ -50,11 +50,11 @@ class Table(unittest.TestCase):
         self.times, self.suites = TimeLimits(**table["times"]), [Suite(name, **fields) for name, fields in table["suites"].items()]
         self.files = subprocess.check_output(["git", "ls-files"], cwd=HERE.parent, text=True).splitlines()
 
-    def test_each_path_names_a_file(self):
+    def test_each_path_pattern_matches_a_file(self):
         paths = {path for suite in self.suites for path in suite.paths}
         self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).is_affected_by(self.files)], [])
 
-    def test_a_change_alone_gets_its_suite(self):
+    def test_single_changed_file_selects_its_suite(self):
         for file, name in {
             "clients/go/client.go": "clients",
             "clients/node/src/index.ts": "conformance",
@@ -67,11 +67,11 @@ class Table(unittest.TestCase):
             "microservices/sql/main.py": "ready-mades",
             "k8s/base/kustomization.yaml": "cluster",
         }.items():
-            self.assertIn(name, running([file], suites=self.suites, times=self.times))
+            self.assertIn(name, planned_suites([file], suites=self.suites, times=self.times))
 
     def test_the_rotation_reaches_every_suite_even_if_every_submission_changes_all_of_them(self):
         changed = {path for suite in self.suites for path in suite.paths}
-        chosen = {name for turn in range(len(self.suites)) for name in running(changed, turn, self.suites, self.times)}
+        chosen = {name for turn in range(len(self.suites)) for name in planned_suites(changed, turn, self.suites, self.times)}
         self.assertEqual(chosen, {suite.name for suite in self.suites})
 
     def test_a_plan_leaves_a_margin_below_the_cut_off(self):
@@ -79,7 +79,7 @@ class Table(unittest.TestCase):
 
 
 class Run(unittest.TestCase):
-    """On a small project with two commits, a day apart. The second one changes `page`, which also has the turn."""
+    """Runs .ci/run on a small project with two commits, a day apart. The second changes `page`, which is also next in the rotation."""
 
     def run_ci(self, go, page, *arguments):
         self.project = project = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -100,53 +100,53 @@ class Run(unittest.TestCase):
         done = subprocess.run(["bash", self.project / ".ci/run", *arguments], capture_output=True, text=True, timeout=300, check=False)
         return done.returncode, " ".join(done.stdout.split())
 
-    def test_it_runs_what_has_changed_and_names_the_rest(self):
-        code, said = self.run_ci('command = "false"', 'command = "true"')
-        self.assertEqual(code, 0, said)
-        self.assertRegex(said, r"passed page \d+ s .* left out go its paths have not changed.* 1 passed, 0 failed, 1 skipped$")
+    def test_changed_suites_run_and_the_others_are_listed(self):
+        code, output = self.run_ci('command = "false"', 'command = "true"')
+        self.assertEqual(code, 0, output)
+        self.assertRegex(output, r"passed page \d+ s .* left out go its paths have not changed.* 1 passed, 0 failed, 1 skipped$")
 
-    def test_a_failure_is_red_and_the_next_suite_still_runs(self):
-        code, said = self.run_ci('command = "true"', 'command = "exit 7"', "--all")
-        self.assertEqual(code, 1, said)
-        self.assertRegex(said, "FAILED page ended with 7 .* passed go")
+    def test_failing_suite_fails_the_run_and_the_next_suite_still_runs(self):
+        code, output = self.run_ci('command = "true"', 'command = "exit 7"', "--all")
+        self.assertEqual(code, 1, output)
+        self.assertRegex(output, "FAILED page ended with 7 .* passed go")
 
-    def test_a_suite_that_hangs_is_red_even_if_it_then_ends_well(self):
-        code, said = self.run_ci('command = "true"', """command = "trap 'exit 0' TERM; sleep 1000 & wait" """)
-        self.assertEqual(code, 1, said)
-        self.assertIn("FAILED page cut off", said)
+    def test_hung_suite_fails_even_if_it_exits_with_zero_on_sigterm(self):
+        code, output = self.run_ci('command = "true"', """command = "trap 'exit 0' TERM; sleep 1000 & wait" """)
+        self.assertEqual(code, 1, output)
+        self.assertIn("FAILED page cut off", output)
 
     def test_a_suite_that_the_machine_cannot_run_is_named(self):
-        code, said = self.run_ci('command = "true"', 'command = "false", needs = ["gpu"], always = true')
-        self.assertEqual(code, 0, said)
-        self.assertIn("left out page this machine can't run it", said)
+        code, output = self.run_ci('command = "true"', 'command = "false", needs = ["gpu"], always = true')
+        self.assertEqual(code, 0, output)
+        self.assertIn("left out page this machine can't run it", output)
 
     def test_a_suite_that_cannot_run_fails_only_if_it_was_named(self):
         for page in ('command = "true", needs = ["gpu"]', 'command = "exit 77"'):
             self.assertEqual(self.run_ci('command = "true"', page)[0], 0)
-            code, said = self.run_ci('command = "true"', page, "page")
-            self.assertEqual(code, 1, said)
-            self.assertIn("FAILED page this machine can't run it", said)
+            code, output = self.run_ci('command = "true"', page, "page")
+            self.assertEqual(code, 1, output)
+            self.assertIn("FAILED page this machine can't run it", output)
 
     def test_the_gate_fails_if_a_suite_did_not_run(self):
         for page in ('command = "true", needs = ["gpu"]', 'command = "exit 77"'):
-            code, said = self.run_ci('command = "true"', page, "--all")
-            self.assertEqual(code, 1, said)
-            self.assertRegex(said, "FAILED page this machine can't run it.* passed go")
+            code, output = self.run_ci('command = "true"', page, "--all")
+            self.assertEqual(code, 1, output)
+            self.assertRegex(output, "FAILED page this machine can't run it.* passed go")
 
     def test_the_gate_continues_after_an_interruption(self):
         interrupts_once = 'command = "mkdir .run/interrupted && kill $PPID && sleep 1000; true"'
-        code, said = self.run_ci(interrupts_once, 'command = "mkdir -p .run && echo ran >>.run/page"', "--all")
-        self.assertEqual(code, 143, said)
-        code, said = self.run_again("--all")
-        self.assertEqual(code, 0, said)
-        self.assertRegex(said, r"passed page \d+ s .* passed go \d+ s .* 2 passed, 0 failed")
+        code, output = self.run_ci(interrupts_once, 'command = "mkdir -p .run && echo ran >>.run/page"', "--all")
+        self.assertEqual(code, 143, output)
+        code, output = self.run_again("--all")
+        self.assertEqual(code, 0, output)
+        self.assertRegex(output, r"passed page \d+ s .* passed go \d+ s .* 2 passed, 0 failed")
         self.assertEqual((self.project / ".run/page").read_text(), "ran\n")
 
     def test_the_gate_shows_that_a_suite_passed_only_the_second_time(self):
         self.assertEqual(self.run_ci('command = "! mkdir .run/tried"', 'command = "true"', "--all")[0], 1)
-        code, said = self.run_again("--all")
-        self.assertEqual(code, 0, said)
-        self.assertRegex(said, "passed go .* earlier failures on this commit: 1")
+        code, output = self.run_again("--all")
+        self.assertEqual(code, 0, output)
+        self.assertRegex(output, "passed go .* earlier failures on this commit: 1")
 
     def test_results_do_not_count_for_changed_files_or_another_commit(self):
         self.assertEqual(self.run_ci('command = "test ! -s go"', 'command = "true"', "--all")[0], 0)
@@ -157,6 +157,6 @@ class Run(unittest.TestCase):
         self.assertEqual(self.run_again("--all")[0], 1)
 
     def test_the_gate_fails_if_the_clone_changes_during_the_run(self):
-        code, said = self.run_ci('command = "echo changed >go"', 'command = "true"', "--all")
-        self.assertEqual(code, 1, said)
-        self.assertIn("FAILED go the clone no longer equals the commit", said)
+        code, output = self.run_ci('command = "echo changed >go"', 'command = "true"', "--all")
+        self.assertEqual(code, 1, output)
+        self.assertIn("FAILED go the clone no longer equals the commit", output)

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Stands in for aionctl's class of this name, beside StandIn: a file that says it is wrong is refused. */
+/** Stands in for aionctl's class of this name, together with StandIn. Rejects a file that starts with "wrong". */
 final class ServicesFileCheck {
 
     public static void main(String[] arguments) throws IOException {

@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stands in for all-in-one and aionctl where scripts/run is tested: what it starts, waits for and ends is real. */
+/** Stands in for all-in-one and aionctl in tests of scripts/run, so that the script manages real processes. */
 final class StandIn {
 
     public static void main(String[] arguments) throws Exception {
@@ -20,7 +20,7 @@ final class StandIn {
         }
     }
 
-    /** Keeps what was applied, also where AION does. */
+    /** Saves the applied file as "applied", and also where AION stores services.yml. */
     private static void apply(Path file) throws IOException {
         refuseOthers("AION_URL", "AION_TOKEN_FILE");
         String content = validate(file);
@@ -29,7 +29,7 @@ final class StandIn {
         Files.writeString(home.resolve("applied"), content);
     }
 
-    /** Returns the file's text; a file that says it is wrong is refused. */
+    /** Returns the file's text, or exits with an error if the text starts with "wrong". */
     private static String validate(Path file) throws IOException {
         String content = Files.readString(file);
         if (content.startsWith("wrong")) {
@@ -39,7 +39,7 @@ final class StandIn {
         return content;
     }
 
-    /** As Spring Boot's jars unpack themselves. */
+    /** Imitates how a Spring Boot jar extracts itself. */
     private static void extract(Path folder) throws IOException {
         Path jar = Path.of(System.getProperty("java.class.path"));
         Files.copy(jar, folder.resolve(jar.getFileName()));
@@ -51,7 +51,7 @@ final class StandIn {
         System.out.println("{\"kanban\":1}");
     }
 
-    /** Ready after a microservice, which outlives it, has been started. */
+    /** Starts a microservice that outlives this process, and then reports readiness. */
     private static void allInOne(String[] arguments) throws Exception {
         refuseOthers("AION_RABBITMQ_URL", "AION_MONGODB_URL");
         Path home = Path.of(value(arguments, "--aion.home="));
@@ -72,7 +72,7 @@ final class StandIn {
         server.start();
     }
 
-    /** The user's environment may name another AION, or other servers than this one's. */
+    /** Fails if one of these variables leaks from the user's environment and points to another AION or server. */
     private static void refuseOthers(String... names) {
         for (String name : names) {
             if (String.valueOf(System.getenv(name)).contains("other")) {

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# What `aionctl backup` does with users and disks, which takes root. BackupTest has the rest. Sourced by scripts/test.
+# Tests how `aionctl backup` handles users and disks, which needs root. BackupTest covers the rest. Sourced by scripts/test.
 
-# a_home_of_nobody: an installed aionctl and a home of the user nobody, in `device`, which that user can reach.
+# a_home_of_nobody: creates the folder `device` with an installed aionctl and an AION home that the user nobody owns.
 a_home_of_nobody() {
   local jdk
   jdk=$("$here/jdk")

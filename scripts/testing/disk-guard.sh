@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# The disk guard, with the distribution's RabbitMQ on a small file system. Sourced by scripts/test, after repair.sh.
+# Tests the disk guard with the distribution's RabbitMQ on a small file system. Sourced by scripts/test, after
+# repair.sh.
 
-# Mounts a tmpfs for the state. Fails without root, and if RabbitMQ needs no guard.
+# Mounts a tmpfs for the state. Fails without root, or if RabbitMQ needs no guard.
 small_disk_parts() { # NAME
   local disk=$work/state-parts-$1
   mkdir "$disk"
@@ -28,7 +29,7 @@ test_disk_guard_stops_rabbitmq_in_time_and_starts_it_again() {
   holds_kanban kept
   until has_alert blocked.RabbitMQ; do
     [ "$(data_free_kb)" -gt 0 ] || bad "RabbitMQ runs on a full disk"
-    # At most 50 MB a second.
+    # Fills at most 50 MB per second.
     fill_disk 5MB && sleep 0.1
   done
   fill_disk 1GB
@@ -36,7 +37,7 @@ test_disk_guard_stops_rabbitmq_in_time_and_starts_it_again() {
   resumes_with_kanban
   ! has_alert maybe-lost.RabbitMQ || bad "the guard was in time"
 
-  # A disk that fills at once can't be foreseen, but is reported.
+  # The guard can't prevent a disk from filling all at once, but must report it.
   kill -STOP "$(pid_in "$state/run/disk-guard.pid")"
   fill_disk 2GB
   kill -CONT "$(pid_in "$state/run/disk-guard.pid")"

@@ -4,7 +4,7 @@
 
 test_new_service_installs_as_the_page_says() {
   local language made=() not_all=''
-  # Maven 3 does not lock the user's repository, and the test of all languages downloads into it too.
+  # Waits for the test of all languages, which also downloads into the user's repository, because Maven 3 does not lock it.
   [ ! -d "$work/new_service_runs_in_each_language" ] || until_true 900 test -e "$work/new_service_runs_in_each_language/ended" || true
   export MAVEN_OPTS="$short_maven"
   ! command -v go >/dev/null || own_go_cache
@@ -17,7 +17,7 @@ test_new_service_installs_as_the_page_says() {
   run_installed "${made[@]}"
 }
 
-# installs LANGUAGE: from the package into $own/package, and from the git address into $own/git. Fails with `why` where a tool or a
+# installs LANGUAGE: installs the client from the package into $own/package, and from the Git URL into $own/git. Fails and sets `why` if a tool or a
 # registry is missing.
 installs() {
   local section file
@@ -29,7 +29,7 @@ installs() {
     node) command -v npm ;;
     java) command -v mvn ;;
   esac >/dev/null || return 1
-  # The clone takes what the working tree has packed, and packs anew only if it has other sources.
+  # The clone reuses the working tree's packages, and packs again only if its sources differ.
   if packed "$1"; then
     mkdir -p "$own/aion/clients/dist"
     cp -R "$project/clients/dist/$1" "$project/clients/dist/.$1-made" "$own/aion/clients/dist/"
@@ -40,7 +40,7 @@ installs() {
     return 0
   fi
   follow "$section" "$own/git" "From the package" || { cannot "$1"; return 1; }
-  # One run under AION is enough. Without AION, a program that has found its client asks for AION's variables.
+  # One run under AION is enough. Outside AION, a complaint about AION's variables proves that the program found its client.
   case $1 in
     python) refused env -i "$own/git/watch-python/.venv/bin/python" "$own/git/watch-python/watch.py" ;;
     go) output=$(env -i "$own/git/watch-go/watch" 2>&1) ;;
@@ -48,7 +48,7 @@ installs() {
   esac
   [[ $output =~ SERVICE_NAME|AION_AMQP_URL ]] || bad "in $1:" "$output"
   [ "$1" = node ] || return 0
-  # The package.json at the root repeats that of clients/node, and brings nothing else of the repository. npm adds each README.
+  # The root package.json must match that of clients/node, and install nothing else from the repository. npm always adds READMEs.
   local installed=$own/git/watch-node/node_modules/@aion/kanban
   same "$(described "$installed")" "$(described "$project/clients/node")"
   same "$(ls "$installed")" "$(printf '%s\n' LICENSE README.ja.md README.md dist package.json)"
@@ -59,8 +59,8 @@ follow() { # SECTION FOLDER OTHER_WAY
   (cd "$2" && bash -euo pipefail -c "$(steps_of "$1" "$3")") >"$own/said" 2>&1
 }
 
-# steps_of SECTION OTHER_WAY: that section as a script. A block after "Save this as `FILE`:" becomes that file, a block after a line that
-# begins with OTHER_WAY is skipped, and any other block is run.
+# steps_of SECTION OTHER_WAY: prints that section of the page as a script. A block after "Save this as `FILE`:" is written to that file. A block
+# after a line that starts with OTHER_WAY is skipped. Any other block is run.
 steps_of() {
   awk -v heading="## $1" -v other="$2" '
     !inside && /^## / { here = $0 == heading }
@@ -72,8 +72,8 @@ steps_of() {
   ' "$project/docs/clients/install.md" | sed "s|/path/to/aion|$own/aion|g"
 }
 
-# run_installed SERVICE...: the page's last step for each, with the AION of the working tree, which is built already. Microservices
-# that were left out get no kanban, so AION does not start them.
+# run_installed SERVICE...: runs the page's last step for each service, on the working tree's AION, which is already built. Skipped microservices
+# get no kanban, so AION does not start them.
 run_installed() {
   local steps state=$work/state-installed
   steps=$(steps_of "Running them" none)
@@ -86,7 +86,7 @@ run_installed() {
   }
 }
 
-# The module from git goes into a cache that is deleted with the test; all others come from the user's.
+# Puts the module from Git into a cache that is deleted with the test. All other modules come from the user's cache.
 own_go_cache() {
   GOPROXY=file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY)
   GOFLAGS="$(go env GOFLAGS) -modcacherw"
@@ -94,12 +94,12 @@ own_go_cache() {
   export GOPROXY GOFLAGS GOMODCACHE
 }
 
-# The working tree, committed to a repository that git finds at https://example.com/aion.git; $own/aion is its clone. Git
-# reaches nothing else.
+# Commits the working tree to a local repository that Git finds at https://example.com/aion.git, and clones it to $own/aion. Git is configured to
+# reach nothing else.
 clone_from_address() {
   local served=$own/served/aion.git
   git init -q --bare "$served"
-  # It is packed for each clone, all of which go with the test.
+  # Disables compression, because the repository is packed for each clone and all clones are deleted with the test.
   git --git-dir="$served" config core.compression 0
   git --git-dir="$served" config pack.window 0
   local git=(git --git-dir="$served" --work-tree="$project" -c user.name=test -c user.email=test@example.com)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# installed-clients-answer.sh SEND GET SERVICE...: inside scripts/run; runs the two commands of docs/clients/install.md for each service.
+# installed-clients-answer.sh SEND GET SERVICE...: runs the two commands of docs/clients/install.md for each service, inside scripts/run.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 # shellcheck source=../lib/common.sh
@@ -8,7 +8,7 @@ send=$1 get=$2
 shift 2
 
 has_answered() {
-  sleep 1 # each question is a JVM, which takes the processor from what it asks for
+  sleep 1 # each query starts a JVM, which takes CPU time from the microservice
   [[ $(bash -c "${get//watch-python/$1}") == *alert* ]]
 }
 

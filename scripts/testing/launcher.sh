@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# Which AION the launcher of a worker runs. Each version is a script that a file makes fail or stay away from the master; real ones
-# under systemd are in system/installed.sh. Sourced by scripts/test.
+# Tests which AION version a worker's launcher runs. Each version is a fake script: the file ID.fails makes it exit, and ID.away
+# keeps it from reaching the master. system/installed.sh tests real versions under systemd. Sourced by scripts/test.
 
 a_worker() {
   home=$own/home
   mkdir -p "$home/config" "$own/bin"
-  # The launcher counts its pauses, so short ones make its time pass.
+  # The launcher measures time by counting its sleeps, so a shorter sleep speeds up its clock.
   printf '#!/bin/sh\nexec %s 0.02\n' "$(command -v sleep)" >"$own/bin/sleep" && chmod +x "$own/bin/sleep"
   a_version installed 1.9.0
   trap 'end_job "$launcher"' EXIT

@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# scripts/lint on a small project of its own, with the linters of this one. Sourced by scripts/test.
+# Tests scripts/lint on a small temporary project, with this project's linters. Sourced by scripts/test.
 
 test_lint_finds_faults_in_new_files_only() {
   local app=$own/project/app languages
   a_project_to_lint
   cd "$own/project" || bad "no project"
-  # In each language an older file beside a new one, with faults of the same kind.
+  # Creates an older and a new file in each language, with the same kinds of error.
   faulty older
   git add .
   git ls-files -s | awk '{ print $2, $4 }' >config/lint/before
@@ -36,7 +36,7 @@ test_lint_finds_faults_in_new_files_only() {
   scripts/lint >"$own/out" 2>&1 || bad "$(cat "$own/out")"
 }
 
-# found_by LANGUAGE FINDING...: the last `output` has them, unless the language was left out.
+# found_by LANGUAGE FINDING...: asserts that the last `output` contains the findings, unless the language was skipped.
 found_by() {
   local finding
   [[ $output != *"$1"*": left out"* ]] || return 0

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# AION started without a locale, as cron, systemd and a bare ssh do, or with one that the machine does not have. Sourced by
-# scripts/test, whose small project it uses.
+# Tests AION started without a locale, as under cron, systemd or a bare ssh, or with a locale that is not installed. Sourced
+# by scripts/test, whose small project it uses.
 
 test_names_are_read_without_a_locale() {
   a_small_project

@@ -1,11 +1,11 @@
 # shellcheck shell=bash
-# What of the packages is checked without building AION: the service's unit, the pages of man, the Debian package around a small
-# content, and what is refused. Sourced by scripts/test; scripts/testing/system/installed.sh installs whole ones.
+# Tests the packaging without building AION: the systemd unit, the man pages, a Debian package with dummy content, and invalid input. Sourced by
+# scripts/test. scripts/testing/system/installed.sh installs complete packages.
 
 test_package_has_a_valid_unit() {
   command -v systemd-analyze >/dev/null || { left_out "there is no systemd-analyze"; return 0; }
   [ -d /run/systemd ] || [ -w /run ] || { left_out "systemd-analyze needs /run/systemd, which only root can make"; return 0; }
-  # It looks whether the programs are there.
+  # Rewrites the paths, because systemd-analyze checks that the programs exist.
   sed "s|/usr/lib/aion/scripts/|$project/package/|" "$project/package/aion.service" >"$own/aion.service"
   same "$(systemd-analyze verify --man=no "$own/aion.service" 2>&1)" ""
 }
@@ -21,7 +21,7 @@ test_package_leaves_the_data_of_a_cluster_alone() {
   same "$(stat -c %U "$home"/{config,config/services.yml,token} | sort -u)" nobody
   same "$(stat -c %u "$home"/{prj,prj/volumes,prj/volumes/redis} | sort -u)" 10010
 
-  # Without its last step, the user.
+  # Runs postrm without its last step, which removes the user.
   sed "/passwd aion/d; /systemctl/d; s|/var/lib/aion|$home|; s|/etc/aion|$own/etc|" "$project/package/debian/postrm" >"$own/postrm"
   sh "$own/postrm" purge
   same "$(cd "$own" && find aion etc 2>/dev/null | sort | paste -sd' ')" "aion aion/prj aion/prj/volumes aion/prj/volumes/redis"
@@ -42,12 +42,12 @@ test_package_hides_secrets_in_what_microservices_print() {
   mkdir -p "$home/run/camera-001"
   printf %s "$long" | base64 -w 0 >"$home/run/camera-001/secrets"
   printf '\n%s\n' "$(printf 'pass wörd' | base64)" >>"$home/run/camera-001/secrets"
-  # With the modules that every Debian has, where this one tells them apart.
+  # Uses only the Perl modules that every Debian has (perl-base), if this machine keeps them in a separate folder.
   perl -e 'BEGIN { my @few = grep { /perl-base$/ } @INC; @INC = @few if @few } do shift; die $@' "$project/package/output" "$home" >"$own/out" &
   until_true 60 prints_now "$home/run/camera-001/output.log" || bad "it prints nothing"
   echo "a $long b pass wörd c http://me:hidden@host "'?q=pass+w%C3%B6rd "pass w\u00f6rd" {"url":"http://mes","to":"a@b"} token=x1 d' >>"$home/run/camera-001/output.log"
   until_true 60 grep -q ' d$' "$own/out" || bad "it prints nothing"
-  # A rotation within a secret.
+  # Rotates the log in the middle of a secret.
   printf 'pass w' >"$home/run/camera-001/output.log.1"
   echo 'örd password = "x y" e' >"$home/run/camera-001/output.log"
   until_true 60 grep -q ' e$' "$own/out" || bad "it prints nothing after a rotation"
@@ -60,7 +60,7 @@ prints_now() { echo begins >>"$1" && [ -s "$own/out" ]; }
 test_package_starts_rabbitmq_again_after_a_full_disk() {
   local state=$own room=2000000 failed_process
   mkdir "$own/run" && echo 1 never >"$own/run/rabbitmq.pid"
-  # Of a script that does nothing else but run AION.
+  # Extracts the functions, because sourcing the script would run AION.
   eval "$(sed -n '/^disk_was_full=/,/^}/p; /^read_free_space()/p; /^run_interruptibly()/,/^}/p' "$project/package/service")"
   # shellcheck disable=SC2317,SC2329 # recover_from_full_disk calls it
   df() { printf 'Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/root 9000000 1 %s 1%% /\n' "$room"; }
@@ -77,7 +77,7 @@ test_package_starts_rabbitmq_again_after_a_full_disk() {
 
 test_package_does_without_archives_that_can_not_be_made() {
   mkdir -p "$own/java"/{bin,lib/server}
-  # Killed with the first archive half written, and before it begins the second.
+  # The fake Java is killed after writing half of the first archive, and again before it starts the second.
   printf '#!/bin/sh\n[ $# -gt 1 ] || echo half >%s/java/lib/server/classes.jsa\nkill -KILL $$\n' "$own" >"$own/java/bin/java"
   chmod +x "$own/java/bin/java"
   "$project/package/share-classes" "$own/java" 2>/dev/null || bad "ended with $?"
@@ -104,7 +104,7 @@ test_package_for_debian_is_of_root_and_keeps_settings() {
     echo GLIBC_2.9 GLIBC_2.17 >"$root/$file"
   done
   chmod +x "$root/bin/aion"
-  # Of a user whose umask gives others nothing.
+  # Builds as a user whose umask gives others no permissions.
   (umask 077 && make_deb "$own/aion.deb") >/dev/null
   same "$(dpkg-deb -f "$own/aion.deb" Version Architecture | paste -sd' ')" "Version: $(debian_version) Architecture: arm64"
   has "$(dpkg-deb -f "$own/aion.deb" Depends)" "libc6 (>= 2.17)"
@@ -112,7 +112,7 @@ test_package_for_debian_is_of_root_and_keeps_settings() {
   of_root "$own/aion.deb"
 }
 
-# of_root DEB: nothing in it belongs to another user, or may be written by one.
+# of_root DEB: asserts that root owns every file in the package, and that no other user can write one.
 of_root() {
   same "$(dpkg-deb -c "$1" | awk '!/^l/ { print substr($1, 1, 10) }' | sort -u | paste -sd' ')" "-rw-r--r-- -rwxr-xr-x drwxr-xr-x"
   same "$(dpkg-deb -c "$1" | awk '{ print $2 }' | sort -u)" root/root
@@ -132,7 +132,7 @@ test_package_versions_upgrade_in_their_order() {
 test_package_refuses_what_it_can_not_make() {
   refused "$here/package" --platform linux/riscv64
   has "$output" "Use linux/amd64 or linux/arm64"
-  # From the project's folder, as users call it, also where `cd` looks in other folders too.
+  # Calls the script from the project's folder, as users do, and with CDPATH set.
   (cd "$project" && export CDPATH=. && refused scripts/package --jmods "$own" && has "$output" "no java.base.jmod in '$own'")
   refused "$here/package" --jmods "$own"
   has "$output" "no java.base.jmod in '$own'"

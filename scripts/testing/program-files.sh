@@ -1,5 +1,5 @@
 # shellcheck shell=bash source-path=SCRIPTDIR
-# Programs of microservices, from the folder of a services.yml into the AION home. Sourced by scripts/test.
+# Tests copying microservice programs from the folder of a services.yml into the AION home. Sourced by scripts/test.
 
 laid_out() {
   # shellcheck source=../lib/program-files.sh
@@ -19,7 +19,7 @@ test_programs_are_what_the_user_has() {
   same "$(readlink "$own/home/Runtime/rules/lamp")" rules.d/20-lamp
   same "$(cat "$own/home/Runtime/reader/run")" run
 
-  # What is gone goes; what a microservice has written stays.
+  # Deleted files are removed from the copy, but files that a microservice has written stay.
   echo 7 >"$own/home/Runtime/rules/counter"
   rm "$own/my/Runtime/rules/rules.d/10-stop-belt" "$own/my/Runtime/reader"
   laid_out
@@ -50,7 +50,7 @@ test_programs_may_be_read_only() {
   echo first >"$own/my/Runtime/scale/run"
   chmod 444 "$own/my/Runtime/scale/run"
   chmod 555 "$own/my/Runtime/scale"
-  # Root may write everything: as somebody else.
+  # Runs as another user, because root can write to anything.
   chmod 755 "$own" "$work"
   chmod 777 "$own/home" "$own"
   as_nobody
@@ -68,7 +68,7 @@ as_nobody() {
   "${as[@]}" bash -euc "project=/none own=$own; $(cat "$here/lib/program-files.sh"); lay_out \"\$own/my\" \"\$own/home\" \"\$own/list\"" 2>"$own/said" || bad "$(cat "$own/said")"
 }
 
-# As in a package, where they lie as on a device.
+# Also covers a package, in which the examples' programs have the same layout as on a device.
 test_programs_of_the_examples_are_there_for_a_copy_of_their_file() {
   local project=$own/aion
   mkdir -p "$project"/examples/{host-watch/Runtime/host-watch,other/target/runtime} "$own/my/Runtime/other" "$own/home"

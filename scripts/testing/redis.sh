@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# AION's keys over a restart of Redis. Only some versions lose them, so the suite `redis` puts those on the PATH. Sourced by scripts/test.
+# Tests that AION's keys survive a Redis restart. Only some versions lose them, so the suite `redis` puts such a version on the PATH.
+# Sourced by scripts/test.
 
 redis_parts() { # NAME
   command -v redis-server >/dev/null || { left_out "not installed: redis-server"; return 1; }
@@ -7,7 +8,7 @@ redis_parts() { # NAME
 }
 as_aion() { redis-cli --no-auth-warning -u "$(redis_url)" "$@"; }
 as_microservice() { redis-cli -p "$(port redis)" "$@"; }
-# Two writes of a script are a transaction in Redis's file.
+# A script with two writes becomes a transaction in Redis's append-only file.
 raise_alarm() { as_aion EVAL "redis.call('SET', KEYS[1], 'raised') redis.call('INCR', 'version')" 1 "$1" >/dev/null; }
 is_rewritten() { [[ $(as_aion INFO persistence) == *aof_rewrite_in_progress:0*aof_rewrite_scheduled:0* ]]; }
 rewrite_file() { as_aion BGREWRITEAOF >/dev/null && until_true 60 is_rewritten; }

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Servers after a power cut, and servers that hang. Sourced by scripts/test.
+# Tests the recovery of servers after a power cut or a hang. Sourced by scripts/test.
 
-# Fails where the packages are missing.
+# Prepares a state folder. Fails if the server packages are not installed.
 repair_parts() { # NAME
   server_parts "$1"
   [ -z "$(packages_missing)" ] || { left_out "not installed: $(packages_missing)"; return 1; }
@@ -27,14 +27,14 @@ test_repair_of_rabbitmq_keeps_confirmed_kanban() {
   repair_parts cut || return 0
   local queue data
   data=$state/rabbitmq/data/aion-$(cat "$state/id")@localhost
-  # Its first start was cut.
+  # Imitates an interrupted first start.
   mkdir -p "$data" && echo half >"$data/schema.DAT"
   starts rabbitmq
   for queue in kept:quorum fast:classic log:stream; do declare_queue "${queue%:*}" "${queue#*:}" && publish "${queue%:*}"; done
   declare_queue unelected quorum
   cut_power
   rm -r "$(folder_of_queue unelected)"
-  # The next start is cut too, while RabbitMQ rewrites its small files.
+  # The next start is interrupted too, while RabbitMQ rewrites its small files.
   before_boot
   truncate -s 0 "$state"/rabbitmq/{.erlang.cookie,data/feature_flags} "$data"/{schema_version,*.config,nodes_running*,rabbit_serial,DECISION_TAB.LOG} \
     "$data"/{quorum,coordination}/*/{*.dets,*/config} "$data"/msg_stores/vhosts/*/{.config,recovery.dets} "$(folder_of_queue kept)"/00000001.segment
@@ -92,7 +92,7 @@ test_repair_of_rabbitmq_moves_data_aside_that_it_can_not_read() {
   packages_down
 }
 
-# Fails where the image is missing.
+# Prepares a state folder. Fails if the image is missing.
 container_parts() { # NAME
   docker image inspect rabbitmq:4.3-management >/dev/null 2>&1 || { left_out "no engine with rabbitmq:4.3-management"; return 1; }
   server_parts "$1"
@@ -138,7 +138,7 @@ test_repair_of_rabbitmq_in_a_container_moves_only_damaged_data_aside() {
   refused engine_rabbitmq_up
   lacks "$(in_volume -c ls)" mnesia.
   in_volume -c 'mv same version'
-  # With a wrong setting, it fails without the data too.
+  # With a wrong setting, RabbitMQ also fails without its data, so the data must stay in place.
   echo 'no_such_setting = 3' >"$state/rabbitmq.more"
   refused engine_rabbitmq_up
   lacks "$(in_volume -c ls)" mnesia.
@@ -155,7 +155,7 @@ test_repair_of_redis_moves_only_data_that_are_at_fault() {
   redis "$state" "SET topic kept" >/dev/null
   packages_down
   truncate -s 0 "$state"/redis/appendonlydir/*.manifest
-  # Without its settings it fails with any data.
+  # Without its configuration, Redis fails with any data, so the data must stay in place.
   project=$own refused packages_redis_up
   starts redis
   same "$(redis "$state" "STRLEN topic")" :4
@@ -167,7 +167,7 @@ test_repair_of_redis_moves_only_data_that_are_at_fault() {
   packages_down
 }
 
-# killed_twice PROGRAM: its next two starts end as when memory is short.
+# killed_twice PROGRAM: makes the program's next two starts end with SIGKILL, as when memory runs out.
 killed_twice() {
   mkdir "$own/bin"
   printf '%s\n' '#!/bin/sh' "[ \"\$1\" = --version ] || ! { mkdir $own/first || mkdir $own/second; } 2>/dev/null || kill -KILL \$\$" \
@@ -195,7 +195,7 @@ test_repair_of_redis_takes_no_kill_for_damage() {
   starts redis
   redis "$state" "SET topic kept" >/dev/null
   packages_down
-  # An earlier start's words are no evidence.
+  # A log message from an earlier start must not count as evidence of damage.
   echo "Bad file format reading the append only file" >>"$state/log/redis.log"
   killed_twice redis-server
   refused packages_redis_up
@@ -252,7 +252,7 @@ test_watch_ends_a_stopped_server_after_two_minutes() {
   read_uptime() { uptime=$now; }
   for now in 0 60 120 180; do ! kill_if_hung redis || bad "it answers"; done
   kill -STOP "$(pid_in "$state/run/redis.pid")"
-  # The machine itself stands still after 200.
+  # The jump after 200 imitates a stall of the whole machine.
   for now in 200 1000 1060; do ! kill_if_hung redis || bad "too early at $now"; done
   now=1120
   kill_if_hung redis || bad "it stays"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Whatever ends `make run`, ends all of it. Sourced by scripts/test, whose small project it starts.
+# Tests that all processes of `make run` end, however it is stopped. Sourced by scripts/test, whose small project it starts.
 
 test_run_ends_by_a_signal_to_it_or_to_make() {
   a_small_project
@@ -13,12 +13,12 @@ test_run_ends_by_a_signal_to_it_or_to_make() {
     (cd "$own/project" && exec make run PORTS="$base" >"$own/out" 2>"$own/talk") &
     make=$!
     until_true 180 grep -q live "$own/out" || bad "$(cat "$own/err")"
-    # The second one begins while the first still ends, as under a supervisor.
+    # The second run starts while the first is still stopping, as under a supervisor.
     if [ "$signalled" = make ]; then
       kill -TERM "$make"
       continue
     fi
-    # Nobody reads what it says any more, as when a terminal is closed.
+    # Closes the reader of its error output, as when a terminal is closed.
     kill "$reader"
     kill -TERM "$(cut -d' ' -f1 "$own/project/.run/run/run.pid")"
     until_true 180 ended || bad "it goes on after SIGTERM to $signalled: $(cat "$own/err")"
@@ -63,7 +63,8 @@ test_run_ends_its_servers_during_their_first_start() {
   [ -s "$own/started" ] || bad "no server was started"
 }
 
-# Servers that never answer. As in RabbitMQ, a script passes the signal on once, and the server misses it and then takes long to end.
+# Creates fake servers that never respond. As in RabbitMQ, a script forwards the signal once. The server misses that signal, and is
+# slow to exit after the next.
 slow_servers() {
   mkdir "$own/bin"
   cat >"$own/bin/epmd" <<T

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What keeps a server from starting, and what helps. Sourced by scripts/test.
+# Tests the causes that keep a server from starting, and their fixes. Sourced by scripts/test.
 
 test_redis_starts_after_a_power_cut_from_packages() {
   command -v redis-server redis-check-aof >/dev/null || { left_out "not installed: redis-server"; return 0; }
@@ -13,7 +13,7 @@ test_redis_starts_after_a_power_cut_from_an_engine() {
   redis_at_hand >/dev/null || { left_out "no engine with redis:8.2"; return 0; }
   server_parts engine
   redis_image=$(redis_at_hand)
-  keep servers engine # so that its volume goes with the test
+  keep servers engine # so that the test's cleanup removes its volume
   engine_find
   a_redis_survives_zeros engine
 }
@@ -43,7 +43,7 @@ test_servers_do_without_a_mongodb_elsewhere() {
   has "$(cat "$state/aion.properties")" 'aion.mongodb.url=mongodb://me:hid\\den@'
   store_up 2>"$own/err" || bad "$(cat "$own/err")"
   has "$(cat "$own/err")" "Kanban flow without this MongoDB"
-  # AION has started, and is not ready without its log.
+  # Imitates an AION that has started, but is not ready because the kanban log is unreachable.
   actuator=1
   # shellcheck disable=SC2329 # by up_within
   http_get() { [ "$2" = /actuator/health/startup ]; }
@@ -60,7 +60,7 @@ test_aion_as_a_service_begins_without_its_servers_elsewhere() {
   has "$(cat "$own/said")" "AION starts without this RabbitMQ"
 }
 
-server_parts() { # NAME: the parts of scripts/servers, with a state of that name
+server_parts() { # NAME: sources the libraries of scripts/servers, and opens a state folder of that name
   local part
   for part in state engine packages; do
     # shellcheck source=/dev/null
@@ -77,7 +77,7 @@ test_rabbitmq_that_refuses_the_data_of_an_older_one_says_what_helps() {
   chmod +x "$own"/bin/*
   programs=$own/bin
   refused packages_rabbitmq_up
-  lacks "$output" 4.0.5 # its first start: there are no data of another one
+  lacks "$output" 4.0.5 # on the first start, there is no data from another version
   keep servers packages
   keep rabbitmq 3.10.8
   refused packages_rabbitmq_up
@@ -118,7 +118,7 @@ test_servers_say_which_packages_are_too_old() {
 test_servers_keep_to_the_engine_that_has_their_data() {
   server_parts engines
   mkdir "$own/bin"
-  # Docker was installed later, and has nothing.
+  # Docker was installed later, and has none of AION's data.
   # shellcheck disable=SC2016 # for that program
   printf '#!/bin/sh\n[ "$1" = info ]\n' >"$own/bin/docker"
   printf '#!/bin/sh\n' >"$own/bin/podman"
@@ -127,7 +127,7 @@ test_servers_keep_to_the_engine_that_has_their_data() {
   engine_keep_to
   engine_find
   same "$engine" docker
-  # Of a version that did not keep the name.
+  # Imitates the state of an earlier AION, which did not record the engine's name.
   keep servers engine
   engine_keep_to
   engine_find

@@ -1,7 +1,7 @@
 # shellcheck shell=bash source-path=SCRIPTDIR
-# What `make run` does for a machine without a JDK or Maven, with archives of the test's own. Sourced by scripts/test.
+# Tests how `make run` provides a missing JDK or Maven, using fake archives. Sourced by scripts/test.
 
-an_archive() { # FILE: with a folder around its files, as the real ones
+an_archive() { # FILE: creates an archive with a top-level folder, like the real ones
   mkdir -p "$own/source/maven-1/bin"
   printf '#!/bin/sh\necho it runs\n' >"$own/source/maven-1/bin/mvn"
   chmod +x "$own/source/maven-1/bin/mvn"
@@ -19,7 +19,7 @@ test_tools_are_fetched_and_checked() {
   fetch_maven 2>"$own/said" || bad "$(cat "$own/said")"
   same "$("$tools/maven/bin/mvn")" "it runs"
 
-  # Another file under that name: it is named, and what was there before stays away from the build.
+  # A download with a wrong hash is reported, and the build must not use what was there before.
   maven_hash=${maven_hash//[0-9]/0}
   ! fetch_maven 2>"$own/said" || bad "a file with another hash was taken"
   has "$(cat "$own/said")" "has a wrong checksum"
@@ -27,7 +27,7 @@ test_tools_are_fetched_and_checked() {
 }
 
 test_tools_are_asked_for_not_taken() {
-  # A copy, because the clone may have fetched its tools, or be building.
+  # Uses a copy, because the clone may have downloaded its tools already, or may be building.
   mkdir "$own/bin" "$own/project"
   cp -R "$here" "$own/project/"
   local program
@@ -101,7 +101,7 @@ test_build_waits_for_another_one_of_the_clone() {
   second=$!
   wait "$first" || bad "$(cat "$own/first")"
   wait "$second" || bad "$(cat "$own/second")"
-  # What one has built the other need not.
+  # The second build skips what the first has built.
   same "$(tr '\n' ' ' <"$own/built")" "begins ends "
   has "$(cat "$own/first" "$own/second")" "Another build of this clone is running"
 }

@@ -1,4 +1,4 @@
-"""Records in Java sources: their components are the names of properties."""
+"""Parses the records in Java sources, whose components name the configuration properties."""
 
 import os
 import re
@@ -8,12 +8,12 @@ from pathlib import Path
 
 
 def without_comments(source: str) -> str:
-    """The source without its comments."""
+    """Returns the source without its comments."""
     return re.sub(r"/\*.*?\*/|^\s*//.*?$", "", source, flags=re.MULTILINE | re.DOTALL)
 
 
 def in_parentheses(text: str, start: int) -> str:
-    """What stands between the parenthesis that ends before ``start`` and the one that closes it."""
+    """Returns the text between the opening parenthesis just before ``start`` and its closing parenthesis."""
     depth, end = 1, start
     while depth:
         depth += {"(": 1, ")": -1}.get(text[end], 0)
@@ -22,7 +22,7 @@ def in_parentheses(text: str, start: int) -> str:
 
 
 def parts(text: str) -> list[str]:
-    """The parts between the commas that are in no brackets."""
+    """Splits the text at the commas that are outside any brackets."""
     found, depth = [""], 0
     for before, letter in zip(" " + text, text, strict=False):
         depth += (letter in "([{<") - (letter in ")]}" or (letter == ">" and before not in "=-"))
@@ -34,7 +34,7 @@ def parts(text: str) -> list[str]:
 
 
 class Records:
-    """All records of the project by their simple names."""
+    """Indexes all records of the project by their simple names."""
 
     def __init__(self, project: Path) -> None:
         """Reads the sources of all modules."""
@@ -45,7 +45,7 @@ class Records:
                 self._by_name[record[1]].append((file, parts(in_parentheses(source, record.end()))))
 
     def fields(self, type_name: str, user: Path, seen: tuple[str, ...] = ()) -> Iterator[str]:
-        """Names of the fields that a type has when the file ``user`` names it, with those inside of them: ``instances.state``."""
+        """Yields the field names of a type as the file ``user`` refers to it, including nested fields such as ``instances.state``."""
         for name in re.findall(r"(?:\w+\.)*(\w+)", type_name):
             if name not in self._by_name or name in seen or re.search(rf"\b(?:enum|interface|class) {name}\b", user.read_text("utf-8")):
                 continue
@@ -58,7 +58,7 @@ class Records:
                 yield from (f"{field}.{below}" for below in self.fields(inner, file, (*seen, name)))
 
     def _meant(self, name: str, user: Path) -> tuple[Path, list[str]]:
-        """The record that is imported, or else the nearest one."""
+        """Returns the record of this name that ``user`` imports, or else the nearest one."""
         imported = re.search(rf"^import ([\w.]+)\.{name};", user.read_text("utf-8"), re.MULTILINE)
         place = imported[1].replace(".", "/") if imported else "/"
         return max(self._by_name[name], key=lambda found: (place in str(found[0]), len(os.path.commonprefix([str(found[0]), str(user)]))))

@@ -1,4 +1,4 @@
-"""What the clients offer to microservices, one line a thing. An optional parameter has a line of its own, so that one more changes no other line."""
+"""Lists the public API of each client, one element per line. Each optional parameter has its own line, so adding one changes no other line."""
 
 import ast
 import os
@@ -13,11 +13,11 @@ from java_source import in_parentheses, parts
 
 
 class LeftOutError(Exception):
-    """A face that this machine can't read, with the reason."""
+    """Raised, with the reason, if this machine can't read an interface."""
 
 
-def said(command: list[str | Path], folder: Path) -> str:
-    """What the command prints."""
+def output_of(command: list[str | Path], folder: Path) -> str:
+    """Runs the command and returns its output."""
     done = subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", check=False)
     if done.returncode:
         raise SystemExit(f"✗ {command[0]} has failed:\n{done.stdout}{done.stderr}")
@@ -28,7 +28,7 @@ def said(command: list[str | Path], folder: Path) -> str:
 
 
 def python(project: Path) -> Iterator[str]:
-    """The modules ``aion`` and ``aion.testing``, from their sources."""
+    """Yields the API of the modules ``aion`` and ``aion.testing``, from their sources."""
     folder = project / "clients/python/src/aion"
     modules = {file.stem: ast.parse(file.read_text("utf-8")) for file in folder.glob("*.py")}
     origins = {
@@ -36,14 +36,14 @@ def python(project: Path) -> Iterator[str]:
         for node in modules["__init__"].body
         if isinstance(node, ast.ImportFrom) and node.module
         for alias in node.names
-    } | {"StaticKanban": "static", "AsyncStaticKanban": "static"}  # what a client's field `static` is
+    } | {"StaticKanban": "static", "AsyncStaticKanban": "static"}  # the types of a client's field `static`
     for name, module in origins.items():
         for node in modules[module].body if module in modules else ():
             if getattr(node, "name", "") == name or name in _assigned(node):
-                yield from _python_thing(node, f"aion.{name}")
+                yield from _python_element(node, f"aion.{name}")
     for node in modules["testing"].body:
         if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef) and not node.name.startswith("_"):
-            yield from _python_thing(node, f"aion.testing.{node.name}")
+            yield from _python_element(node, f"aion.testing.{node.name}")
 
 
 def _assigned(node: ast.AST) -> list[str]:
@@ -51,7 +51,7 @@ def _assigned(node: ast.AST) -> list[str]:
     return [target.id if isinstance(target, ast.Name) else target.attr for target in targets if isinstance(target, ast.Name | ast.Attribute)]
 
 
-def _python_thing(node: ast.AST, name: str) -> Iterator[str]:
+def _python_element(node: ast.AST, name: str) -> Iterator[str]:
     if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
         yield from _python_function(node, name, method=False)
     elif not isinstance(node, ast.ClassDef):
@@ -74,7 +74,7 @@ def _python_thing(node: ast.AST, name: str) -> Iterator[str]:
         fields = [
             (member.target.id, member.value) for member in node.body if isinstance(member, ast.AnnAssign) and isinstance(member.target, ast.Name)
         ]
-        # With a private field only the client makes them.
+        # Only the client creates a dataclass with a private field, so its constructor is not public.
         if any("dataclass" in ast.unparse(decorator) for decorator in node.decorator_list) and all(_public(field) for field, _ in fields):
             yield f"{name}({', '.join(field for field, value in fields if value is None)})"
             yield from (f"{name}({field}=)" for field, value in fields if value is not None)
@@ -85,7 +85,7 @@ def _public(name: str) -> bool:
 
 
 def _own(node: ast.AST) -> bool:
-    """Whether it sets a field of the object."""
+    """Returns whether the statement assigns to a field of ``self``."""
     return "self." in ast.unparse(node).split("=")[0]
 
 
@@ -107,12 +107,12 @@ def _python_function(node: ast.FunctionDef | ast.AsyncFunctionDef, name: str, *,
 
 
 def go(project: Path) -> Iterator[str]:
-    """The packages ``kanban`` and ``cache``, from ``go doc``."""
+    """Yields the API of the packages ``kanban`` and ``cache``, from ``go doc``."""
     if not shutil.which("go"):
         raise LeftOutError("there is no go (sudo apt-get install golang-go)")
     for package in ("kanban", "cache"):
         folder = project / "clients/go" / ("" if package == "kanban" else package)
-        text = said(["env", "GOTOOLCHAIN=local", "GOFLAGS=-mod=readonly", "go", "doc", "-all", "."], folder)
+        text = output_of(["env", "GOTOOLCHAIN=local", "GOFLAGS=-mod=readonly", "go", "doc", "-all", "."], folder)
         inside = ""
         for line in re.sub(r"\s*//.*", "", text).splitlines():
             if inside and line.startswith(("}", ")")):
@@ -131,7 +131,7 @@ def go(project: Path) -> Iterator[str]:
 
 
 def node(project: Path) -> Iterator[str]:
-    """The modules ``@aion/kanban`` and ``@aion/kanban/testing``, from the types that tsc writes for them."""
+    """Yields the API of the modules ``@aion/kanban`` and ``@aion/kanban/testing``, from the declarations that tsc generates."""
     tools = project / "avis-frontend/node_modules"
     if not tools.is_dir():
         raise LeftOutError("TypeScript is not there yet (make build installs it with the web page)")
@@ -140,7 +140,7 @@ def node(project: Path) -> Iterator[str]:
         for name in ("src", "tsconfig.json", "package.json"):
             os.symlink(project / "clients/node" / name, at / name)
         os.symlink(tools, at / "node_modules")
-        said([tools / ".bin/tsc", "--preserveSymlinks", "--noCheck", "--emitDeclarationOnly", "--removeComments", "--outDir", "types"], at)
+        output_of([tools / ".bin/tsc", "--preserveSymlinks", "--noCheck", "--emitDeclarationOnly", "--removeComments", "--outDir", "types"], at)
         index = (at / "types/index.d.ts").read_text("utf-8")
         for names, file in re.findall(r"export (?:type )?\{ (.*?) \} from '\./(.*?)\.js';", index):
             types = (at / f"types/{file}.d.ts").read_text("utf-8")
@@ -149,15 +149,15 @@ def node(project: Path) -> Iterator[str]:
 
 
 def web(project: Path) -> Iterator[str]:
-    """The modules ``@aion/page`` and ``@aion/page/react``, from their types."""
+    """Yields the API of the modules ``@aion/page`` and ``@aion/page/react``, from their type declarations."""
     for file, module in (("types", ""), ("react", "react ")):
         types = re.sub(r"^ *(/\*\*(?s:.*?)\*/|//.*)\n", "", (project / f"clients/web/src/{file}.d.ts").read_text("utf-8"), flags=re.MULTILINE)
-        # With the indentation that tsc writes.
+        # Converts the indentation to that of tsc.
         yield from _typescript(types.replace("\n  ", "\n    "), module, None)
 
 
 def _typescript(types: str, module: str, names: set[str] | None) -> Iterator[str]:
-    # With the lines that are indented, and the one that closes it.
+    # Matches an export, including its indented lines and its closing line.
     exported = r"^export (?:declare )?(?:abstract )?(class|interface|type|function|const) (\w+)(.*(?:\n[ }].*)*)"
     for kind, name, rest in re.findall(exported, types, re.MULTILINE):
         if names is not None and name not in names:
@@ -182,7 +182,7 @@ def _typescript_member(text: str) -> Iterator[str]:
     optional = [part for part in parts(inside) if re.match(r"(\.\.\.)?(\w+\?|\{.*\}\?):", part)]
     yield f"{function[0]}{', '.join(part for part in parts(inside) if part not in optional)}{text[function.end() + len(inside) :]}"
     for part in optional:
-        # Options in one object: what the function calls them inside is its own matter.
+        # For a destructured options object, the function's internal names are not part of the API.
         options = re.sub(r"^\{.*?\}(?=\?:)", "", part)
         fields = re.fullmatch(r"\?: \{ (.*); \}", options)
         yield from (f"{function[0]}{field})" for field in (fields[1].split("; ") if fields else [options]))
@@ -192,13 +192,13 @@ def _typescript_member(text: str) -> Iterator[str]:
 
 
 def java(project: Path) -> Iterator[str]:
-    """The client and the starter for Spring Boot with every type that they hand out, from the compiled classes."""
+    """Yields the API of the client and the Spring Boot starter, including every type that they expose, from the compiled classes."""
     classes = [project / "common-kanban/target/classes", project / "clients/java/target/classes"]
     for folder in classes:
         built = max((file.stat().st_mtime for file in folder.glob("**/*.class")), default=0)
         if built < max(file.stat().st_mtime for file in folder.parents[1].glob("src/main/java/**/*.java")):
             raise LeftOutError("the Java client is not built yet, or has changed since (make build)")
-    javap = Path(said([project / "scripts/jdk"], project).strip()) / "bin/javap"
+    javap = Path(output_of([project / "scripts/jdk"], project).strip()) / "bin/javap"
     offered = {
         str(file.relative_to(folder).with_suffix("")).replace("/", ".")
         for folder in classes
@@ -209,13 +209,13 @@ def java(project: Path) -> Iterator[str]:
     seen: set[str] = set()
     while new := offered - seen:
         seen |= new
-        text = said([javap, "-public", "-cp", os.pathsep.join(map(str, classes)), *sorted(new)], project)
+        text = output_of([javap, "-public", "-cp", os.pathsep.join(map(str, classes)), *sorted(new)], project)
         for head, body in re.findall(r"^((?:public|abstract|final|static|class|interface|enum)\b.*?) \{\n(.*?)^\}", text, re.MULTILINE | re.DOTALL):
             if not head.startswith("public"):
                 continue
             name = re.findall(r"(?:class|interface) ([\w.$]+)", head)[0]
             members = [" ".join(line.split()).rstrip(";").replace(" synchronized ", " ") for line in body.splitlines() if line.strip()]
-            # Every class has these.
+            # Omits equals, hashCode and toString, which every class has.
             lines = [head, *(f"{name}: {line}" for line in members if not re.search(r" (equals\(java\.lang\.Object|hashCode\(|toString\()", line))]
             yield from lines
             offered |= {found for line in lines for found in re.findall(r"\bio\.aion\.[\w.$]*[\w$]", line) if re.search(r"\.[A-Z][\w$]*$", found)}

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# The RabbitMQ that the tests of all modules share. Sourced after common.sh and install.sh.
+# Starts and stops the RabbitMQ that the tests of all modules share. Source it after common.sh and install.sh.
 
 test_servers=$project/.run/test-servers
 
-# newest_rabbitmq_up: starts that of an image, or else that of the distribution's package, and names it to the tests. A RabbitMQ that
-# the environment names stands for that of the image.
+# newest_rabbitmq_up: starts RabbitMQ from an image, or else from the distribution's package, and exports its URLs for the tests.
+# Starts nothing if AION_TEST_RABBITMQ already names a RabbitMQ.
 newest_rabbitmq_up() {
   local why=''
   [ -z "${AION_TEST_RABBITMQ:-}" ] && ! rabbitmq_up engine || return 0
@@ -21,7 +21,7 @@ package_installed() {
   { [ -x /usr/lib/rabbitmq/bin/rabbitmq-server ] || command -v rabbitmq-server; } && command -v redis-server
 } >/dev/null
 
-# Without the embedded store, which an earlier build may have left.
+# Starts the servers without the embedded store, whose jar an earlier build may have left.
 rabbitmq_up() { # PROVIDER
   local properties
   rabbitmq_down

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks why microservices do not run until each is explained as expected, or the time is over; with the rights of the broker of
- * that namespace. Run as a source file, with the libraries of the broker; the cluster is that of KUBECONFIG.
+ * Polls the explanations of why microservices do not run, until each matches or the time is up. Uses the permissions of
+ * the namespace's service broker, on the cluster in KUBECONFIG. Run it as a source file, with the broker's libraries.
  *
- * <p>Arguments: {@code recognise FILE SECONDS}, the file's lines being namespace, microservice, code or {@code -} for one
- * that runs, and, where there is one, a text that is to be in the answer; or {@code refuse PORT SECONDS}: a registry on this node that asks everybody for a password.
+ * <p>{@code recognise FILE SECONDS} checks the expectations in the file. Each line has a namespace, a microservice, a
+ * code ({@code -} if the microservice runs), and optionally a text that the explanation must contain.
+ *
+ * <p>{@code refuse PORT SECONDS} runs a registry on this node that demands a password for every request.
  */
 public final class Explained {
 
@@ -84,7 +86,7 @@ public final class Explained {
         }
     }
 
-    /** As whom, and where, it is asked. */
+    /** Returns the client configuration: the service account to impersonate, and the API server. */
     private static Config config(Expected expected) {
         ConfigBuilder config = new ConfigBuilder(Config.autoConfigure(null));
         String account = expected.service().equals("without-rights") ? "default" : "aion-servicebroker";

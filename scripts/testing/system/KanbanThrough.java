@@ -18,14 +18,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Two microservices of the original's kind: the first sends numbered kanban, the second must get each of them, in order,
- * within a time limit. Or only one of both: what is sent now may be received later. Run as a source file.
+ * Imitates two microservices of the original AION. The first sends numbered kanban, and the second must receive all of
+ * them in order, within a time limit. Each can also run alone, so that kanban sent now can be received later. Run it as
+ * a source file.
  *
- * <p>{@code flow} sends 200 a second while the second one receives; then each must have come, in whatever order calls at the
- * same time have had.
+ * <p>{@code flow} sends 200 kanban per second while the second microservice receives. All must arrive, but in any
+ * order, because the calls are concurrent.
  *
- * <p>Arguments: send, receive, both or flow; port of the gateway on this machine; sender; receiver; number of the first;
- * count.
+ * <p>Arguments: the mode (send, receive, both or flow), the gateway's local port, the sender, the receiver, the first
+ * number, and the count.
  */
 public final class KanbanThrough {
 
@@ -75,7 +76,7 @@ public final class KanbanThrough {
                 .build();
     }
 
-    /** Calls again after UNAVAILABLE, as each client must: a busy RabbitMQ takes longer than the gateway waits. */
+    /** Retries after UNAVAILABLE, as every client must: a busy RabbitMQ can take longer than the gateway waits. */
     private static void sendUntilConfirmed(ManagedChannel channel, Request request) {
         while (true) {
             try {
@@ -93,7 +94,7 @@ public final class KanbanThrough {
         Executor sending = Executors.newFixedThreadPool(CALLS_AT_ONCE, Thread.ofPlatform().daemon().factory());
         Executor answering = Executors.newFixedThreadPool(CALLS_AT_ONCE, Thread.ofPlatform().daemon().factory());
         Set<String> received = ConcurrentHashMap.newKeySet();
-        // A kanban is handled when what its receiver sent next is confirmed: whoever goes before that gets it again.
+        // A kanban counts as handled once the receiver's next send is confirmed. Leaving earlier causes a redelivery.
         Semaphore confirmed = new Semaphore(0);
         long began = System.nanoTime();
         Thread receiver = Thread.ofVirtual().start(() -> {
@@ -132,7 +133,7 @@ public final class KanbanThrough {
             if (!path.equals("/kanban/" + i)) {
                 throw new IllegalStateException("expected /kanban/" + i + ", got " + path);
             }
-            // What a microservice sends while it holds a kanban says that this one is handled.
+            // Sending while holding a kanban marks that kanban as handled.
             send(channel, service, i, 1);
         }
         System.out.println("received " + count + ", in order");

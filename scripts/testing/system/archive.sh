@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# The archive as users have it, beside neither JDK nor clone. Sourced by scripts/system-test and testing/system-tests/upgrade.
+# Tests the archive as users get it, without a JDK or a clone. Sourced by scripts/system-test and testing/system-tests/upgrade.
 
 deb=$project/.run/last-packages/aion.deb
 archive=$project/.run/last-packages/aion.tar.gz
 
-# Several suites need them, so a commit without local changes is packaged only once.
+# Builds the packages. Several suites need them, so a commit without local changes is packaged only once.
 packages_are_made() {
   local folder=${deb%/*} commit='' file
   [ -n "$(git -C "$project" status --porcelain 2>&1)" ] || commit=$(git -C "$project" rev-parse HEAD)
@@ -22,15 +22,15 @@ an_archive_runs_without_jdk_and_clone() {
   mkdir "$own/unpacked"
   tar -xzf "$archive" -C "$own/unpacked"
   root=$(echo "$own"/unpacked/aion-*/)
-  # No HOME, no JAVA_HOME, and of the path only what every Debian has.
+  # Runs without HOME and JAVA_HOME, and with only the PATH that every Debian has.
   bare=(env -i PATH=/usr/bin:/bin "${root}bin/aion")
-  # A copy of the example, which people change.
+  # Runs a copy of the example, as users do before they edit it.
   cp "${root}examples/host-watch/services.yml" "$own/mine.yml"
   "${bare[@]}" run "$own/mine.yml" --state "$state" --ports "$(free_base)" --for 5s >"$own/out" 2>"$own/err" || bad "$(cat "$own/err")"
   has "$(tail -n 1 "$own/out")" '"lost":0'
   lacks "$(tail -n 1 "$own/out")" '"kanban":0,'
   same "$("${bare[@]}" --version)" "$(cat "${root}VERSION")"
-  # Microservices run on this Java: its locale data, compiler and debugger.
+  # Microservices run on this Java, so it must include locale data, the compiler and the debugger.
   echo 'void main() throws Exception { IO.print(java.text.NumberFormat.getInstance(Locale.GERMANY).parse("12,5")); }' >"$own/Comma.java"
   same "$("${root}java/bin/java" -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:0 "$own/Comma.java")" 12.5
   refused "${bare[@]}" get services --url http://127.0.0.1:1

@@ -1,12 +1,12 @@
 # shellcheck shell=bash
-# The Debian package for arm64, on a Debian 13 for arm64 whose programs QEMU runs. This shows that AION's Java, its calls of Linux and its
-# Python packages work there. It says nothing about speed, or about ARM's weaker order of memory. Sourced by scripts/system-test.
+# Tests the arm64 Debian package on a Debian 13 for arm64 under QEMU. This shows that AION's Java, its native Linux calls and its Python packages work
+# there. It does not test speed, or ARM's weaker memory ordering. Sourced by scripts/system-test.
 
 arm_root=$work/arm
 arm_binfmt=/usr/lib/binfmt.d/qemu-aarch64.conf
 arm_patience=1500
 
-arm_missing() { # true where there can be none; prints why
+arm_missing() { # succeeds and prints the reason if this machine can't emulate arm64
   [ "$(uname -m)" = x86_64 ] || { echo "it is for machines with amd64"; return; }
   [ "$(id -u)" -eq 0 ] || { echo "only root can run it"; return; }
   { [ -f "$arm_binfmt" ] && command -v mmdebstrap; } >/dev/null ||
@@ -14,7 +14,8 @@ arm_missing() { # true where there can be none; prints why
   return 1
 }
 
-# emulated COMMAND...: where programs for arm64 run. With the command, all its processes and mounts end, and so does the entry for QEMU.
+# emulated COMMAND...: runs the command in namespaces that can execute arm64 programs. Its processes, its mounts and the QEMU registration end with
+# it.
 emulated() {
   # shellcheck disable=SC2016 # of that shell
   unshare --mount --pid --fork --kill-child --mount-proc sh -ec '
@@ -23,8 +24,8 @@ emulated() {
     "$@"' "$arm_binfmt" "$@"
 }
 
-# on_arm COMMAND...: as root on that Debian. The processor is that of a Raspberry Pi 4; QEMU's own also signs pointers, which is slow.
-# Erlang's compiler needs its flag under QEMU.
+# on_arm COMMAND...: runs the command as root on that Debian. It emulates the CPU of a Raspberry Pi 4, because QEMU's default CPU signs pointers,
+# which is slow. Erlang's JIT compiler needs +JMsingle under QEMU.
 on_arm() {
   # shellcheck disable=SC2016 # of that shell
   emulated sh -ec '
@@ -39,7 +40,7 @@ arm_down() {
   [ ! -d "$own/office" ] || "$here/servers" forget --state "$own/office" >/dev/null 2>&1 || true
 }
 
-# Debian's own packages are only unpacked: their scripts would take longer under QEMU than all the rest.
+# Only unpacks Debian's packages, because their maintainer scripts would take longer under QEMU than the rest of the test.
 a_debian_for_arm64_is_made() {
   # shellcheck disable=SC2016 # of the hook
   TO=$own mmdebstrap --quiet --architectures=arm64 --variant=extract --skip=check/qemu \
@@ -62,11 +63,11 @@ the_package_for_arm64_installs() {
   fi
   cp "$arm_deb" "$arm_root/root/aion.deb"
   on_arm dpkg --force-depends -i /root/aion.deb >"$own/said" 2>&1 || bad "$(cat "$own/said")"
-  # As for a device without internet.
+  # Provides the wheels in advance, as for a device without internet.
   PYTHON=3.13 PLATFORM=linux/arm64 "$project/microservices/run" --wheels "$arm_root/root/state/home/ready-made/wheels" folder
 }
 
-# A `folder` on ARM hands its files to an office on this machine's own processor.
+# Starts two devices: a `folder` connector on ARM sends its files to an office that runs natively on this machine.
 aion_starts_on_arm64() {
   local arm_ports office_ports
   arm_ports=$(free_base) office_ports=$(free_base)
@@ -86,7 +87,7 @@ microservices:
   control: {startup: yes, always: yes, cycle: 10ms, command: [sleep, "100000"]}
 T
   mkdir -p "$arm_root/root/state/home/config"
-  # Then `aion run` has nothing to apply, which aionctl would not wait for under QEMU.
+  # With the file in place, `aion run` has nothing to apply. Under QEMU, applying it would exceed aionctl's timeout.
   cp "$arm_root/root/services.yml" "$arm_root/root/state/home/config/"
   echo 'rules: [{folder: Data/camera_1, pattern: "old*", olderThan: 1s}]' >"$arm_root/root/state/home/config/data-sweeper.yml"
   start_daemon "$own/office.pid" "$own/office.log" env AION_READY_LIMIT="$arm_patience" "$here/run" --provider packages --state "$own/office" --ports "$office_ports" \
@@ -103,13 +104,13 @@ has_started() { # NAME
 }
 runs_or_has_ended() { grep -qx running "$own/$1.log" || gone "$own/$1.pid"; }
 
-# arm_aionctl ARGUMENT...: this machine's, on the AION there. That of the package is slow under QEMU.
+# arm_aionctl ARGUMENT...: runs this machine's aionctl against the emulated AION, because the package's aionctl is slow under QEMU.
 arm_aionctl() { STATE=$arm_root/root/state "$here/aionctl" "$@" --timeout=300s; }
 
-# has_loaded CLASS: where AION finds no native calls, it silently does without them, and loads no such class.
+# has_loaded CLASS: asserts that AION loaded the class. If native calls are unavailable, AION silently falls back and never loads it.
 has_loaded() { grep -qF ".$1 " "$arm_root"/root/classes-*.log || bad "AION has not used the native calls of $1"; }
 
-# Under QEMU, Java's first handshakes take longer than a join may.
+# Retries, because Java's first handshakes under QEMU exceed the timeout of a join.
 arm64_joins_another_device() { until_true "$arm_patience" joins || bad "$(cat "$own/said")"; }
 joins() {
   local code
@@ -126,13 +127,13 @@ a_file_goes_from_a_ready_made_on_arm64_to_another_device() {
 }
 file_has_arrived() { sleep 2 && cmp -s "$own/刷.bin" "$(find "$own/office/home/Data" -name 刷.bin -print -quit)"; }
 
-# The flags that open only a folder and follow no link have other values on arm64.
+# The open flags O_DIRECTORY and O_NOFOLLOW have different values on arm64.
 the_sweeper_deletes_on_arm64() {
   local data=$arm_root/root/state/home/Data
   mkdir -p "$data/camera_1/monday" "$arm_root/root/elsewhere"
   touch "$arm_root/root/elsewhere/old.jpg" "$data"/camera_1/monday/{new,old}.jpg
   ln -s /root/elsewhere "$data/camera_1/link"
-  # A file that has just come stays for a minute.
+  # The sweeper keeps a new file for a minute.
   until_true "$arm_patience" swept "$data/camera_1/monday/old.jpg" || bad "$(arm_aionctl sweep plan)"
   same "$(ls "$data/camera_1/monday")" new.jpg
   same "$(ls "$arm_root/root/elsewhere")" old.jpg
@@ -140,7 +141,7 @@ the_sweeper_deletes_on_arm64() {
 }
 swept() { sleep 10 && arm_aionctl sweep now >/dev/null && [ ! -e "$1" ]; }
 
-# The number of this system call is another one on arm64. Linux shows slices from 6.12 on.
+# The system call for time slices has a different number on arm64. Linux shows time slices since 6.12.
 a_cycle_gets_a_short_time_slice_on_arm64() {
   grep -q '^se.slice' /proc/self/sched || { left_out "time slices: this kernel has none"; return; }
   until_true 120 has_short_slice || bad "control has not got it:" "$(tail -n 20 "$arm_root/root/state/log/all-in-one.log")"

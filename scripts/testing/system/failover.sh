@@ -1,6 +1,5 @@
 # shellcheck shell=bash
-# An AION on one volume claim. A folder that both nodes see stands in for replicated storage. Sourced by scripts/system-test after
-# folder.sh.
+# Tests an AION on one volume claim. A folder that both nodes share stands in for replicated storage. Sourced by scripts/system-test after folder.sh.
 
 a_claim_on() { # FOLDER
   install -d "$1" && chown 10010:10010 "$1"
@@ -45,7 +44,7 @@ to_rows() {
   rows_token=$(k exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token)
   forward aion-statuskanban 11081
 }
-# send_row NUMBER [OPTION OF CURL...]: after to_rows.
+# send_row NUMBER [OPTION OF CURL...]: sends a kanban to the microservice `rows`. Call to_rows first.
 send_row() {
   curl -sS --fail -o /dev/null -H "Authorization: Bearer $rows_token" -H 'Content-Type: application/json' "${@:2}" \
     -d "{\"metadata\":{\"n\":$1}}" "http://127.0.0.1:$forwarded/api/services/rows/1/kanban"

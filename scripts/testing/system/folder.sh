@@ -1,23 +1,23 @@
 # shellcheck shell=bash
-# A user's folder as pods, without an edit. Sourced by scripts/system-test after cluster.sh and pods.sh.
+# Tests that a user's folder runs as pods without changes. Sourced by scripts/system-test after cluster.sh and pods.sh.
 
 folder_limit=${AION_READY_LIMIT:-180}
 
 ctl() { "$here/aionctl" -n prj "$@" --timeout 60s; }
-# soon COMMAND...: asks each two seconds, since asking takes the processor that the pods need.
+# soon COMMAND...: waits until the command succeeds. Polls only every two seconds, because polling takes CPU time from the pods.
 soon() { poll_interval=2 until_true "$folder_limit" "$@" || bad "not in time: $*" "$("${KUBECTL:-kubectl}" get pods -A -o wide)" "$(ctl get services 2>&1)"; }
-# printed NAMESPACE SERVICE TEXT
+# printed NAMESPACE SERVICE TEXT: succeeds if the microservice's log contains the text.
 printed() { [[ $("${KUBECTL:-kubectl}" -n "$1" logs "deployment/$2-001" 2>&1) == *"$3"* ]]; }
-# rows NAMESPACE DATABASE FROM: their number, as the simulator's pod sees it.
+# rows NAMESPACE DATABASE FROM: prints the number of rows, as seen from the simulator's pod.
 rows() {
   "${KUBECTL:-kubectl}" -n "$1" exec deployment/simulator-001 -- python3 -c 'import sqlite3, sys
 print(*sqlite3.connect(f"file:/var/lib/aion/config/{sys.argv[1]}?mode=ro", uri=True).execute("select count(*) from " + sys.argv[2]).fetchone())' "$2" "$3" 2>/dev/null
 }
 has_rows() { [[ $(rows "$@") == [1-9]* ]]; }
-# log_has_kanban SERVICE TEXT: whether the log has such a kanban.
+# log_has_kanban SERVICE TEXT: succeeds if the kanban log has a kanban of that service that contains the text.
 log_has_kanban() { [[ $(http_get "$forwarded" "/api/kanban?service=$1&limit=20") == *"$2"* ]]; }
 
-# apply_example NAME: and opens its screen at the address that apply prints.
+# apply_example NAME: applies the example, and opens its screen at the address that apply prints.
 apply_example() {
   # An earlier check may have left the service broker without its Lease.
   soon exists_ready_and_acts
@@ -48,7 +48,7 @@ the_line_runs_unchanged() {
   no_forwards
 }
 
-# Its shifts last eight hours, so a copy has shifts of a minute.
+# The example's shifts last eight hours, so the test runs a copy with one-minute shifts.
 the_line_mails_its_report() {
   cp -RL "$project/examples/line" "$work/"
   sed -i 's/"0 6,14,22 /"* * /; s/wait: 1m/wait: 10s/' "$work/line/services.yml"
@@ -89,7 +89,7 @@ apply_warns_of_a_pod_on_the_worker() {
   has "$(cat "$work/said")" "'far' uses localhost"
 }
 
-# The worker has joined. Only the limits of the master's file let it raise an alarm.
+# Needs a joined worker. The worker can raise an alarm only if it has received the master's file of limits.
 the_fridges_run_on_the_worker() {
   cp -RL "$project/examples/fridges" "$work/"
   sed -i -E '/^pages:/,$d; s/for: 10m/for: 1s/; s/^  [a-z-]+:( .*)?$/&\n    targetNode: worker/; 1s/.*/deviceName: master/' "$work/fridges/services.yml"

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# The fridges as an operator runs them: by `kubectl apply -k` alone, on a claim, under a quota and Pod Security "restricted". The
-# readings of a further fridge come from outside of the cluster. Sourced by scripts/system-test after failover.sh.
+# Runs the fridges example as an operator does: only with `kubectl apply -k`, on a claim, under a quota and Pod Security "restricted". The readings of
+# one more fridge come from outside the cluster. Sourced by scripts/system-test after failover.sh.
 
 out_of_service=node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 
-# a_plant: three fridges of the example in a folder of their own, and an empty claim.
+# a_plant: creates a copy of the example with three fridges, and an empty claim.
 a_plant() {
   cp -RL "$project/examples/fridges" "$work/git"
   sed -i '5,$d' "$work/git/limits.csv"
@@ -45,7 +45,7 @@ a_limit_changes_in_git() {
   no_forwards
 }
 
-# The application of docs/guides/spring.md, on both versions of Spring Boot. The quota has room for one at a time.
+# Runs the application of docs/guides/spring.md on both Spring Boot versions. The quota allows only one at a time.
 the_spring_guide_runs_as_a_pod() {
   local service order
   order=$(sed -n "s/^aionctl send orders --metadata '\(.*\)'/\1/p" "$project/docs/guides/spring.md")
@@ -78,13 +78,13 @@ drain() {
 
 pods_leave_a_dead_node_only_when_it_is_fenced() { counts_each_reading fail_over "$(nodes_of_pods)"; }
 fail_over() {
-  # So that confirmed readings still wait in their queue when the node dies.
+  # Freezes the receiver, so that confirmed readings are still in their queue when the node dies.
   freeze readings
   soon has_confirmed $(($(wc -l <"$work/confirmed") + 3))
-  # Kubernetes can't tell a dead node from one that is cut off, and still writes to a machine.
+  # Kubernetes can't tell a dead node from one that is only cut off and still writes to a machine.
   quietly "$cluster/node" "$1" kill
   soon node_is "$1" Unknown
-  # So that each new pod is refused before the last old one goes. The scheduler must then try again by itself.
+  # Makes the scheduler refuse each new pod before the last old pod is gone. The scheduler must then retry by itself.
   quietly k delete pod -l app.kubernetes.io/component=server --force --wait=false
   soon a_server_has_no_node
   same "$(nodes_of_pods)" "$1"
@@ -96,8 +96,8 @@ fail_over() {
   quietly k taint node "$1" "$out_of_service-"
 }
 
-# That release is installed with make. Its images get a tag of their own, so that both stay on the node. Its ready-mades
-# are today's.
+# Installs the last release with make. Its images get a separate tag, so that both versions stay on the node. It uses the current image of the
+# connectors.
 the_last_release_runs_the_fridges() {
   local clone=$project/.run/released/$last_release
   quietly k delete namespace prj
@@ -120,7 +120,7 @@ kubectl_alone_upgrades_it() {
   quietly k drain "$(nodes_of_pods)" --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=30s
 }
 
-# counts_each_reading COMMAND...: sends readings before, during and after it. Each that AION has confirmed must be one row.
+# counts_each_reading COMMAND...: sends readings before, during and after the command. Each confirmed reading must be exactly one row.
 counts_each_reading() {
   local sender
   rm -f "$work/enough"
@@ -138,7 +138,7 @@ counts_each_reading() {
   echo "  each of $(wc -l <"$work/confirmed") readings is one row"
 }
 
-# send_readings: 1 °C, 2 °C and so on. It repeats one that got no answer, and the example's rule `changed` drops a repeated value.
+# send_readings: sends 1 °C, 2 °C and so on. It retries an unanswered reading, and the example's rule `changed` drops the duplicate.
 send_readings() {
   local n token pod=''
   n=$(wc -l <"$work/confirmed") token=$(cat "$work/claim/token")
@@ -161,7 +161,7 @@ for (temp,) in sqlite3.connect("file:/var/lib/aion/config/shop.db?mode=ro", uri=
 }
 is_stored() { [ "$(stored_readings | tail -n 1)" = "$1" ]; }
 
-# all_run: each workload has a ready pod of its present definition, also those of the microservices.
+# all_run: succeeds if each workload, including the microservices, has a ready pod of its current generation.
 all_run() {
   k get deployments,statefulsets -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.generation} {.status.observedGeneration} {.status.replicas} {.status.updatedReplicas} {.status.readyReplicas}{"\n"}{end}' |
     awk '$2 != $3 || $4 $5 $6 != "111" { waits = 1 } $1 == "readings-001" { found = 1 } END { exit waits || !found }'

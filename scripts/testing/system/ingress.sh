@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# People who reach an AION of a cluster through an Ingress. Sourced by scripts/system-test after cluster.sh.
+# Tests access to a cluster's AION through an Ingress. Sourced by scripts/system-test after cluster.sh.
 
 page_host=aion.example.com
 
-# As docs/kubernetes/network.md says, but for the Ingress: curl sends what its controller would.
+# Follows docs/kubernetes/network.md, but without a real Ingress: curl sends the headers that its controller would.
 people_sign_in_behind_an_ingress() {
   local address cookie token
   k create configmap aion-settings "--from-literal=AION_PAGE_HOSTS=$page_host" --from-literal=AION_AVIS_BACKEND_SIGN_IN_PROXIES=10.0.0.0/8 >/dev/null
@@ -20,7 +20,7 @@ people_sign_in_behind_an_ingress() {
   has "$(at_page "$address" /api/session)" '"obstacle":""'
   lacks "$(at_page "$address" /api/logs)" '"lines"'
   has "$(at_page "$address" /api/session -D "$work/headers" -H 'Content-Type: application/json' -d '{"name": "anna", "password": "correct horse"}')" '"role":"viewer"'
-  # By hand, because curl keeps a cookie for encrypted connections only where it has one.
+  # Extracts the cookie with sed, because curl keeps a Secure cookie only on an encrypted connection.
   cookie=$(sed -n 's/^set-cookie: \([^;]*\).*/\1/Ip' "$work/headers")
   has "$(at_page "$address" /api/logs -H "Cookie: $cookie")" '"lines"'
   has "$(at_page "$address" /api/services -H "Cookie: $cookie")" '"name":"'

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# The Debian package on fresh machines with systemd and without internet, by the commands of README and the manual. Sourced by
-# scripts/system-test, whose checks follow one another.
+# Tests the Debian package on fresh machines with systemd and without internet, using the commands of README and the manual.
+# Sourced by scripts/system-test, which runs these checks in sequence. The machines are:
 #
-#   1  Debian 13: the shop, whose alarm must outlast everything    3  Debian 13: replaces the shop
-#   2  Debian 12: becomes its master                               4  Debian 13: has the last release first
+#   1  Debian 13: the shop, whose alarm must survive every step    3  Debian 13: replaces the shop
+#   2  Debian 12: becomes the shop's master                        4  Debian 13: starts with the last release
 # shellcheck disable=SC2016,SC2034 # variables of the machines' shells; `m` is for machines.sh
 
 # The newest of the recorded releases. A clone that lacks their commits gets a name that matches no commit.
@@ -11,7 +11,7 @@ last_release=$(basename -s .json.xz "$project"/testing/releases/recorded/*.json.
   git -C "$project" rev-list --no-walk --ignore-missing --abbrev-commit --abbrev=8 --stdin 2>/dev/null | sed -n 1p) || true
 last_release=${last_release:-of-the-last-release}
 
-# Under the names that the manual uses.
+# Copies the packages under the names that the manual uses.
 the_machines_get_the_packages() {
   local share=$own/machines/share
   mkdir -p "$share"
@@ -49,7 +49,7 @@ the_screen_shows() { # TEMPERATURE
   prints "$(reading f01 "$1"); $(declare -f ask_as_the_screen); ask_as_the_screen" "f01.*${1/./\\.}"
   prints 'curl -fsS localhost:8100' '<script.*assets/'
 }
-# Over the page's WebSocket: one text frame, with a mask of zeros.
+# Requests the screen's data over the page's WebSocket, with one text frame whose mask is all zeros.
 ask_as_the_screen() {
   exec 3<>/dev/tcp/127.0.0.1/8100
   printf '%s\r\n' 'GET /aion/socket HTTP/1.1' 'Host: localhost:8100' 'Connection: Upgrade' 'Upgrade: websocket' 'Sec-WebSocket-Version: 13' \
@@ -62,12 +62,12 @@ ask_as_the_screen() {
 raises_an_alarm() {
   typed 'aionctl apply -f shop.yml --timeout 2m'
   prints "$(reading f07 9); $(api_call board/alarms)" 'f07 has 9'
-  # A write to the cache before a transaction of AION is what Redis 8.0 replayed wrongly.
+  # Redis 8.0 replayed a cache write followed by a transaction of AION incorrectly, so this triggers that sequence.
   typed "$cache set mine:last 1 ex 600; $(api_call static/orders) -f --json '{\"order\": 17}'; aionctl alarm seen warm f07 --timeout 2m"
   keeps_its_state
 }
 cache='redis-cli -p $(sed -n s/^redis=//p /var/lib/aion/servers/ports)'
-# No reading of f07 comes again, so only stored state can give this.
+# No further reading of f07 is sent, so these results can come only from stored state.
 keeps_its_state() {
   prints "$(api_call board/alarms) | jq -r '.[] | select(.seen) | .state + \" \" + .text'" '^raised f07 has 9'
   prints "$(api_call static/orders)" '"order":17'
@@ -138,7 +138,7 @@ a_nightly_backup_brings_the_alarm_to_a_second_machine() {
   machine remove 2 && machine remove 3
 }
 
-# clone_last_release FOLDER: keeps an existing clone, with what another suite has built in it.
+# clone_last_release FOLDER: checks out the last release. Reuses an existing clone, including what another suite has built in it.
 clone_last_release() {
   [ -d "$1" ] || git clone -q --no-checkout "$project" "$1"
   git -C "$1" checkout -q "$last_release"
@@ -157,7 +157,7 @@ an_upgrade_from_the_last_release_keeps_alarm_kanban_log_and_settings() {
   local revisions
   m=4
   new_machine trixie
-  # As AION on Kubernetes leaves its data on a node. That release also needs the folder to start.
+  # Creates the folders that AION on Kubernetes leaves on a node. The last release also needs that folder to start.
   typed 'install -d -o 10010 -g 10010 /var/lib/aion/prj /var/lib/aion/prj/volumes; apt install ./released.deb
     systemctl disable --now rabbitmq-server redis-server; echo "# mine" >>/etc/aion/aion.properties; systemctl enable --now aion
     sed -i "/^microservices:/a\  late: {command: [sleep, 10000]}" shop.yml'

@@ -1,9 +1,11 @@
 # shellcheck shell=bash
-# Backups while AION runs, and a restore from a node's folders onto a claim. Sourced by scripts/system-test after failover.sh.
+# Tests backups while AION runs, and a restore from a node's folders onto a claim. Sourced by scripts/system-test after
+# failover.sh.
 
 backup_passphrase='a passphrase for this test'
 
-# misses_no_reading COMMAND...: sends up to ten readings a second meanwhile, and repeats none.
+# misses_no_reading COMMAND...: sends up to ten readings per second during the command, without retries. Each must become a
+# row.
 misses_no_reading() {
   local before running sent=0
   before=$(count_of_rows)

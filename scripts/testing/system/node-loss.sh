@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# The component cluster, when the node worker fails. The servers and a PLC are pods of another namespace on the node master, and the mail
-# server runs outside the cluster. Sourced by scripts/system-test after git.sh.
+# Tests the component `cluster` when the node `worker` fails. The servers and a PLC run in another namespace on the node `master`, and the mail server
+# runs outside the cluster. Sourced by scripts/system-test after git.sh.
 
 alarm_limit=${AION_ALARM_LIMIT:-60}
 mail_port=18025
@@ -43,7 +43,7 @@ Y
   quietly k create secret generic aion-rabbitmq --from-literal="url=amqp://aion:$password@$(plant):5672/prj" \
     --from-literal="management-url=http://aion:$password@$(plant):15672"
   quietly k create secret generic aion-redis --from-literal="url=redis://$(plant):6379/1"
-  # It ends with the test, which deletes the file.
+  # The mail server exits when the test deletes its output file.
   # shellcheck disable=SC2094 # the server only checks that the file exists
   PYTHONPATH=$project/examples/fridges/simulator python3 -uB -c 'import asyncio, os, sys, mail_server
 mail_server.ADDRESS, mail_server.PORT = sys.argv[1], int(sys.argv[2])
@@ -53,7 +53,7 @@ async def serve():
         await asyncio.sleep(1)
 asyncio.run(serve())' "$(own_address)" "$mail_port" "$work/mails" >"$work/mails" 2>&1 &
 }
-# The address of this machine for pods. It also runs the API server.
+# Prints the address at which pods reach this machine, which also runs the API server.
 own_address() { k -n default get endpointslice kubernetes -o 'jsonpath={.endpoints[0].addresses[0]}'; }
 plant() { k -n plant get pod servers -o 'jsonpath={.status.podIP}'; }
 
@@ -140,7 +140,7 @@ one_mail_names_the_node_and_what_waits() {
   has "$(grep -A1 'node worker is down' "$work/mails")" aion-sendanything
 }
 
-# The kubelet is cut off, so it can't end the pod. It has restarted the container instead, whose first log is 0.log.
+# The kubelet is cut off, so it can't delete the pod. It has restarted the container instead, so a log after 0.log exists.
 the_old_mail_has_ended_itself() {
   has "$(on worker sh -c 'cat /var/log/pods/prj_on-call-*/*/*.log')" "does not confirm the pod"
   quietly on worker sh -c 'ls /var/log/pods/prj_on-call-*/*/[1-9].log'
@@ -151,7 +151,7 @@ no_rule_runs_twice_when_the_node_returns() {
   same "$(take dead)" ""
   same "$(grep -c 'raised: .*node worker is down' "$work/mails") $(grep -c 'send-anything does not answer' "$work/mails")" "1 0"
 }
-# The old connector reads again until its kubelet ends it, so the alarm may refuse one of its readings as late.
+# The old connector resumes reading until its kubelet stops it, so the alarm may reject one of its readings as late.
 no_rule_runs_twice_when_the_network_returns() {
   returns plug
   has "$(k logs "$(k get pods -l app.kubernetes.io/name=aion-statuskanban --field-selector spec.nodeName=worker -o name)" --previous)" "could not renew its Lease"
@@ -193,7 +193,7 @@ take() { k -n plant exec servers -c plc -- python3 /plc/take_readings.py "$1"; }
 last_reading() { k -n plant logs servers -c plc | grep -E '^[0-9]+$' | tail -n 1; }
 alarm_follows() { has_taken all_alarms "$1"; }
 mail_follows() { awk -v last="$1" '/raised: Rare/ && $NF > last { found = 1 } END { exit !found }' "$work/mails"; }
-# has_taken SERVICE NUMBER: moves its kanban into a file, as lines "NUMBER [TOTAL]". Succeeds if one has a higher number.
+# has_taken SERVICE NUMBER: moves the service's kanban into a file, as lines "NUMBER [TOTAL]". Succeeds if one has a higher number.
 has_taken() {
   take "before.$1.001" >>"$work/$1"
   awk -v last="$2" '$1 > last { found = 1 } END { exit !found }' "$work/$1"

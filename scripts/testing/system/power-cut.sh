@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# RabbitMQ's pod after a power cut. Sourced by scripts/system-test.
+# Tests RabbitMQ's pod after a power cut. Sourced by scripts/system-test.
 
 # cut_rabbitmq DAMAGE: freezes RabbitMQ, damages its files and kills it. Kubernetes then restarts the container.
 cut_rabbitmq() {

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# Each trouble on a cluster is an Event, fails `make status`, and sends one mail. Sourced by scripts/system-test after folder.sh.
+# Tests that each health alert on a cluster creates an Event, fails `make status`, and sends one mail. Sourced by
+# scripts/system-test after folder.sh.
 
-# with_on_call MICROSERVICES: applies them beside the fridges' simulator, which prints each mail.
+# with_on_call MICROSERVICES: applies these microservices together with the fridges' simulator, which prints each mail.
 with_on_call() {
   mkdir -p "$work/calls"
   cp -RL "$project"/examples/fridges/{simulator,limits.csv} "$work/calls/"
@@ -21,7 +22,8 @@ Y
   quietly ctl apply -f "$work/calls/services.yml"
 }
 
-# is_reported TEXT: a part of AION must be gone for 150 s before its mail is due.
+# is_reported TEXT: waits for the mail, the Event and the failed status. A part of AION must be down for 150 s before its mail is
+# sent.
 is_reported() {
   folder_limit=$((folder_limit + 150)) soon printed prj simulator "raised: master: $1"
   soon event_says "$1"
@@ -29,7 +31,7 @@ is_reported() {
   echo "$1" >>"$work/reported"
 }
 
-# Other programs may fill the disk of the test's machine meanwhile.
+# Tolerates the disk alert, because other programs may be filling the test machine's disk.
 status_is_well() {
   aion status >"$work/said" 2>&1 ||
     [ "$(grep '^  ! ' "$work/said" | grep -v "was restarted")" = "  ! its disk will be full within a day" ]
@@ -61,9 +63,9 @@ a_refused_file_is_reported() {
   soon status_is_well
 }
 
-# Of send-anything and the service broker, each reports the other.
+# send-anything and the service broker each report the absence of the other.
 pods_of_aion_that_are_gone_are_reported() {
-  # Those of the start would pass for new ones.
+  # Deletes the Events from the start, which could be mistaken for new ones.
   quietly k delete events --field-selector source=aion
   quietly k scale deployment aion-statuskanban --replicas=0
   soon event_says "status-kanban does not answer"
