@@ -24,10 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the real rules on simulated time. Each line of the input is a plant, and gets a line with what a person saw in each second. */
+/**
+ * Runs the real rules on simulated time. Reads one plant per input line, and prints one line with its results for each
+ * second.
+ */
 final class Engine {
 
-    private static final long ZERO = 1_800_000_000_000L;
+    private static final long START_MILLIS = 1_800_000_000_000L;
     private static final String ALARM = "limits";
 
     private final Map<String, Rule> rules = new LinkedHashMap<>();
@@ -35,7 +38,7 @@ final class Engine {
     private List<Object> sent;
     private ServicesFile file;
     private LimitTable limits;
-    private long now = ZERO;
+    private long now = START_MILLIS;
 
     public static void main(String[] arguments) {
         for (String line = IO.readln(); line != null; line = IO.readln()) {
@@ -106,7 +109,7 @@ final class Engine {
         }
         String next = file.microservices().get(sender).nextService().get("default").getFirst().name();
         if (!rules.containsKey(next)) {
-            send(next, kanban, time); // a model passes the fields of its input on
+            send(next, kanban, time); // a model passes on its input's fields
             return;
         }
         try {

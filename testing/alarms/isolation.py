@@ -11,7 +11,7 @@ from readymade.values import Doubtful, Reading, Unreadable
 SECONDS, WINDOW = 30, 2
 HOT, COLD = 200, 20
 
-# `raw` is the tag that breaks. RAW stands for its path, or for that of a field computed from it, and HEAT for the path of the other tag.
+# `raw` is the tag that breaks. RAW stands for its path, or the path of a field computed from it. HEAT stands for the other tag's path.
 STAGES: dict[str, Json] = {
     "scale": {"set": {"bar": "RAW * 0.5"}},
     "round": {"set": {"bar": "$round(RAW)", "warm": "HEAT + 0"}},
@@ -79,7 +79,7 @@ class Line:
 
 
 def check(line: Line, healthy: list[Json], broken: list[Json], unplugged: list[Json]) -> None:
-    """Raises AssertionError if a failure changes an alarm that it does not concern, and `aionctl check` has not warned."""
+    """Raises AssertionError if a failure changes an unrelated alarm, unless `aionctl check` has warned about the pipeline."""
     if healthy[0]["warned"]:
         return
     assert _events(broken) == _events(healthy), "a broken tag changes the alarm on another"

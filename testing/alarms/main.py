@@ -15,7 +15,7 @@ from plants import TAGS, Json, Plant, plants
 from shapes import Shape, shapes
 
 
-def compare_all(half: str, count: int, start: int, command: list[str]) -> None:
+def compare_all(suite: str, count: int, start: int, command: list[str]) -> None:
     totals: Counter[str] = Counter()
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as engine:
         configured = settings(
@@ -62,18 +62,18 @@ def compare_all(half: str, count: int, start: int, command: list[str]) -> None:
             totals["warned lines"] += healthy[0]["warned"]
             isolation.check(line, healthy, run("broken", line.request("broken")), run("unplugged", line.request("unplugged")))
 
-        {"shapes": compare_origins, "plants": compare, "lines": compare_failures}[half]()
+        {"shapes": compare_origins, "plants": compare, "lines": compare_failures}[suite]()
     print("no violation:", ", ".join(f"{number} {what}" for what, number in totals.items()), flush=True)
 
 
 def main(count: int, start: int, command: list[str]) -> None:
     print(f"seed {start}", flush=True)
-    halves = [Process(target=compare_all, args=(half, count, start, command)) for half in os.environ.get("WHAT", "shapes plants lines").split()]
-    for half in halves:
-        half.start()
-    for half in halves:
-        half.join()
-    sys.exit(any(half.exitcode for half in halves))
+    processes = [Process(target=compare_all, args=(suite, count, start, command)) for suite in os.environ.get("WHAT", "shapes plants lines").split()]
+    for suite in processes:
+        suite.start()
+    for suite in processes:
+        suite.join()
+    sys.exit(any(suite.exitcode for suite in processes))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The reference: judges what AION said of one tag by its true values. It shares no code with the rules."""
+"""The reference model, which checks AION's alarms for one tag against the tag's true values. It shares no code with the rules."""
 
 from plants import DOUBTFUL, FULL_EVERY, LOW, NAN, SECONDS, UNREAD, WINDOW, Json, Plant, Row, Value
 
@@ -65,7 +65,7 @@ class TagModel:
             return "missed violation"
         if not blind and always(self.silence if self.away.intersection(last(0)) else pause, "unknown"):
             return "unknown looks normal"
-        # A tag has one alarm at a time. That of its sensor starts when that of a removed row has ended; meanwhile the limit is blind.
+        # A tag has one alarm at a time. Its sensor alarm starts only after the alarm of a removed row has ended. Until then the limit is blind.
         starting = blind and self.removals.intersection(last(FULL_EVERY + FAULT_DELAY))
         if not raised and settled and not starting and all(at >= 0 and self.readable[at] in (NAN, DOUBTFUL) for at in last(FAULT_DELAY + pause)):
             return "broken sensor rings nothing"
@@ -76,14 +76,14 @@ class TagModel:
         return ""
 
     def _may_raise(self, now: int, side: str) -> bool:
-        """A value holds until the next one that can be read, so a delay runs on in an outage."""
+        """Returns whether the alarm may be raised now. A value holds until the next readable one, so a delay continues in an outage."""
         if side == "invalid":
             return any(value in (NAN, DOUBTFUL, UNREAD) for value in self.truth[max(0, now - FAULT_DELAY - self.lag) : now + 1])
         rows = {row for row in self.rows[max(0, now - 1) : now + 1] if row}
         return any(self._holds(start, now, row, side) for row in rows for start in range(now - row.delay + 1))
 
     def _holds(self, start: int, now: int, row: Row, side: str) -> bool:
-        # Of a window, only the last value counts.
+        # Only the last value of a window counts.
         later = (at for at in range(start, now - self.lag) if not self.lag or at % WINDOW == WINDOW - 1)
         sides = ({side_of(self.readable[at], its) for its in (row, self.rows[at], self.rows[min(now, at + self.lag // 2)])} for at in (start, *later))
         return side in next(sides) and all(one & {side, "unknown"} for one in sides)

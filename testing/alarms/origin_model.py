@@ -1,4 +1,4 @@
-"""The reference for shapes.py: judges each origin by its own true values. It shares no code with the rules."""
+"""The reference model for shapes.py, which checks each origin's alarms against its true values. It shares no code with the rules."""
 
 from model import FAULT_DELAY
 from plants import NAN, Json
@@ -39,7 +39,7 @@ def _check_origin(shape: Shape, origin: str, seen: list[Json]) -> None:
         return set(verdicts[max(0, now - seconds) : now + 1])
 
     def before(seconds: int) -> set[str]:
-        """A delay that ends in this second ends before its reading counts."""
+        """Returns the verdicts of the preceding seconds. A delay that ends in this second ends before its reading counts."""
         return set(verdicts[max(0, now - seconds) : now]) if seconds else last(0)
 
     for now, second in enumerate(seen):
@@ -47,7 +47,7 @@ def _check_origin(shape: Shape, origin: str, seen: list[Json]) -> None:
         for output in (one for one in second["sent"] if _origin(one) == origin):
             state, side = output["alarm"]["state"], output.get("side", "high")
             if state == "raised":
-                returns = now - shelved_until in (0, 1)  # it may have been raised in silence, and be waiting to clear
+                returns = now - shelved_until in (0, 1)  # it may have been raised while shelved, and now be waiting to clear
                 span = before(FAULT_DELAY if side == "invalid" else shape.delay)
                 assert returns or not (raised or span & {"normal", "stopped"}), f"falsely raised: {where}"
                 assert ("broken" if side == "invalid" else "violated") in last(now), f"raised without a cause: {where}"

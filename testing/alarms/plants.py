@@ -1,4 +1,4 @@
-"""Generates small plants with their true values, and turns those into kanban with the readers' real change filter."""
+"""Generates small plants with their true values, and converts the values into kanban with the connectors' real change filter."""
 
 import json
 from collections.abc import Iterator
@@ -69,7 +69,7 @@ class Plant:
     """Machine, first second and length."""
 
     def machines(self) -> list[Machine]:
-        named = self.between in ("keep", "window")  # by their `by: machine.name`
+        named = self.between in ("keep", "window")  # these stages have `by: machine.name`
         return [one._replace(name=one.name or one.reader * named) for one in FORMS[self.form][1]]
 
     def field(self, tag: str) -> str:
@@ -85,7 +85,7 @@ class Plant:
         return {second for its, first, length in self.outages if its == machine for second in range(first, first + length)}
 
     def request(self) -> Json:
-        """What Engine.java reads."""
+        """Returns the input of Engine.java."""
         seconds: list[Json] = [{"csv": self._csv(self.lists[at]) if at in self.lists else None, "readings": []} for at in range(SECONDS)]
         for number, machine in enumerate(self.machines()):
             for second, metadata in self._readings(number, {"source": machine.reader, **machine.facts}):
@@ -126,7 +126,7 @@ class Plant:
 
 _SECOND = st.integers(0, SECONDS - 1)
 _VALUES: list[Value] = [50.0, 200.0, 79.6, 80.4, 80.0, 78.4, 77.6, 9.6, 10.4, NAN, DOUBTFUL]
-# One draw for a whole change, because drawing takes more time than the rules do. `heat` is always read.
+# Draws a whole change at once, because drawing takes longer than running the rules. `heat` is always in the tag list.
 _EVENTS = [(machine, tag, value) for machine in (0, 1) for tag in TAGS for value in _VALUES] + [(0, "bar", UNREAD), (1, "bar", UNREAD)]
 _CHANGES = st.lists(st.tuples(_SECOND, st.sampled_from(_EVENTS)).map(lambda one: (one[0], *one[1])), min_size=4, max_size=24)
 _OUTAGES = st.lists(st.tuples(st.integers(0, 1), _SECOND, st.sampled_from([1, 8, 45])), max_size=2)

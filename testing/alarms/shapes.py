@@ -125,14 +125,14 @@ class Shape:
 _SECOND = st.integers(1, SECONDS - 1)
 _VALUES: dict[str, list[object]] = {"heat": [HOT, COLD, NAN] * 2 + [HOT], "run": [True, False, NAN], "most": [80, 10, 300, NAN]}
 _EVENTS = st.sampled_from([(origin, tag, value) for origin in ORIGINS for tag, values in _VALUES.items() for value in values])
-# One change in a second, because tags with a topic each do not arrive together.
+# At most one change per second, because tags that each have their own topic do not arrive together.
 _CHANGES = st.dictionaries(_SECOND, _EVENTS, min_size=3, max_size=14).map(lambda changes: [(second, *event) for second, event in changes.items()])
 
 
 @st.composite
 def shapes(draw: st.DrawFn) -> Shape:
     source = draw(st.sampled_from(list(SOURCES)))
-    # A window needs all its fields in each kanban, and so does a condition.
+    # A window, like a condition, needs all its fields in each kanban.
     possible = STAGES[:-2] if source == "tag topics" else STAGES
     # PipelinePropertyTest covers the rules that group by topic.
     most = 0 if source == "unclear topics" else 3

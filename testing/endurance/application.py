@@ -1,4 +1,4 @@
-"""The application under test, as a services.yml in each of its versions.
+"""Generates the services.yml of the application under test, for each of its versions.
 
 inlet ─┬─ convert ─┬─ short ── long     two windows
        │           ├─ hot, spare        alarms; `hot` also sends mail
@@ -15,7 +15,7 @@ inlet ─┬─ convert ─┬─ short ── long     two windows
 meters ─┬─ history                      readings of many machines, in batches
         └─ sums ── summed               a window
 
-All outputs after the inlet, but those for the PLC, the archive and `slow`, become rows of one table.
+All outputs downstream of the inlet become rows of one table, except those for the PLC, the archive and `slow`.
 """
 
 import json
@@ -25,14 +25,14 @@ from typing import Any
 
 from model import MAX_AGE
 
-# What differs from the first version, such as {"short.every": "5s"}.
+# The differences from the first version, such as {"short.every": "5s"}.
 Version = dict[str, Any]
 
-# An inlet that other machines reach needs one.
+# An inlet that other machines can reach needs a token.
 TOKEN = secrets.token_hex(16)
 
 RULES = ("convert", "short", "long", "hot", "orders", "commands")
-# The values of each setting. The first version has the first.
+# The possible values of each setting. The first version uses the first value.
 SETTINGS: dict[str, list[Any]] = {
     "short.every": ["2s", "3s", "5s"],
     "short.wait": ["1s", "4s"],
@@ -47,7 +47,7 @@ SETTINGS: dict[str, list[Any]] = {
     "convert.set": [{"bar": "raw / 10"}, {"bar": "raw * 0.1", "unit": "'bar'"}],
     "orders.keep": [{"order": None}, {"order": None, "recipe": "none"}],
 }
-# Settings that the first version lacks, or has with fewer fields. A second person tries them, and rolls them back.
+# Settings that the first version lacks, or has with fewer fields. A second simulated user applies them, and rolls them back.
 EXTRAS: dict[str, dict[str, Any]] = {
     "short.counter": {"fields": {"n": ["list", "increase"], "state": ["seconds"], "raw": ["max"]}, "counterBits": {"n": 32}},
     "short.soFar": {"soFar": "1s"},
@@ -72,7 +72,7 @@ CHANGES: dict[str, dict[str, list[Any]]] = {
 
 @dataclass(frozen=True)
 class Ports:
-    """Of the application's inlet, and of its counterparts at `host`."""
+    """The ports of the application's inlet, and of the remote systems at `host`."""
 
     host: str
     inlet: int
@@ -94,7 +94,7 @@ def changed(version: Version, key: str, value: object) -> Version:
 
 
 def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str:
-    """`handler` has the keys that start tally in this place."""
+    """Returns the services.yml of a version. `handler` has the keys that start tally on this kind of device."""
     services = {role: {"readyMade": ready_made} for role, ready_made in ready_mades(version, ports).items()} | {"tally": dict(handler)}
     services |= probe(version, handler) | slow_branch(version, ports)
     for key, extra in EXTRAS.items():
@@ -137,7 +137,7 @@ def probe(version: Version, handler: dict[str, Any]) -> dict[str, dict[str, Any]
 
 
 def slow_branch(version: Version, ports: Ports) -> dict[str, dict[str, Any]]:
-    """Each edit changes `spread`, and gives it another witness."""
+    """Returns the branch with the slow receiver. Each edit changes `spread`, and gives it a new witness."""
     if not (edit := version.get("spread.edit")):
         return {}
     witness = f"witness-{edit}"

@@ -1,4 +1,4 @@
-"""A device under `make run`. Nothing restarts its servers, so the test does."""
+"""A device that runs under `make run`. Nothing restarts its servers automatically, so the test restarts them."""
 
 import contextlib
 import os
@@ -49,7 +49,7 @@ class Clone(Device):
             self.script.wait()
 
     def apply(self, file: str, *, rollback: bool = False) -> Any:
-        # While it starts, `make run` would put its own file over this one.
+        # During its start, `make run` would overwrite this file with its own.
         return (self.folder / "started").exists() and super().apply(file, rollback=rollback)
 
     def aionctl(self, *arguments: object, typed: str = "") -> str:
@@ -77,8 +77,8 @@ class Clone(Device):
         self._run_again("TERM")
 
     def _redis(self) -> list[int]:
-        """Redis writes its title over its environment, so its folder must show that it is this device's."""
-        with contextlib.suppress(OSError):  # it has ended
+        """Returns this device's Redis process. Redis overwrites its environment with its title, so its working folder identifies it."""
+        with contextlib.suppress(OSError):  # the process has exited
             return [pid for pid in self.pids("redis") if Path(f"/proc/{pid}/cwd").readlink().is_relative_to(self.state.resolve())]
         return []
 

@@ -1,4 +1,4 @@
-"""AION's pods, on the cluster of scripts/testing/with-cluster. Its node must be a tree of this machine's processes."""
+"""A device that runs as pods on the cluster of scripts/testing/with-cluster. The node's processes must run on this machine."""
 
 import contextlib
 import os
@@ -38,7 +38,7 @@ def address_towards_node() -> str:
 
 
 def relay(local_port: int, service: str, port: int) -> None:
-    """Unlike `kubectl port-forward`, this outlives the pod."""
+    """Forwards a local port to a Service. Unlike `kubectl port-forward`, the relay survives a restart of the pod."""
     address = until(f"{service} exists", lambda: kubectl("get", "service", service, "-o", "jsonpath={.spec.clusterIP}"))
     plant.Counterpart("127.0.0.1", local_port, partial(plant.link, port, host=address))
 
@@ -75,13 +75,13 @@ class Cluster(Device):
         containers = kubectl("get", "pods", "-l", label, "-o", "jsonpath={.items[*].status.containerStatuses[*].containerID}").split()
         found = []
         for groups in Path("/proc").glob("[0-9]*/cgroup"):
-            with contextlib.suppress(OSError):  # it has ended
+            with contextlib.suppress(OSError):  # the process has exited
                 if any(container.split("://")[1] in groups.read_text() for container in containers):
                     found.append(int(groups.parent.name))
         return found
 
     def revive(self, part: str) -> None:
-        """The kubelet does."""
+        """Does nothing, because the kubelet restarts the part."""
 
     def reboot(self) -> None:
         node("kill")

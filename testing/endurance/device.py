@@ -1,4 +1,4 @@
-"""A device as its operator reaches it. Each way to install AION has a subclass."""
+"""The operator's interface to a device. Each way to install AION has a subclass."""
 
 import contextlib
 import http.client
@@ -19,7 +19,7 @@ T = TypeVar("T")
 
 
 class NoAnswerError(Exception):
-    """The device can't do that now. Another lane may just have killed a part of it."""
+    """Raised if the device can't serve a request now, for example because another lane has just killed one of its parts."""
 
 
 def run(*command: object, typed: str = "") -> str:
@@ -30,7 +30,7 @@ def run(*command: object, typed: str = "") -> str:
 
 
 def until(what: str, attempt: Callable[[], T], seconds: int = 420) -> T:
-    """Repeats it until its result is true."""
+    """Repeats the attempt until its result is truthy, and returns that result."""
     end, cause = time.monotonic() + seconds, ""
     while time.monotonic() < end:
         try:
@@ -43,20 +43,20 @@ def until(what: str, attempt: Callable[[], T], seconds: int = 420) -> T:
 
 
 def handler(ready_mades: Path) -> dict[str, Any]:
-    """The keys of tally. It borrows Python and AION's client from the ready-mades."""
+    """Returns the services.yml keys for tally, which uses the Python environment and AION client of the built-in connectors."""
     script = 'PYTHONPATH="$1:$1/../clients/python/src" exec "`"$1/run" --prepare webhook`" -c "$2"'
     return {"always": True, "startup": True, "command": ["sh", "-c", script, "sh", str(ready_mades), (HERE / "tally.py").read_text()]}
 
 
 class Device(ABC):
     parts: Sequence[str] = ("all-in-one", "rabbitmq", "redis", "store")
-    # Where the device reaches this test.
+    # The address at which the device reaches this test.
     host = "127.0.0.1"
-    # AION_HOME and the port of HTTP, as this test reaches them.
+    # AION_HOME and the HTTP port, as seen from this test.
     home: Path
     port: int
     handler: dict[str, Any]
-    # A folder for backups, as aionctl reaches it.
+    # The folder for backups, as seen from aionctl.
     backups: Path
 
     @abstractmethod
@@ -73,11 +73,11 @@ class Device(ABC):
 
     @abstractmethod
     def pids(self, part: str) -> list[int]:
-        """Of one of `parts`, or of a microservice."""
+        """Returns the process ids of one of `parts`, or of a microservice."""
 
     @abstractmethod
     def revive(self, part: str) -> None:
-        """Starts a part that has ended, unless the device does that by itself."""
+        """Restarts a part that has exited, unless the device restarts it automatically."""
 
     @abstractmethod
     def reboot(self) -> None:
@@ -85,7 +85,7 @@ class Device(ABC):
 
     @abstractmethod
     def reinstall(self) -> None:
-        """Takes the steps of an upgrade, to the same version."""
+        """Performs the steps of an upgrade, but to the same version."""
 
     def token(self) -> str:
         return (self.home / "token").read_text().strip()
@@ -106,7 +106,7 @@ class Device(ABC):
             raise NoAnswerError(f"{method} {path}: {error}") from error
 
     def select(self, service: str, column: str) -> list[Any]:
-        """From the table of that `sql`."""
+        """Returns a column from the table of the given `sql` connector."""
         file = self.home / f"Data/{service}_1/rows.db"
         try:
             with contextlib.closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as database:
@@ -116,26 +116,26 @@ class Device(ABC):
 
 
 def processes(*variables: str) -> list[int]:
-    """Those whose environment has each NAME=VALUE."""
+    """Returns the ids of the processes whose environment contains every given NAME=VALUE."""
     found = []
     for process in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):  # it has ended
+        with contextlib.suppress(OSError):  # the process has exited
             if set(variables) <= set((process / "environ").read_text(errors="replace").split("\0")):
                 found.append(int(process.name))
     return found
 
 
 def pid_of(state: Path, part: str) -> str:
-    """Of a part that AION's scripts have started. rabbitmq.pid names only the shell around the server."""
+    """Returns the pid of a part that AION's scripts started. Uses beam.pid for RabbitMQ, because rabbitmq.pid names only its shell."""
     return (state / "run" / ("beam.pid" if part == "rabbitmq" else f"{part}.pid")).read_text().split()[0]
 
 
 def send_signal(pids: list[int], name: str) -> None:
-    with contextlib.suppress(NoAnswerError):  # one has ended
+    with contextlib.suppress(NoAnswerError):  # a process has already exited
         run("kill", "-s", name, *pids)
 
 
 def redis_cli(state: Path, command: Sequence[str], *, admin: bool) -> str:
-    """On the Redis that scripts/servers has started, as AION or as a microservice."""
+    """Runs a command on the Redis that scripts/servers started, as AION if `admin` is set, and otherwise as a microservice."""
     url = (state / "aion.properties").read_text().split("aion.redis.url=")[1].split()[0]
     return run("redis-cli", "-e", "-u", url if admin else "redis://" + url.split("@")[1].split("/")[0], *command)

@@ -23,7 +23,7 @@ from steps import Step, steps_of
 
 from package import Package
 
-# Seconds after the last reading, in which the pipeline may still add to the backlog of the log.
+# Seconds after the last reading during which the pipeline may still add to the backlog of the kanban log.
 CATCH_UP = 600
 
 
@@ -49,7 +49,7 @@ class Run:
             until("the meters send batches", self.batched)
 
     def batched(self) -> int:
-        """Returns how many readings of the meters have shared a message. Their ids then share the random digits."""
+        """Returns how many meter readings arrived in batches. The ids of one batch share their random digits."""
         return sum(size for size in Counter(self.device.select("history", "substr(kanban_id, 15, 20)")).values() if size > 1)
 
     def perform(self, steps: list[Step]) -> None:
@@ -81,17 +81,17 @@ class Run:
 
     def watch(self) -> None:
         while not self.over.wait(5):
-            # Dead writes to the PLC are expected, and would make health bad for the rest of the run.
-            well = all(trouble.startswith("dead ") for trouble in self.troubles())
+            # Ignores dead-lettered PLC writes, which are expected and would keep the health bad for the rest of the run.
+            is_healthy = all(trouble.startswith("dead ") for trouble in self.troubles())
             with contextlib.suppress(NoAnswerError):
-                self.history.health.append((time.time(), self.device.select("rows", "max(rowid)")[0], well))
+                self.history.health.append((time.time(), self.device.select("rows", "max(rowid)")[0], is_healthy))
 
     def troubles(self) -> list[str]:
         try:
             listed = self.device.call("GET", "/health", seconds=10)["troubles"]
         except NoAnswerError as error:
             return [str(error)]
-        # One with a time is over, such as a restart. The disk is the test machine's.
+        # An alert with a time is a past event, such as a restart. Disk alerts concern the test machine, not AION.
         return [f"{one['code']} ({one['text']})" for one in listed if not one["at"] and one["code"] not in ("wear", "disk-fills")]
 
     def collect(self) -> bool:
@@ -102,15 +102,15 @@ class Run:
         if any(one.shape == "large" for one in self.history.readings):
             self.history.archived = [int(n) for n in self.device.select("archive", "metadata")]
         self.history.alarms = self.device.call("GET", "/board/alarms?all=true")
-        # The call lists only the oldest.
-        while parked := self.device.call("GET", "/dead?queue=dead,unrouted"):
-            for one in parked:
+        # The call lists only the oldest dead letters, so delete them and ask again.
+        while dead_letters := self.device.call("GET", "/dead?queue=dead,unrouted"):
+            for one in dead_letters:
                 self.history.dead.append(one)
                 self.device.call("DELETE", f"/dead/{one['id']}")
         return True
 
     def log_progress(self) -> str:
-        """Changes while the log works off the backlog of the run."""
+        """Returns a value that keeps changing while the kanban log works through the run's backlog."""
         with contextlib.suppress(NoAnswerError):
             lag = self.device.call("GET", "/kanban/lag", seconds=10)
             if lag["behind"] and time.time() - lag["seconds"] < self.history.readings[-1].sent + CATCH_UP:
@@ -118,7 +118,7 @@ class Run:
         return ""
 
     def verdict(self) -> list[str]:
-        """Waits until all is well, or the findings have not changed for longer than a window and a retry take."""
+        """Returns the findings once there are none, or once they have been stable for longer than a window and a retry take."""
         until("the inlet takes a last reading", self.operations.machines.send)
         since: dict[str, float] = {}
         while True:

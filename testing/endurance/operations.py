@@ -1,4 +1,4 @@
-"""Carries the steps out. A person tries again while the device does not answer, and so do these."""
+"""Performs the steps of a run. Like a person, each operation retries while the device does not respond."""
 
 import contextlib
 import json
@@ -104,7 +104,7 @@ class Operations:
         self.counterparts[counterpart].away(seconds)
 
     def restart_lookup(self, times: int) -> None:
-        """Its server is slow, so each restart after the first interrupts redelivered kanban."""
+        """Restarts the lookup while its server is slow, so that each restart after the first interrupts redelivered kanban."""
 
         def has_passed(count: int) -> bool:
             return len(self.history.lookups) > count
@@ -116,7 +116,7 @@ class Operations:
         self.slow.clear()
 
     def bypass(self, seconds: int) -> None:
-        """Moves the edge around the lookup, or back, when its server has been unreachable for so long."""
+        """Reroutes the pipeline around the lookup, or back, after the lookup's server has been unreachable for `seconds`."""
         outage = threading.Thread(target=self.away, args=["lookup", seconds + 15])
         outage.start()
         time.sleep(seconds)
@@ -135,7 +135,7 @@ class Operations:
         """Renames `convert` while a full queue refuses its outputs. After a minute, the archive gets a spill."""
         self.extra("convert.archive", wanted=True)
         pids = self._signal("archive", "STOP")
-        # More than the 64 MB of a queue.
+        # Sends more than the 64 MB that a queue holds.
         for _ in range(85):
             until("the inlet takes a reading", partial(self.machines.send, shape="large"))
         time.sleep(seconds / 2)
@@ -147,7 +147,7 @@ class Operations:
         """Renames a slow receiver whose queue is full, and changes its sender. The edit must take effect before the backlog is gone."""
         self._edit_spread({})
         self.overloaded.set()
-        # 90 MB, so the sender refills the old queue while its 64 MB move to the new one.
+        # Sends 90 MB, so that the sender refills the old queue while its 64 MB move to the new one.
         for _ in range(45):
             until("the inlet takes a reading", partial(self.machines.send, shape="load"))
         # Another lane may have stalled the receiver, which then has a spill instead.
@@ -171,7 +171,7 @@ class Operations:
         until(f"edit {edit} of the slow receiver's sender takes effect", has_taken_effect)
 
     def fill_disk(self, seconds: int) -> None:
-        """Leaves 500 MB, which is half of what RabbitMQ asks for."""
+        """Fills the disk until 500 MB are free, which is half of what RabbitMQ requires."""
         disk = next(folder for folder in self.device.home.parents if folder.is_mount())
         if not disk.name.startswith("aion-endurance."):
             print("left out: only root gets a disk of its own to fill")

@@ -1,4 +1,4 @@
-"""The Debian package under systemd, on a machine that `run` has booted. This test runs in that machine's network."""
+"""A device with the Debian package under systemd, on a machine that `run` has booted. The test runs in that machine's network."""
 
 from pathlib import Path
 
@@ -34,7 +34,7 @@ class Package(Device):
     def pids(self, part: str) -> list[int]:
         namespace = inside("readlink", "/proc/1/ns/pid").strip()
         try:
-            # Each pid inside the machine, with its pid here.
+            # Maps each pid inside the machine to its pid on the host.
             own = {
                 Path(f"/proc/{pid}/status").read_text().split("NSpid:")[1].splitlines()[0].split()[-1]: int(pid)
                 for its, pid in map(str.split, run("ps", "-eo", "pidns=,pid=").splitlines())
@@ -47,7 +47,7 @@ class Package(Device):
         return [pid for pid in processes(f"SERVICE_NAME={part}") if pid in own.values()]
 
     def revive(self, part: str) -> None:
-        """The service does."""
+        """Does nothing, because the systemd service restarts the part."""
 
     def reboot(self) -> None:
         boot = inside("cat", "/proc/sys/kernel/random/boot_id")

@@ -1,4 +1,4 @@
-"""What surrounds the device: machines that send readings, a PLC, a mail server, a web server, and the link to the second device."""
+"""Simulates the device's environment: machines that send readings, a PLC, mail and web servers, and the link to the second device."""
 
 import contextlib
 import email
@@ -19,7 +19,7 @@ HEADERS = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}
 METER_NUMBERS = itertools.count()
 
 FEW: dict[str, object] = {"parts": list(range(PAIRS // 2)), "sizes": [0, 1]}
-# The further fields of each shape of a reading.
+# The additional fields for each shape of reading.
 SHAPES: dict[str, dict[str, object]] = {
     "": {},
     "wide": FEW | {"parts": list(range(1000))} | {f"tag{i}": i for i in range(1000)},
@@ -33,7 +33,7 @@ SHAPES: dict[str, dict[str, object]] = {
 
 
 class Machines:
-    """Sends numbered readings, one at a time. It repeats none, so a reading that counts twice is AION's doing."""
+    """Sends numbered readings, one at a time. It never retries, so any duplicate is AION's fault."""
 
     def __init__(self, port: int, history: History) -> None:
         self.port, self.readings = port, history.readings
@@ -57,7 +57,7 @@ class Machines:
 
 
 class Counterpart:
-    """A TCP server that can be away. It then cuts its connections, and closes each new one."""
+    """A TCP server that can simulate an outage, in which it cuts its connections and closes each new one."""
 
     def __init__(self, host: str, port: int, serve: Callable[[socket.socket], None]) -> None:
         self.listener, self.serve = socket.create_server((host, port)), serve
@@ -86,7 +86,7 @@ class Counterpart:
 
 
 def plc(history: History, connection: socket.socket) -> None:
-    """Modbus TCP. It takes function 16, Write Multiple Registers, and answers others with Illegal Function. Some answers get lost."""
+    """Serves Modbus TCP. Accepts function 16, Write Multiple Registers, and rejects others with Illegal Function. Drops some responses."""
     while len(header := connection.recv(7, socket.MSG_WAITALL)) == 7:
         transaction, _, length, unit = struct.unpack(">HHHB", header)
         request = connection.recv(length - 1, socket.MSG_WAITALL)
@@ -99,7 +99,7 @@ def plc(history: History, connection: socket.socket) -> None:
 
 
 def meters(history: History, connection: socket.socket) -> None:
-    """Modbus TCP. Each answer is a new number. AION asks a unit again only after RabbitMQ has confirmed its last reading."""
+    """Serves Modbus TCP with a new number in each response. AION polls a unit again only after RabbitMQ has confirmed its last reading."""
     last: dict[int, int] = {}
     while len(request := connection.recv(12, socket.MSG_WAITALL)) == 12:
         if (unit := request[6]) in last:
@@ -109,7 +109,7 @@ def meters(history: History, connection: socket.socket) -> None:
 
 
 def mail(history: History, connection: socket.socket) -> None:
-    """SMTP without extensions (RFC 5321)."""
+    """Serves SMTP without extensions (RFC 5321)."""
     connection.sendall(b"220 example.com\r\n")
     message = None
     with connection.makefile("rb") as lines:
@@ -127,7 +127,7 @@ def mail(history: History, connection: socket.socket) -> None:
 
 
 def lookup(history: History, slow: threading.Event, connection: socket.socket) -> None:
-    """HTTP. It answers each request with its body."""
+    """Serves HTTP, and echoes the body of each request."""
     with connection.makefile("rb") as requests:
         while requests.readline():
             body = requests.read(int(http.client.parse_headers(requests).get("Content-Length", 0)))
@@ -140,7 +140,7 @@ def lookup(history: History, slow: threading.Event, connection: socket.socket) -
 
 
 def slow_server(history: History, is_overloaded: threading.Event, connection: socket.socket) -> None:
-    """HTTP. While it is overloaded, it takes one request a second."""
+    """Serves HTTP. While overloaded, it handles one request per second."""
     with connection.makefile("rb") as requests:
         while requests.readline():
             body = json.loads(requests.read(int(http.client.parse_headers(requests)["Content-Length"])))

@@ -1,4 +1,4 @@
-"""Turns a seed into the steps of a run. Steps of one lane follow each other, and the lanes run at the same time."""
+"""Generates the steps of a run from a seed. The steps of one lane run in sequence, and the lanes run concurrently."""
 
 import random
 from collections.abc import Iterator, Sequence
@@ -9,7 +9,7 @@ from model import FLAPPING, QUIET, STEADY
 
 
 class Step(NamedTuple):
-    """`operation` is a method of Operations. It begins `at` seconds into the run, or when its lane is free."""
+    """A call of the method `operation` of Operations. It starts `at` seconds into the run, or later if its lane is still busy."""
 
     at: int
     lane: str
@@ -17,116 +17,116 @@ class Step(NamedTuple):
     arguments: list[Any]
 
 
-# The seconds that it is given, the operation, and its arguments.
+# Each draw has the seconds allotted to the operation, the operation, and its arguments.
 Draws = Iterator[tuple[int, str, list[Any]]]
 
 
 def steps_of(seed: int, seconds: int, parts: Sequence[str]) -> list[Step]:
-    """`parts` are AION's own processes or pods."""
-    dice = random.Random(seed)
-    lanes = {"people": changes(dice), "device": failures(dice, parts), "plant": outages(dice), "load": bursts(dice), "care": care(dice)}
-    # A further lane comes last, so that each seed keeps its other steps.
-    lanes |= {"extras": extras(dice), "shapes": shapes(dice), "queues": fills(dice), "disk": full_disks(dice), "lookup": lookups(dice)}
-    lanes |= {"meters": meters(dice), "combined": combined(dice), "slow": overloads(dice)}
+    """Returns the steps for a seed. `parts` are AION's own processes or pods."""
+    rng = random.Random(seed)
+    lanes = {"people": changes(rng), "device": failures(rng, parts), "plant": outages(rng), "load": bursts(rng), "care": care(rng)}
+    # Add new lanes at the end, so that each seed keeps its existing steps.
+    lanes |= {"extras": extras(rng), "shapes": shapes(rng), "queues": fills(rng), "disk": full_disks(rng), "lookup": lookups(rng)}
+    lanes |= {"meters": meters(rng), "combined": combined(rng), "slow": overloads(rng)}
     steps = []
     for lane, draws in lanes.items():
         # A short run has no time for a full queue or disk.
-        at = dice.randint(1, 20) + {"queues": 45, "disk": 100, "slow": 100}.get(lane, 0)
+        at = rng.randint(1, 20) + {"queues": 45, "disk": 100, "slow": 100}.get(lane, 0)
         while at < seconds:
             length, operation, arguments = next(draws)
             steps.append(Step(at, lane, operation, arguments))
             at += length
             if at >= seconds and arguments == ["spare.removed", True]:
-                # The model looks for its alarms in the end.
+                # Restores `spare`, because the model checks its alarms at the end.
                 steps.append(Step(at, lane, "rollback", []))
     return sorted(steps)
 
 
-def changes(dice: random.Random) -> Draws:
+def changes(rng: random.Random) -> Draws:
     version: Version = {}
     while True:
-        key, values = dice.choice(list(dice.choice(list(CHANGES.values())).items()))
-        value = dice.choice([value for value in values if value != version.get(key, values[0])])
-        yield dice.randint(1, 20), "change", [key, value]
-        if key == "spare.removed" or dice.random() < 0.5:
-            yield dice.randint(1, 20), "rollback", []
+        key, values = rng.choice(list(rng.choice(list(CHANGES.values())).items()))
+        value = rng.choice([value for value in values if value != version.get(key, values[0])])
+        yield rng.randint(1, 20), "change", [key, value]
+        if key == "spare.removed" or rng.random() < 0.5:
+            yield rng.randint(1, 20), "rollback", []
         else:
             version[key] = value
-        if dice.random() < 0.3:
-            yield 2, "attend", [dice.choice(["seen", "shelve", "unshelve"]), dice.choice([FLAPPING, STEADY, QUIET])]
+        if rng.random() < 0.3:
+            yield 2, "attend", [rng.choice(["seen", "shelve", "unshelve"]), rng.choice([FLAPPING, STEADY, QUIET])]
 
 
-def extras(dice: random.Random) -> Draws:
+def extras(rng: random.Random) -> Draws:
     while True:
-        key = dice.choice(list(EXTRAS))
-        yield dice.randint(1, 20), "extra", [key, True]
-        yield dice.randint(1, 20), "extra", [key, False]
+        key = rng.choice(list(EXTRAS))
+        yield rng.randint(1, 20), "extra", [key, True]
+        yield rng.randint(1, 20), "extra", [key, False]
 
 
-def failures(dice: random.Random, parts: Sequence[str]) -> Draws:
+def failures(rng: random.Random, parts: Sequence[str]) -> Draws:
     while True:
-        if dice.random() < 0.15:
-            yield 70, dice.choice(["reboot", "reinstall"]), []
+        if rng.random() < 0.15:
+            yield 70, rng.choice(["reboot", "reinstall"]), []
         else:
-            part = dice.choice(dice.choice([parts, ("inlet", "tally", "rows", "mail", "plc")]))
-            seconds = dice.choice([1, 5, 5, 15, 15, 30, 100])
-            yield seconds + dice.randint(5, 25), dice.choice(["kill", "freeze", "restart"]), [part, seconds]
+            part = rng.choice(rng.choice([parts, ("inlet", "tally", "rows", "mail", "plc")]))
+            seconds = rng.choice([1, 5, 5, 15, 15, 30, 100])
+            yield seconds + rng.randint(5, 25), rng.choice(["kill", "freeze", "restart"]), [part, seconds]
 
 
-def outages(dice: random.Random) -> Draws:
+def outages(rng: random.Random) -> Draws:
     while True:
-        seconds = dice.choice([3, 10, 30])
-        yield seconds + dice.randint(10, 90), "away", [dice.choice(["mail", "plc", "link"]), seconds]
+        seconds = rng.choice([3, 10, 30])
+        yield seconds + rng.randint(10, 90), "away", [rng.choice(["mail", "plc", "link"]), seconds]
 
 
-def bursts(dice: random.Random) -> Draws:
+def bursts(rng: random.Random) -> Draws:
     while True:
-        yield dice.randint(40, 120), "burst", [dice.choice([30, 400]), dice.choice([0, 20, 200])]
+        yield rng.randint(40, 120), "burst", [rng.choice([30, 400]), rng.choice([0, 20, 200])]
 
 
-def shapes(dice: random.Random) -> Draws:
+def shapes(rng: random.Random) -> Draws:
     while True:
-        yield dice.randint(40, 120), "odd", []
+        yield rng.randint(40, 120), "odd", []
 
 
-def fills(dice: random.Random) -> Draws:
+def fills(rng: random.Random) -> Draws:
     while True:
-        seconds = dice.choice([20, 100])
-        yield seconds + dice.randint(120, 300), "fill", [seconds]
+        seconds = rng.choice([20, 100])
+        yield seconds + rng.randint(120, 300), "fill", [seconds]
 
 
-def overloads(dice: random.Random) -> Draws:
+def overloads(rng: random.Random) -> Draws:
     while True:
-        yield dice.randint(300, 600), "overload", []
+        yield rng.randint(300, 600), "overload", []
 
 
-def full_disks(dice: random.Random) -> Draws:
+def full_disks(rng: random.Random) -> Draws:
     while True:
-        seconds = dice.choice([20, 110])
-        yield seconds + dice.randint(120, 300), "fill_disk", [seconds]
+        seconds = rng.choice([20, 110])
+        yield seconds + rng.randint(120, 300), "fill_disk", [seconds]
 
 
-def lookups(dice: random.Random) -> Draws:
+def lookups(rng: random.Random) -> Draws:
     while True:
-        yield 15, "restart_lookup", [dice.choice([2, 3])]
-        yield dice.randint(120, 300), "bypass", [dice.choice([5, 30, 30])]
+        yield 15, "restart_lookup", [rng.choice([2, 3])]
+        yield rng.randint(120, 300), "bypass", [rng.choice([5, 30, 30])]
 
 
-def meters(dice: random.Random) -> Draws:
+def meters(rng: random.Random) -> Draws:
     while True:
-        yield dice.randint(15, 40), dice.choice(["kill", "restart"]), [dice.choice(["meters", "history"]), 1]
-        yield dice.randint(15, 40), "rename", ["sums"]
-        key = dice.choice(["sums.behind", "history.behind", "history.fast"])
-        yield dice.randint(15, 40), "extra", [key, True]
-        yield dice.randint(15, 40), "extra", [key, False]
+        yield rng.randint(15, 40), rng.choice(["kill", "restart"]), [rng.choice(["meters", "history"]), 1]
+        yield rng.randint(15, 40), "rename", ["sums"]
+        key = rng.choice(["sums.behind", "history.behind", "history.fast"])
+        yield rng.randint(15, 40), "extra", [key, True]
+        yield rng.randint(15, 40), "extra", [key, False]
 
 
-def combined(dice: random.Random) -> Draws:
+def combined(rng: random.Random) -> Draws:
     while True:
-        backlog_seconds = dice.choice([0, 5, 15])
-        yield backlog_seconds + dice.randint(5, 30), "recast", [dice.choice(["rule", "program"]), backlog_seconds]
+        backlog_seconds = rng.choice([0, 5, 15])
+        yield backlog_seconds + rng.randint(5, 30), "recast", [rng.choice(["rule", "program"]), backlog_seconds]
 
 
-def care(dice: random.Random) -> Draws:
+def care(rng: random.Random) -> Draws:
     while True:
-        yield dice.randint(20, 90), dice.choice(["write_cache", "rewrite_redis", "backup"]), []
+        yield rng.randint(20, 90), rng.choice(["write_cache", "rewrite_redis", "backup"]), []

@@ -1,4 +1,4 @@
-"""The application's handler with state: it counts the readings. With EDIT, it is the probe and marks them."""
+"""The application's stateful handler, which counts the readings. If EDIT is set, it acts as the probe and marks them instead."""
 
 import os
 

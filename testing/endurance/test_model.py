@@ -1,4 +1,4 @@
-"""The model finds each kind of fault in a history that is right otherwise."""
+"""Tests that the model finds each kind of fault in an otherwise valid history."""
 
 import unittest
 
@@ -10,7 +10,7 @@ def window(start, end, numbers, seconds):
     return {"window": span, "machine": "c", "n": {"list": numbers}, "state": {"seconds": {"run": seconds}}}
 
 
-def right():
+def valid_history():
     return History(
         readings=[Reading(0, "c", 1, order=7, command=True, confirmed=True), Reading(1, "c", 1)],
         rows=[
@@ -36,10 +36,10 @@ def right():
 
 class Model(unittest.TestCase):
     def test_a_reading_without_confirmation_may_be_missing(self):
-        self.assertEqual(violations(right()), [])
+        self.assertEqual(violations(valid_history()), [])
 
-    def test_it_finds_each_fault(self):
-        for expected, spoil in {
+    def test_model_finds_each_fault(self):
+        for expected, inject_fault in {
             "missing in the second device": lambda history: history.copies.clear(),
             "twice in the short windows": lambda history: history.rows.append(window(2, 4, [0], 2)),
             "missing in the meters' table": lambda history: history.meter_rows.clear(),
@@ -66,17 +66,17 @@ class Model(unittest.TestCase):
             "health was good": lambda history: history.health.insert(1, (95, 5, True)) or history.health.pop(),
         }.items():
             with self.subTest(expected):
-                history = right()
-                spoil(history)
+                history = valid_history()
+                inject_fault(history)
                 [found] = violations(history)
                 self.assertIn(expected, found)
 
-    def test_health_must_be_bad_while_only_one_rule_stands(self):
+    def test_health_must_be_bad_even_if_only_one_rule_is_stalled(self):
         readings = [Reading(n, "a", n, confirmed=True, sent=7 * n + 1, answered=7 * n + 1) for n in range(20)]
         alarm = {"alarm": {"text": "hot"}}
         for row, expected in ((alarm, "windows stood"), (window(0, 2, [], 2), "was blind")):
-            looks = [(10 * count, count, True) for count in range(14)]
-            [found] = health(History(readings=readings, rows=[row] * 14, health=looks))
+            polls = [(10 * count, count, True) for count in range(14)]
+            [found] = health(History(readings=readings, rows=[row] * 14, health=polls))
             self.assertIn(expected, found)
-            looks[7] = (70, 7, False)
-            self.assertEqual(list(health(History(readings=readings, rows=[row] * 14, health=looks))), [])
+            polls[7] = (70, 7, False)
+            self.assertEqual(list(health(History(readings=readings, rows=[row] * 14, health=polls))), [])

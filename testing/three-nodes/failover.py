@@ -37,7 +37,7 @@ class Outlet(http.server.BaseHTTPRequestHandler):
         self.end_headers()
 
     def log_message(self, *_: object) -> None:
-        """Keeps the output free of requests."""
+        """Suppresses the request log."""
 
 
 def send_readings() -> None:

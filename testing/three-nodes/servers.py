@@ -66,7 +66,7 @@ def mongodb_command(node: int, name: str, argument: object = 1) -> Any:
 
 
 class Servers:
-    """Starts the nodes. The team's user `team` is a policymaker of the virtual host `plant`, and nothing more."""
+    """Runs the three nodes. The RabbitMQ user `team` is only a policymaker of the virtual host `plant`."""
 
     def __init__(self, folder: Path) -> None:
         """Starts all servers, and waits until they work together."""
