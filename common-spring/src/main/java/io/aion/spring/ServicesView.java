@@ -44,14 +44,12 @@ public final class ServicesView {
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
     private final RevisionHistory renameHistory;
-    private ServicesFile pastRenames = ServicesFile.empty();
-    private ServicesFile withRenames = ServicesFile.empty();
-    /** The file from which {@link #withRenames} was made. */
-    private ServicesFile withoutRenames = ServicesFile.empty();
 
+    private ServicesFile pastRenames = ServicesFile.empty();
     private Path loadedPath;
     private FileTime lastModified = NEVER_READ;
     private volatile ServicesFile current = ServicesFile.empty();
+    private volatile ServicesFile withRenames = ServicesFile.empty();
     private volatile String revision = "";
     private volatile boolean loaded;
     private volatile long lastCheckNanos = System.nanoTime();
@@ -88,13 +86,8 @@ public final class ServicesView {
         return storage.isStalled();
     }
 
-    /** Returns {@link #current()} with the renames of all earlier revisions, also those that a rollback has made. */
-    public synchronized ServicesFile currentWithRenames() {
-        if (!current.equals(withoutRenames)) {
-            renameHistory.readNew().forEach(file -> pastRenames = file.withRenamesOf(pastRenames));
-            withoutRenames = current;
-            withRenames = current.withRenamesOf(pastRenames);
-        }
+    /** Returns {@link #current()} with the renames of earlier revisions and rollbacks. Never waits for the storage. */
+    public ServicesFile currentWithRenames() {
         return withRenames;
     }
 
@@ -170,6 +163,8 @@ public final class ServicesView {
                     parsed.faults().size());
             return;
         }
+        renameHistory.readNew().forEach(file -> pastRenames = file.withRenamesOf(pastRenames));
+        withRenames = parsed.file().get().withRenamesOf(pastRenames);
         current = parsed.file().get();
         revision = loadedPath.getFileName().toString().replace(OWN_PART_SUFFIX, "");
         loaded = true;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +31,25 @@ class ServicesViewRenamesTest {
         ServicesView restarted = new ServicesView(folder.resolve("services.yml"));
         apply(restarted, "a: {}");
         assertThat(restarted.currentWithRenames().formerNames("a")).containsExactly("c", "b");
+    }
+
+    @Test
+    void formerNamesAreAvailableWhileAReloadIsStalled() throws Exception {
+        ServicesView view = new ServicesView(folder.resolve("services.yml"));
+        apply(view, "b: {renamedFrom: a}");
+        Path pipe = view.revisionsFolder().resolve("20260102T000000000Z-000000000000.yml");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Thread.ofPlatform().daemon().start(view::reload);
+
+        // Opening the pipe waits for the reload, which then blocks until the pipe is closed.
+        try (var _ = Files.newOutputStream(pipe)) {
+            Files.delete(pipe);
+            assertThat(CompletableFuture.supplyAsync(
+                            () -> view.currentWithRenames().formerNames("b")))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isEqualTo(List.of("a"));
+        }
     }
 
     private void apply(ServicesView view, String service) throws IOException {
