@@ -87,4 +87,9 @@ test_examples_need_no_file_outside_their_folder() {
   for file in "$project"/examples/*/simulator/{mail_server,modbus_server,surroundings}.py; do
     cmp "$file" "$project/examples/press/simulator/${file##*/}" >&2
   done
+  # The empty files prevent the downloads.
+  mkdir -p "$own/door/files"
+  touch "$own"/door/files/{people.avi,ssd-mobilenet-v2.tflite}
+  cp "$project/examples/door-counter/fetch" "$own/door/"
+  "$own/door/fetch"
 }
