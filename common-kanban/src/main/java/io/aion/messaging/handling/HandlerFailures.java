@@ -25,9 +25,10 @@ public final class HandlerFailures {
     private static final int MAX_CAUSES = 50;
     /** The class of the Spring Boot starter that invokes a listener. */
     private static final String LISTENER_CALLER = "io.aion.spring.client.ListenerMethod";
-    /** Matches the classes between the receiver and the user's handler: the JDK, this client, and Spring. */
-    private static final Pattern FRAMEWORK_CLASS_PATTERN = Pattern.compile("(java|jdk|sun|org\\.springframework)\\..*"
-            + "|io\\.aion\\.(client\\.MicroserviceClient|spring\\.client\\.Listener(Method|Router|Work))(\\$.*)?");
+    /** Matches the classes between the receiver and the user's handler: the JDK, this client, Spring and its aspects. */
+    private static final Pattern FRAMEWORK_CLASS_PATTERN = Pattern.compile(
+            "(java|jdk|sun|org\\.springframework|org\\.aspectj|io\\.micrometer)\\..*"
+                    + "|io\\.aion\\.(client\\.MicroserviceClient|spring\\.client\\.Listener(Method|Router|Work))(\\$.*)?");
     /** The exceptions that usually mean an outage. They only add a hint to a dead letter's reason. */
     private static final Set<String> CONNECTION_FAILURES = Set.of(
             "java.net.SocketException",

@@ -49,6 +49,14 @@ class HandlerFailuresTest {
     }
 
     @Test
+    void anObservationBehindAnInterfaceProxyIsNotTheHandler() {
+        Throwable failure = thrownThrough(
+                "no", "shop.Stock", "io.micrometer.observation.aop.ObservedAspect", "jdk.proxy2.$Proxy71");
+
+        assertThat(HandlerFailures.describe(failure, KanbanReceiver.class)).endsWith("no at shop.Stock.run(A.java:7)");
+    }
+
+    @Test
     void aFailedCommitNamesTheProxiedMethod() {
         Throwable failure = thrownThrough("duplicate", "org.hibernate.Session", "shop.Stock$$SpringCGLIB$$0");
 
