@@ -39,7 +39,7 @@ public record MicroserviceProperties(
     public MicroserviceProperties {
         // Source code writes a nested class as Outer.Inner, but its name is Outer$Inner.
         outageExceptions = outageExceptions.stream()
-                .map(name -> name.replaceAll("(\\.\\p{Lu}\\w*)\\.", "$1\\$"))
+                .map(name -> name.replaceAll("(\\b\\p{Lu}\\w*)\\.", "$1\\$"))
                 .toList();
         if (attempts < 1) {
             throw new IllegalArgumentException("aion.microservice.attempts must be at least 1, not " + attempts);

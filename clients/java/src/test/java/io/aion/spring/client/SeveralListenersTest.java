@@ -162,6 +162,15 @@ class SeveralListenersTest {
                         .hasMessageContaining("refused"));
     }
 
+    @Test
+    void aNestedExceptionCanBeNamedAsInSourceCode() {
+        application
+                .withPropertyValues("aion.microservice.outage-exceptions=shop.Erp.Down,shop.Erp.Errors.Down")
+                .run(context -> assertThat(
+                                context.getBean(MicroserviceProperties.class).outageExceptions())
+                        .containsExactly("shop.Erp$Down", "shop.Erp$Errors$Down"));
+    }
+
     private ApplicationContextRunner withAction(Consumer<Work> action) {
         return application.withBean(Scripted.class, () -> new Scripted(action));
     }
