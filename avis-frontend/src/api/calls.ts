@@ -137,8 +137,8 @@ export const searchLines = (query: string) => fetchJson<LineResults>(`api/logs?$
  *
  * @param page the `older` or `newer` token of a previous result, to continue from there
  */
-export const fetchLinesAround = (id: string, page = "") =>
-  fetchJson<LogSection>(`api/logs/${encode(id)}?lines=100${page && `&page=${encode(page)}`}`);
+export const fetchLinesAround = (id: string, page = "", lines = 100) =>
+  fetchJson<LogSection>(`api/logs/${encode(id)}?lines=${lines}${page && `&page=${encode(page)}`}`);
 
 /** Fetches the services that have stored log lines. */
 export const fetchLogWriters = () => fetchJson<LogWriter[]>("api/logs/services");

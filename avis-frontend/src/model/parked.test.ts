@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { groupsByReason, withoutRemoved } from "./parked";
+import { groupsByReason, plainStackTrace, withoutRemoved } from "./parked";
 
 it("shows a resent kanban again if it fails again", () => {
   const gone = new Map([["a", 5_000]]);
@@ -19,4 +19,20 @@ it("groups reasons that differ only in ids, numbers and earlier output, the most
   ]);
   expect(groups.map(({ count }) => count)).toEqual([3, 2, 1, 1, 1]);
   expect(groups[0]).toMatchObject({ owner: "reader", reason: "exited 1: no model" });
+});
+
+it("collects a plain-text stack trace from the lines of one instance, up to the dead letter", () => {
+  const first = { id: "2", number: 1, text: "the handler failed on kanban k1 of flow f1" };
+  const context = [
+    { id: "1", number: 1, text: "kanban k1 of flow f1 failed, attempt 4" },
+    first,
+    { id: "3", number: 1, text: "\tat shop.Stock.reserve(Stock.java:31)" },
+    { id: "4", number: 2, text: "a line of another instance" },
+    { id: "5", number: 1, text: "Caused by: java.io.IOException" },
+    { id: "6", number: 1, text: "kanban k1 of flow f1 is dead-lettered" },
+    { id: "7", number: 1, text: "a later line" },
+  ];
+  const trace = `${first.text}\n\tat shop.Stock.reserve(Stock.java:31)\nCaused by: java.io.IOException`;
+  expect(plainStackTrace(first, context, "k1")).toBe(trace);
+  expect(plainStackTrace(first, context.slice(0, 5), "k1")).toBe(trace);
 });

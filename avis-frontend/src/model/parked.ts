@@ -1,3 +1,5 @@
+import type { LogLine } from "../api/records";
+
 /**
  * Filters out the dead letters that were just resent or deleted, which an outdated response may still contain.
  *
@@ -52,3 +54,10 @@ const COUNT_TOLERANCE = 10;
 
 /** Returns whether AION has cut off a list of dead letters, which then holds only the oldest ones. */
 export const isTruncated = (brokerCount: number, length: number) => brokerCount > length + COUNT_TOLERANCE;
+
+/** Returns the plain-text stack trace that starts at `first`. It ends before the next line that names the kanban, which announces the dead letter. */
+export function plainStackTrace(first: Pick<LogLine, "id" | "number" | "text">, context: readonly (typeof first)[], kanbanId: string): string {
+  const later = context.slice(context.findIndex(({ id }) => id === first.id) + 1).filter(({ number }) => number === first.number);
+  const end = later.findIndex(({ text }) => text.includes(`kanban ${kanbanId} `));
+  return [first, ...later.slice(0, end < 0 ? undefined : end)].map(({ text }) => text).join("\n");
+}
