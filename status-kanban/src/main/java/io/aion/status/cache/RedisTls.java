@@ -15,6 +15,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.Assert;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -33,6 +34,12 @@ final class RedisTls {
     RedisTls(String url) {
         isEnabled = url.startsWith("rediss");
         caContext = isEnabled ? ServerCa.sslContext(url) : Optional.empty();
+        if (!isEnabled && !ServerCa.withoutParameter(url).equals(url)) {
+            String problem = "aion.redis.url has the parameter cacertfile, but uses no TLS. Begin it with rediss";
+            // Without Sentinel, 0.1.0 accepts such an address, so it must keep working.
+            Assert.isTrue(!url.startsWith("redis-sentinel:"), problem);
+            LOG.warn(problem);
+        }
     }
 
     DefaultJedisClientConfig.Builder applyTo(DefaultJedisClientConfig.Builder client) {
