@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class FormerServices {
 
     private static final Logger log = LoggerFactory.getLogger(FormerServices.class);
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}?\\[]+)");
 
     /**
      * Limits the file to about 200 kB. Beyond the limit, the microservices that were removed longest ago are dropped.
@@ -144,8 +146,11 @@ final class FormerServices {
         List<String> fields = personFields(services);
         boolean isQuotedByAlarm = services.microservices().values().stream()
                 .filter(service -> service.has(Trait.RAISES_ALARMS))
-                .anyMatch(alarm ->
-                        fields.stream().anyMatch(field -> alarm.setting("text").contains("{" + field)));
+                .flatMap(alarm -> PLACEHOLDER.matcher(alarm.setting("text")).results())
+                .map(placeholder -> placeholder.group(1) + ".")
+                // A placeholder may also name a part of the field, or an object that contains the field.
+                .anyMatch(path -> fields.stream()
+                        .anyMatch(field -> path.startsWith(field + ".") || (field + ".").startsWith(path)));
         List<String> texts = isQuotedByAlarm
                 ? List.of(Person.HEALTH_ALERT_REASON, Person.ALARM_TEXT)
                 : List.of(Person.HEALTH_ALERT_REASON);

@@ -89,6 +89,18 @@ class RetentionEnforcerTest {
         }
     }
 
+    @Test
+    void alarmTextsAreSearchedOnlyIfAPlaceholderCanQuoteTheId() {
+        FormerServices former = new FormerServices(new AtomicFile(home.resolve("personal")));
+        String file =
+                "{gate: {personalData: {metadata: [person.id]}}, hot: {readyMade: {alarm: {when: bar > 1, text: '{bar} {%s}'}}}}";
+
+        assertThat(List.of("person.id", "person.id?", "person.id.site", "person", "person.idle", "per"))
+                .filteredOn(path -> former.searchedFields(services(file.replace("%s", path)))
+                        .contains("alarm.text"))
+                .containsExactly("person.id", "person.id?", "person.id.site", "person");
+    }
+
     /** The files that the microservice left behind still contain personal data. */
     @Test
     void removedOrRenamedMicroserviceKeepsItsRetentionPeriod() throws Exception {
