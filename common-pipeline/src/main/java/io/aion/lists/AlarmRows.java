@@ -1,8 +1,11 @@
 package io.aion.lists;
 
+import io.aion.rules.TagPath;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +23,10 @@ final class AlarmRows {
     /** Matches the cell that TIA Portal exports in place of an empty one. */
     static final String NO_VALUE_REGEX = "(?i)<(no value|kein wert)>";
 
+    /** The key under which a row has its tag again, if that tag looks like a sentence or a formula. */
+    static final String PROSE_KEY = "prose";
+
+    private static final Pattern ONE_NAME = Pattern.compile("(?U)`[^`]*`|[^\\s()!+*&|<>=]*");
     private static final String ALARM_CLASS_REGEX = "(?i)(error|warning|alarm)s?";
     private static final String S7_BIT_ADDRESS_REGEX = "(?i)%?(DB ?\\d+[ .]DBX|M) ?\\d+\\.[0-7]";
 
@@ -51,9 +58,14 @@ final class AlarmRows {
 
     /** Splits a cell such as {@code heat > 80} at its operator. A cell without one is only a tag. */
     static void splitTagFromCondition(Map<String, String> cells) {
-        String[] parts = cells.getOrDefault("tag", "").replace("`", "").split("(?=[<>=≤≥≦≧≠＜＞＝]|!=)", 2);
-        cells.put("tag", parts[0].strip());
-        cells.put("mode", parts.length > 1 ? parts[1] : "");
+        String[] parts = cells.getOrDefault("tag", "").split("(?=[<>=≤≥≦≧≠＜＞＝]|!=)", 2);
+        TagPath path = TagPath.of(parts[0].strip());
+        if (!ONE_NAME.matcher(Objects.requireNonNullElse(path.word(), path).tag())
+                .matches()) {
+            cells.put(PROSE_KEY, path.tag());
+        }
+        cells.put("tag", parts[0].replace("`", "").strip());
+        cells.put("mode", parts.length > 1 ? parts[1].replace("`", "") : "");
     }
 
     /**

@@ -40,6 +40,10 @@ final class LimitRow {
                     + " (write true, false or a comparison such as > 80 in a column named 'Condition', or map such a column"
                     + " with 'columns'. If no row needs a condition, set columns: {condition: ''})";
 
+    private static final String PROSE_WARNING =
+            "AION reads each of these texts as one tag name, so its line raises no alarm unless a tag has exactly that name."
+                    + " Write one tag and one comparison, as in heat > 80, or confirm a name with backticks, as in `Tank level` > 95";
+
     private static final String UNKNOWN_TYPE_WARNING =
             "AION ignores the words under '%s' that are not conditions. Without a limit, these lines raise an alarm while their tag is true or not 0";
 
@@ -70,7 +74,9 @@ final class LimitRow {
                 ? new AlarmTrigger(cells, !format.categoryHeader.isEmpty(), errors::add, warnings::add)
                 : null;
         addLevels(tag, trigger == null ? Comparison.BEYOND : trigger.copyLimitToColumn(format.isAnalogSheet));
-        if (trigger != null && !trigger.ignoredType.isEmpty()) {
+        if (cells.get(AlarmRows.PROSE_KEY) instanceof String prose) {
+            cellByGroupedWarning.put(PROSE_WARNING, prose);
+        } else if (trigger != null && !trigger.ignoredType.isEmpty()) {
             cellByGroupedWarning.put(UNKNOWN_TYPE_WARNING.formatted(format.categoryHeader), trigger.ignoredType);
         } else if (trigger != null && trigger.isUnstated && !format.needsNoCondition) {
             cellByGroupedWarning.put(NO_TRIGGER_WARNING, "");

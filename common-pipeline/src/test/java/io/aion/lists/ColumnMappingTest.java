@@ -75,6 +75,33 @@ class ColumnMappingTest {
     }
 
     @Test
+    void proseInTheColumnOfTagAndConditionGetsOneWarning() {
+        LimitsFile file = limits("{tag: Rule, condition: Rule}", """
+                Rule,Enabled
+                P1 running and flow < 2 m3/h
+                no response
+                `max` - `min` > 0.06
+                pump on and word bit 2
+                abs(drift) > 3
+                !run
+                `Tank level` > 95
+                `fault word` bit 2
+                `heat > 80`
+                CHW-P-1.flow[2] != 0
+                not in use,no
+                """);
+
+        assertThat(file.errors()).isEmpty();
+        assertThat(file.groupedWarnings())
+                .satisfiesExactly(
+                        prose -> assertThat(prose)
+                                .contains("one tag name", "'P1 running and flow', 'no response'")
+                                .endsWith(": 2-7"),
+                        disabled -> assertThat(disabled).endsWith("disabled limits: 12"));
+        assertThat(file.limits().tags()).contains("Tank level", "fault word bit 2", "heat", "no response");
+    }
+
+    @Test
     void errorListsTheHeadersAndSuggestsAMappingToComplete() {
         String csv = "Site 1\npoint;Operator;it's max;note\nheat;>;80;Hot\n";
 
