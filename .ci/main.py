@@ -2,6 +2,7 @@
 
 import argparse
 import contextlib
+import functools
 import os
 import signal
 import subprocess
@@ -19,6 +20,7 @@ SERIES_SECONDS = 4 * 3600
 EXIT_UNSUPPORTED_MACHINE = 3  # exit code of .ci/install
 EXIT_SUITE_CANNOT_RUN = 77  # exit code of a suite
 GRACE_SECONDS = 60  # the time that a timed-out suite gets to stop its servers
+STOP_SIGNALS = {signal.SIGINT, signal.SIGTERM}
 
 
 def log(text: str) -> None:
@@ -53,8 +55,11 @@ def choose_suites(suites: list[Suite], limits: TimeLimits, since: str | None) ->
 
 def run(command: list[str], timeout_seconds: float) -> int | None:
     """Runs a command and returns its exit code, or None if it was stopped after `timeout_seconds`."""
-    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True)
+    # A signal must wait until the process is known, because nothing would stop that process otherwise.
+    allow_signals = functools.partial(signal.pthread_sigmask, signal.SIG_SETMASK, signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS))
+    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=allow_signals)
     try:
+        allow_signals()
         return process.wait(timeout_seconds)
     except subprocess.TimeoutExpired:
         return None
