@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -33,9 +35,16 @@ public final class TrendController {
 
     private final KanbanStore store;
     private final Clock clock;
+    private final LongSupplier nanoClock;
     private final Semaphore queryPermit = new Semaphore(1, true);
 
+    @Autowired
     public TrendController(KanbanStore store, Clock clock) {
+        this(store, clock, System::nanoTime);
+    }
+
+    TrendController(KanbanStore store, Clock clock, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.store = store;
         this.clock = clock;
     }
@@ -159,7 +168,7 @@ public final class TrendController {
             throw ProblemException.unavailable("too many trend queries are running. Try again in a moment.");
         }
         try {
-            T scan = scanFactory.apply(new ScanBudget(System::nanoTime));
+            T scan = scanFactory.apply(new ScanBudget(nanoClock));
             store.scan(selection.before(endMillis * 1_000), scan);
             return scan;
         } catch (DataAccessException e) {

@@ -56,8 +56,9 @@ class TrueSignalTest {
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
-    private final TrendController log =
-            new TrendController(store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC));
+    /** Its timer stands still, because a page that ends on a slow machine would split a second. */
+    private final TrendController log = new TrendController(
+            store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC), () -> 0);
 
     /** The power in each second, or NaN while it is unknown. */
     private final double[] kw = new double[LENGTH];
