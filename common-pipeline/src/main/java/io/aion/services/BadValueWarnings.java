@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
  * @param tagsOfLimits returns the tags in an alarm's list of limits
  */
 record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<String>> tagsOfLimits) {
+
+    private static final Pattern NO_FAULT =
+            Pattern.compile("\\$not\\(\\s*(?:\\$exists\\(\\s*)?machine\\.faults(?:\\.(\\w+))?");
 
     Optional<Fault> first(Microservice rule) {
         List<Microservice> readers = feeders(rule).stream()
@@ -58,7 +62,8 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
         if (filter.isEmpty() || !rules.contains(rule)) {
             return Stream.of();
         }
-        List<String> rejected = NullTests.rejectedIfNull(filter);
+        List<String> rejected = Stream.concat(NullTests.rejectedIfNull(filter).stream(), rejectedIfFaulty(filter, tags))
+                .toList();
         Stream<String> replaced = setting.equals("where") ? replacedIfNull(filter, rules) : Stream.of();
         return Stream.concat(rejected.stream(), replaced)
                 .filter(path -> !passesNullInput(filter, path, rules))
@@ -77,6 +82,13 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
                                                         + path
                                                         + " = null or ...', or send the readings to the alarm directly"
                                                 : "'set' replaces the null with a value that the filter may reject. Test the tag itself for null"));
+    }
+
+    /** Returns the tags whose fault makes a filter such as {@code $not($exists(machine.faults))} false. */
+    private static Stream<String> rejectedIfFaulty(String filter, Set<String> tags) {
+        return NO_FAULT.matcher(filter)
+                .results()
+                .flatMap(test -> test.group(1) == null ? tags.stream().sorted() : Stream.of(test.group(1)));
     }
 
     /** Returns the compared paths in which {@code set} replaces a null, so that the filter's own test never sees it. */

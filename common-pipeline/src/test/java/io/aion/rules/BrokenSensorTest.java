@@ -192,6 +192,17 @@ class BrokenSensorTest {
     }
 
     @Test
+    void checkWarnsOfAFilterOnFaults() {
+        for (String faults : List.of("machine.faults", "machine.faults.raw")) {
+            String senders = filter("where: $not($exists(" + faults + "))");
+
+            assertThat(warnings("when: heat > 80", senders)).as(faults).contains("'raw'");
+        }
+        assertThat(warnings("when: raw > 80", filter("where: $not($exists(machine.faults.raw))")))
+                .isEqualTo("[]");
+    }
+
+    @Test
     void checkWarnsOfAFilterThatMayRejectTheReplacementForANull() {
         String senders = service("press", PRESS, "g")
                 + service("g", "compute: {set: {bar: 'raw != null ? raw : 0'}}", "f")
