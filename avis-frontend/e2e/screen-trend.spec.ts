@@ -137,8 +137,8 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await expect(page.getByRole("button", { name: "8 h" })).toHaveAttribute("aria-pressed", "true");
   for (const tag of ["flow", "pump", "mode"]) await page.getByLabel("Add a tag").selectOption(tag);
   await chart(page, "pump: on, off; mode: setup, automatic");
-  // 90 minutes of setup, and 351 of automatic outside the gap.
-  await expect(page.locator(".shares").last()).toHaveText(/automatic 79\.6 %\s+setup 20\.4 %/);
+  // 90 minutes of setup, and 354 of automatic outside the gap. The last reading lasts until the end of the range.
+  await expect(page.locator(".shares").last()).toHaveText(/automatic 79\.7 %\s+setup 20\.3 %/);
   await expect(page.locator(".lane").last().locator(".state")).toHaveCount(2);
   await expect(page.locator(".outage")).toHaveCount(1);
   await expect(page.locator(".alarmed rect")).toHaveCount(1);
