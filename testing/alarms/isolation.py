@@ -67,7 +67,9 @@ class Line:
             else:
                 kind, function = stage.split()
                 window = {"every": f"{WINDOW}s", "wait": "0s", "empty": kind == "empty", "fields": {raw: ["max"], heat: [function]}}
-                chain.append({"window": window | ({"by": "machine.name"} if self.is_named else {})})
+                # After a rule with `by`, a window needs `by` too, or its output lacks the name that a later rule needs.
+                is_grouped = self.is_named or any("by" in rule.get("compute", {}) for rule in chain)
+                chain.append({"window": window | ({"by": "machine.name"} if is_grouped else {})})
                 raw, heat = f"{raw}.max", f"{heat}.{function}"
         when = {"when": self.alarm.replace("HEAT", heat), "for": f"{self.delay}s"}
         names = ["in", *(f"s{number}" for number in range(len(self.stages))), "limits"]
