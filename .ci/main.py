@@ -56,8 +56,9 @@ def choose_suites(suites: list[Suite], limits: TimeLimits, since: str | None) ->
 def run(command: list[str], timeout_seconds: float) -> int | None:
     """Runs a command and returns its exit code, or None if it was stopped after `timeout_seconds`."""
     # A signal must wait until the process is known, because nothing would stop that process otherwise.
+    # preexec_fn is safe here, because this program has no threads.
     allow_signals = functools.partial(signal.pthread_sigmask, signal.SIG_SETMASK, signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS))
-    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=allow_signals)
+    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=allow_signals)  # noqa: PLW1509
     try:
         allow_signals()
         return process.wait(timeout_seconds)
