@@ -330,7 +330,7 @@
             <detectOfflineLinks>false</detectOfflineLinks>
             <additionalOptions>--no-fonts</additionalOptions>
             <!-- The internal packages of common-kanban. config/compatibility/client-java.txt covers the others. -->
-            <excludePackageNames>io.aion.json,io.aion.threads,io.aion.text,io.aion.messaging.*,io.aion.kanbanpb</excludePackageNames>
+            <excludePackageNames>io.aion.json,io.aion.threads,io.aion.time,io.aion.messaging.*,io.aion.kanbanpb</excludePackageNames>
           </configuration>
         </plugin>
         <!-- scripts/notices: the libraries with their licences, and where their jars are. -->

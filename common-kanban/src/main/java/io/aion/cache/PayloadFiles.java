@@ -1,6 +1,6 @@
 package io.aion.cache;
 
-import io.aion.text.TrustedTimeFiles;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

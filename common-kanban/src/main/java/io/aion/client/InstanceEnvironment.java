@@ -2,7 +2,7 @@ package io.aion.client;
 
 import io.aion.cache.CacheSettings;
 import io.aion.messaging.BrokerAddress;
-import io.aion.text.ShortCycle;
+import io.aion.time.ShortCycle;
 import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import java.nio.file.Path;

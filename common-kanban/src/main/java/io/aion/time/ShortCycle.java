@@ -1,4 +1,4 @@
-package io.aion.text;
+package io.aion.time;
 
 /**
  * Defines which cycles are short. A microservice's {@code cycle} is the period within which it must handle each kanban.

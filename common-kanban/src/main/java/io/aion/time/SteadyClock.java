@@ -1,4 +1,4 @@
-package io.aion.text;
+package io.aion.time;
 
 import java.time.Clock;
 import java.time.Duration;

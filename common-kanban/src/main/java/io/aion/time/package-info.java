@@ -1,5 +1,5 @@
 /** Clocks that are robust against changes of the system time. Internal: any release may change this package. */
 @NullMarked
-package io.aion.text;
+package io.aion.time;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.aion.text;
+package io.aion.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

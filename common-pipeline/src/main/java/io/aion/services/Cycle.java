@@ -1,8 +1,8 @@
 package io.aion.services;
 
-import io.aion.text.ShortCycle;
 import io.aion.text.TextRule;
 import io.aion.text.TimeSpans;
+import io.aion.time.ShortCycle;
 import java.math.BigDecimal;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,6 @@
 package io.aion.avis.signin;
 
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.time.Clock;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties;

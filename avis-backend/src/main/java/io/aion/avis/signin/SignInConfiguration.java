@@ -6,7 +6,7 @@ import io.aion.avis.signin.access.SessionStore;
 import io.aion.avis.signin.access.Sessions;
 import io.aion.spring.AionHome;
 import io.aion.spring.OpenPath;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.time.Clock;
 import java.util.Base64;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -12,7 +12,7 @@ import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.spring.erase.ServiceTimeRange;
 import io.aion.sweeper.sweep.FileEraser;
 import io.aion.sweeper.watch.DataPaths;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

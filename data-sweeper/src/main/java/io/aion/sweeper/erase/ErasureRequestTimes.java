@@ -1,6 +1,6 @@
 package io.aion.sweeper.erase;
 
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import io.aion.services.PersonalData;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.erase.Person;
-import io.aion.text.TrustedClock;
+import io.aion.time.TrustedClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.aion.sweeper.rules;
 
-import io.aion.text.TrustedClock;
+import io.aion.time.TrustedClock;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,7 +3,7 @@ package io.aion.sweeper.sweep;
 import io.aion.spring.SerialScheduler;
 import io.aion.sweeper.rules.DiskTrend;
 import io.aion.sweeper.rules.DiskUsage;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

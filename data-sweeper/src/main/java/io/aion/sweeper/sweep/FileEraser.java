@@ -12,7 +12,7 @@ import io.aion.sweeper.rules.UnicodeNames;
 import io.aion.sweeper.tables.DatabasePaths;
 import io.aion.sweeper.waiting.FilesInUse;
 import io.aion.sweeper.waiting.PathHash;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.aion.sweeper.sweep;
 
 import io.aion.spring.AtomicFile;
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.text.SteadyClock;
-import io.aion.text.TrustedClock;
-import io.aion.text.TrustedTimeFiles;
+import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -18,7 +18,7 @@ import io.aion.sweeper.tables.DatabasePaths;
 import io.aion.sweeper.tables.IgnoreTableReader;
 import io.aion.sweeper.waiting.FilesInUse;
 import io.aion.sweeper.watch.DataPaths;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,7 +2,7 @@ package io.aion.sweeper.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.text.TrustedClock;
+import io.aion.time.TrustedClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

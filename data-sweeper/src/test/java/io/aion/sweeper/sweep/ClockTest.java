@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.sweeper.rules.SweepTime;
-import io.aion.text.SteadyClock;
-import io.aion.text.TrustedClock;
-import io.aion.text.TrustedTimeFiles;
+import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

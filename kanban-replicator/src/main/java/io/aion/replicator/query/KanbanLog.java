@@ -6,7 +6,7 @@ import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.LogSelection;
 import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.StoredKanban;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -24,7 +24,7 @@ import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
 import io.aion.testing.TestMongo;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.aion.send.files;
 
 import io.aion.kanban.KanbanId;
 import io.aion.send.protocol.Frame;
-import io.aion.text.TrustedTimeFiles;
+import io.aion.time.TrustedTimeFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;

@@ -3,7 +3,7 @@ package io.aion.send.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.send.protocol.Frame;
-import io.aion.text.TrustedClock;
+import io.aion.time.TrustedClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

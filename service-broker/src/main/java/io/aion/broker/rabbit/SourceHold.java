@@ -8,7 +8,7 @@ import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import io.aion.topology.InstanceNumbers;
 import io.aion.topology.Names;
 import io.aion.topology.OutputRoutingKey;

@@ -13,7 +13,7 @@ import io.aion.broker.topology.TopologyAction;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Microservice;
 import io.aion.spring.SpillFile;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;

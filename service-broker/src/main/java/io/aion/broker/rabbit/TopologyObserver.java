@@ -10,7 +10,7 @@ import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
 import io.aion.broker.topology.QueueLoad;
 import io.aion.messaging.message.ReadingBatch;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;

@@ -16,7 +16,7 @@ import io.aion.services.change.MovedEdges;
 import io.aion.spring.ClusterMarker;
 import io.aion.spring.Notices;
 import io.aion.spring.RoutesFile;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;

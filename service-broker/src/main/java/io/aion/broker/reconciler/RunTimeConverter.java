@@ -2,7 +2,7 @@ package io.aion.broker.reconciler;
 
 import io.aion.broker.instances.Exit;
 import io.aion.broker.instances.Run;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

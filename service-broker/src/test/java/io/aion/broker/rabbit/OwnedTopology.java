@@ -15,7 +15,7 @@ import io.aion.services.ServicesFile;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

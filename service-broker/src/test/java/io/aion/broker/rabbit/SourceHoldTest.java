@@ -14,7 +14,7 @@ import io.aion.services.change.MovedEdges;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.Notices;
-import io.aion.text.SteadyClock;
+import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,8 +1,8 @@
 package io.aion.avis.logs.store;
 
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.text.SteadyClock;
-import io.aion.text.TrustedClock;
+import io.aion.time.SteadyClock;
+import io.aion.time.TrustedClock;
 import java.time.Clock;
 import java.time.Instant;
 
