@@ -42,7 +42,7 @@ final class LimitRow {
 
     private static final String PROSE_WARNING =
             "AION reads each of these texts as one tag name, so its line raises no alarm unless a tag has exactly that name."
-                    + " Write one tag and one comparison, as in heat > 80, or confirm a name with backticks, as in `Tank level` > 95";
+                    + " Write one tag and one comparison, as in level > 80, or confirm a name with backticks, as in `Tank level` > 95";
 
     private static final String UNKNOWN_TYPE_WARNING =
             "AION ignores the words under '%s' that are not conditions. Without a limit, these lines raise an alarm while their tag is true or not 0";
