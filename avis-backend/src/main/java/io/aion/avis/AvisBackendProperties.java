@@ -151,10 +151,10 @@ public record AvisBackendProperties(
     /**
      * Settings for the queue to which programs for the original AION send their logs.
      *
-     * @param url address and virtual host of the log queue: {@code amqp://user:password@host:5672/vhost}. If empty, no
-     *     queue is read; most devices have no such programs
-     * @param name name of the queue with logs from programs for the original AION. Its examples use
-     *     {@code avis-client-kube-queue}
+     * @param url address and virtual host of the log queue: {@code amqp://user:password@host:5672/vhost}. If empty,
+     *     AION reads no log queue, as most devices need none
+     * @param name queue to which programs written for the original AION send their logs. The default is the name in the
+     *     original's examples
      */
     public record Queue(
             @DefaultValue("") String url,

@@ -255,7 +255,7 @@ public enum AionMeter {
             "aion.sweeper.left",
             Kind.GAUGE,
             "",
-            "Files that match a cleanup rule but that the last cleanup run could not delete. Folders that a user has exempted are not counted",
+            "Files that the last cleanup run should have deleted, but could not. Exempted folders do not count",
             Tag.REASON),
     DISK_FULL(
             "aion.sweeper.disk.full",

@@ -96,10 +96,10 @@ public record AionProperties(
     /**
      * The address of Redis.
      *
-     * @param url {@code redis://user:password@host:6379/database}. Microservices use database 0 of this Redis, without
-     *     a user. With Sentinel: {@code redis-sentinel://user:password@host1:26379,host2:26379/database#name}, and
-     *     microservices then have no cache. {@code rediss} and {@code rediss-sentinel} use TLS, and take
-     *     {@code ?cacertfile=/path/ca.crt}
+     * @param url {@code redis://user:password@host:6379/database}. Microservices use database 0 of this Redis as their
+     *     cache, without a user. For Sentinel, write
+     *     {@code redis-sentinel://user:password@host1:26379,host2:26379/database#name}. With Sentinel, microservices
+     *     have no cache. {@code rediss} and {@code rediss-sentinel} use TLS, and take {@code ?cacertfile=/path/ca.crt}
      */
     public record Redis(
             @DefaultValue("redis://localhost:6379") String url) {
@@ -148,7 +148,7 @@ public record AionProperties(
      * Access restrictions of the HTTP API.
      *
      * @param allowedHosts host names, besides the loopback ones, that requests may use ({@code Host} and
-     *     {@code Origin}). This keeps web pages of other hosts from calling AION through a browser
+     *     {@code Origin}). AION refuses other names, so that foreign web pages can't call it through a browser
      * @param maxBodyBytes maximum size of a request body; 2 MiB fits a kanban or a services.yml (1 MiB each)
      */
     public record Api(
@@ -159,8 +159,8 @@ public record AionProperties(
      * The export of traces.
      *
      * @param endpoint address of an OpenTelemetry collector for OTLP over HTTP, such as {@code http://collector:4318}.
-     *     Microservices receive it as {@code OTEL_EXPORTER_OTLP_ENDPOINT}. If AION's own environment has that variable,
-     *     it takes precedence. Without either, AION sends no traces
+     *     Microservices receive it as {@code OTEL_EXPORTER_OTLP_ENDPOINT}. If you set that variable for AION itself, it
+     *     overrides this property. If neither is set, AION sends no traces
      */
     public record Traces(@DefaultValue("") String endpoint) {}
 

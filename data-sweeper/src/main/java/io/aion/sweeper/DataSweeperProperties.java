@@ -14,8 +14,8 @@ import org.springframework.util.Assert;
  * @param enough disk usage, in percent, at which the sweeper stops freeing space. The default of 70 leaves some time
  *     until the next sweep, without deleting more than necessary
  * @param every interval between checks of the disks and of data-sweeper.yml. The default of 10 s is enough, because
- *     rules give their times in minutes. Free bytes are checked ten times as often, because a small disk can fill
- *     within a minute
+ *     deletion rules count in minutes. The sweeper checks the free disk space ten times as often, because a small disk
+ *     can fill within a minute
  * @param pause minimum pause between two sweeps of a full disk. The pause ends early if the disk fills further. The
  *     default is 30 s, because some file systems need that long to release the space
  * @param grace age below which no file is deleted. The default of 1 min is longer than it takes to write a file and

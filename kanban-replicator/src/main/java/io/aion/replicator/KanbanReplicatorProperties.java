@@ -11,21 +11,21 @@ import org.springframework.util.unit.DataSize;
  * to MongoDB.
  *
  * @param prefetch number of messages that RabbitMQ may send ahead. The default of 64 keeps the stream flowing
- * @param gather the read delay: a pause before each read, which lets messages accumulate. Under low load, the delay is
- *     up to five times as long. The default of 5 ms batches the reads, and lets a kanban reach its receiver before it
- *     is logged. With a {@code prefetch} of 64 messages per read, it still allows 12,800 messages per second
+ * @param gather pause before each read from RabbitMQ's log stream, so that messages arrive in batches. Under low load,
+ *     the pause is up to five times as long. The default of 5 ms lets a kanban reach its receiver before it is logged,
+ *     and allows 12,800 messages per second with a {@code prefetch} of 64
  * @param batchKanban maximum number of kanban in a batch. The default is 500, because a larger batch is no faster
  * @param batchBytes maximum size of a batch. The default is 1 MB, because a decoded batch takes up to ten times its
  *     size
- * @param linger how long a batch waits for more kanban. With the default of 250 ms, there are at most four batches per
- *     second under low load, and a trace is complete before a user can request it
+ * @param linger how long a batch waits for more kanban. The default of 250 ms means at most four batches per second
+ *     under low load, and is too short for users to notice
  * @param firstPause initial retry delay after a failure. The default is 100 ms, because a lost connection usually
  *     recovers at once
  * @param longestPause maximum retry delay; the delay doubles each time. The default of 10 s bounds the wait after a
  *     server recovers
- * @param firstAnswer the resume timeout: how long to wait for the last stored entry when reading resumes. If the entry
- *     does not arrive, the replicator assumes that the stream was recreated. The default of 20 s is ample, because an
- *     existing entry arrives within milliseconds
+ * @param firstAnswer timeout for resuming the log stream. To resume, the replicator asks RabbitMQ for the last entry
+ *     that it copied to MongoDB. If that entry does not arrive, the replicator assumes that the stream was recreated.
+ *     The default of 20 s is ample, because RabbitMQ answers within milliseconds
  * @param storeTimeout timeout for connecting or writing to MongoDB. The default is 10 s, because a sleeping disk takes
  *     seconds to wake up, although a batch takes only milliseconds
  * @param queryTimeout timeout for a MongoDB query. The default of 10 s is enough for any indexed query, but stops a
@@ -80,8 +80,7 @@ public record KanbanReplicatorProperties(
      * @param maxKanban maximum number of kanban. The default of 20,000,000 holds 7 days of 10 readings a second that
      *     pass through three microservices
      * @param maxSize maximum compressed size. The default is 1 GB, as in RabbitMQ's stream
-     * @param every interval between clean-ups. The default of 1 min is enough, because a minute's kanban are few
-     *     compared with the limits
+     * @param every interval between clean-ups. The default of 1 min is enough, because the log grows little in a minute
      */
     public record Retention(
             @DefaultValue("7d") Duration maxAge,

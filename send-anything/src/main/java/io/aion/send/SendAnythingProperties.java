@@ -11,8 +11,8 @@ import org.springframework.util.unit.DataSize;
  * {@code aion.send-anything.*}.
  *
  * @param plainText whether to exchange unencrypted kanban with devices that have not joined this one. Use it only if
- *     you trust every machine on the network: anyone who reaches the port can send kanban. Devices with the original
- *     AION need this setting only if they are on other hosts
+ *     you trust every machine on the network: anyone who reaches the port can send kanban. An original AION on this
+ *     same host works without this setting
  * @param window maximum number of kanban per queue that are sent but not yet acknowledged. The default of 64 allows
  *     more than 1,000 kanban a second at a round trip of 50 ms
  * @param windowBytes maximum total size of the unacknowledged kanban per queue; a larger kanban is sent alone. The
@@ -86,8 +86,8 @@ public record SendAnythingProperties(
      * @param maxQueues maximum number of remote queues to receive from at once. Each gets its own RabbitMQ channel, so
      *     that a full queue blocks only its own senders
      * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default of 12 MB is
-     *     three times a sender's {@code window-bytes}. A device's share may not exceed the buffer's remaining free
-     *     space, so that one device normally leaves room for the others
+     *     three times a sender's {@code window-bytes}. One device may hold no more than the space that is still free,
+     *     so that it normally leaves room for the others
      * @param greetWithin handshake timeout, within which a new connection must identify itself
      * @param remembered number of recent kanban IDs that are kept per queue to detect duplicates. The default of 1,000
      *     is about fifteen times a sender's {@code window}

@@ -14,17 +14,16 @@ import org.springframework.util.unit.DataSize;
  * {@code aion.service-broker.*}.
  *
  * @param resync how often the service broker compares RabbitMQ and the instances with services.yml, in case it has
- *     missed an event. A comparison takes far less than the default of 2 s, even with 1,000 services. After 15
- *     comparisons that find nothing to do, the service broker polls RabbitMQ half as often, and reads the routes only
- *     in every seventh poll
+ *     missed an event. A comparison takes far less than the default of 2 s, even with 1,000 services. While nothing
+ *     changes, the service broker polls RabbitMQ less often
  * @param drainQuiet how long a removed queue must be empty and without a consumer before the service broker deletes it.
  *     The default is twice the interval at which RabbitMQ updates its counts
  * @param newQueuePause how long nothing is routed to a new quorum queue; 0 turns the pause off. If RabbitMQ 4.3 is
  *     killed within about one second of a queue's declaration, the queue can come back empty, and confirmed kanban
  *     (messages) are lost
- * @param hintFor how long an instance must run before its hints are turned off. A hint is an extra copy of a kanban,
- *     which tells the service broker to start the instance. Hints put load on RabbitMQ, but for a short run, turning
- *     them off and on again costs more than it saves
+ * @param hintFor how long an on-demand instance must run before AION turns off its hints. A hint is an extra copy of a
+ *     kanban, which tells the service broker to start the instance. Hints put load on RabbitMQ, but turning them off
+ *     pays only for long runs
  * @param namedQueuesResync how often the service broker checks the virtual hosts, users and queues that services.yml
  *     names in {@code env}. The interval is long, because a check takes about ten requests and only finds objects that
  *     somebody has deleted by hand
@@ -32,9 +31,9 @@ import org.springframework.util.unit.DataSize;
  * @param revisions number of versions of services.yml to keep. The default of 20 covers about a day of changes, and
  *     takes at most 20 MB
  * @param rolloutStep minimum time for which a master watches each step of a roll-out to its workers. A step with few
- *     kanban takes up to five times as long, and a step without any kanban may keep waiting. 0 sends each change to all
- *     workers at once, without evaluating it. The default is long enough for a restart to settle, and for a halved
- *     throughput to show
+ *     kanban takes up to five times as long, and a step without any kanban may keep waiting. With 0, all workers get
+ *     each change at once, unchecked. The default is long enough to restart a microservice, and to notice if its
+ *     throughput has halved
  * @param queueLimit maximum size of the queue of one instance, and of each queue for another device. The default holds
  *     minutes of kanban at a device's full rate
  * @param spillLimit maximum total size of the spills, the compressed disk buffers for stalled receivers; 0 turns them
@@ -46,13 +45,13 @@ import org.springframework.util.unit.DataSize;
  * @param logAge age at which entries of the log stream are deleted. The default outlasts an unattended weekend
  * @param requestTimeout timeout of a request to RabbitMQ. The default is twice the 5 s after which RabbitMQ's own
  *     operations time out
- * @param deadHeld maximum number of parked kanban per queue that the API shows at once
- * @param deadHeldBytes total memory for the parked kanban that the API shows. Even if it is used up, each queue may
- *     show an equal share of it, and at least one kanban. The default is a sixth of the service broker's smallest heap
+ * @param deadHeld maximum number of dead letters per queue that the API shows at once
+ * @param deadHeldBytes total memory for the dead letters that the API shows. Each queue is guaranteed an equal share,
+ *     and at least one kanban. The default is a sixth of the service broker's smallest heap
  * @param kanbanAddr address of the gRPC gateway, which microservices get as {@code KANBAN_ADDR}
  * @param kanbanUrl HTTP address of the status-kanban service, which microservices get as {@code AION_KANBAN_URL} for
- *     static kanban (retained values). Unless it is empty, the service broker also asks that service which instances
- *     are stuck
+ *     static kanban (retained values). If it is set, the service broker also asks status-kanban which instances are
+ *     stuck
  * @param healthUrl HTTP address of the send-anything service, whose health alerts become Kubernetes Events; empty for
  *     no Events
  * @param amqpAddr {@code host:port} at which microservices reach RabbitMQ without TLS. Set it if the service broker
@@ -60,10 +59,10 @@ import org.springframework.util.unit.DataSize;
  *     service broker
  * @param stopInstances whether the instances stop with the service broker. If false, they keep running, and the next
  *     service broker takes them over
- * @param servicesConfigMap ConfigMap in this namespace that contains the file, under the key {@code services.yml} or
- *     {@code project.yml}. You then change the file there, not with {@code aionctl apply}. If empty, the file is in
+ * @param servicesConfigMap ConfigMap in this namespace that holds the services file, under the key {@code services.yml}
+ *     or {@code project.yml}. You then change the file there, not with {@code aionctl apply}. If empty, the file is in
  *     {@code AION_HOME/config}
- * @param servicesDir folder where AION looks for a {@code command} with a relative path, {@code AION_SERVICES_DIR}. If
+ * @param servicesDir folder where AION looks for a {@code command} with a relative path ({@code AION_SERVICES_DIR}). If
  *     empty, it is {@code AION_HOME/config}. {@code make run} sets it to the folder of its services.yml
  * @param readyMadeDir folder with the programs of the built-in connectors (ready-mades). The default is that of the
  *     Debian package; {@code make run} and {@code aion run} set their own
@@ -157,18 +156,19 @@ public record ServiceBrokerProperties(
      *
      * @param namespace namespace for the pods. If empty, the namespace of this process is used
      * @param node node for the pods, by its label {@code kubernetes.io/hostname}. If empty, Kubernetes chooses
-     * @param nodeAddress address of that node, which {@code aionctl apply} prints for node ports
+     * @param nodeAddress address of the pods' node, which {@code aionctl apply} prints for node ports
      * @param nodeHome AION's folder on the node. If empty, it is {@code /var/lib/aion/<namespace>}
      * @param claim volume claim that holds AION's folder. All pods that use the claim then run on the same node. If
      *     empty, {@code node-home} is used
-     * @param moveReadersAfter how long a node's Lease must be unchanged before connectors that only read or notify start on
-     *     another node; 0 means never. The component {@code cluster} sets this property
+     * @param moveReadersAfter how long a node may miss its heartbeats (Lease renewals) before AION moves connectors to
+     *     another node; 0 means never. AION moves only connectors that read data or send notifications. The component
+     *     {@code cluster} sets this property
      * @param restricted whether all pods that are not privileged run with a {@code restricted} security context, as
      *     user 10010. If false, only built-in connectors without a {@code tag} run with that context
      * @param repositoryPrefix prefix of image names. The original AION's variable {@code REPOSITORY_PREFIX} sets it too
      * @param readyMadeImage image of the built-in connectors that have no {@code tag}. The build sets it, so that an
-     *     upgrade replaces their pods. If it does not start with {@code repository-prefix}, AION uses
-     *     {@code aion-ready-made:latest} under that prefix
+     *     upgrade replaces their pods. If the image name does not start with {@code repository-prefix}, AION uses
+     *     {@code <repository-prefix>/aion-ready-made:latest} instead
      * @param registrySecret Secret for pulling images. The Secret need not exist. The original AION's variable
      *     {@code REGISTRY_SECRET} sets it too
      * @param gpuResource name under which a node lists GPUs among its resources
@@ -179,8 +179,9 @@ public record ServiceBrokerProperties(
      * @param firstPause pause before the first retry of a failed request. It is short, because a restarted API server
      *     is back quickly
      * @param longestPause maximum pause between retries of a failed request. The pause doubles after each failure
-     * @param seenWithin how long AION waits for Kubernetes to report a newly accepted object. After this time, AION
-     *     assumes that the object was deleted. Reports normally take milliseconds, but longer after a lost connection
+     * @param seenWithin how long AION waits for an object that it has created to appear in Kubernetes' reports. After
+     *     this time, AION assumes that the object was deleted. Reports normally take milliseconds, but longer after a
+     *     lost connection
      * @param runsKept number of ended Jobs to keep for each instance, with their logs
      * @param workers number of parallel requests to Kubernetes, so that one hanging request does not block the others
      * @param page maximum number of objects in one list response of Kubernetes. The default is that of kubectl
@@ -241,7 +242,7 @@ public record ServiceBrokerProperties(
      * @param renewEvery pause between renewals. The default leaves time for several attempts within
      *     {@code renew-deadline}
      * @param lookEvery how often a standby service broker checks the Lease. Each pause is multiplied by a random factor
-     *     of up to 2.2, so by default a standby takes over within about 2 s of an orderly stop
+     *     of up to 2.2. By default, the standby takes over within about 2 s after the active service broker shuts down
      * @param requestTimeout timeout of a request for the Lease. The default leaves time for another attempt within
      *     {@code renew-deadline}
      */

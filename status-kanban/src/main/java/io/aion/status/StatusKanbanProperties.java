@@ -14,16 +14,17 @@ import org.springframework.util.unit.DataSize;
  *
  * @param fileEvery how often status-kanban checks services.yml for a change. The check is cheap, because an unchanged
  *     file is not read
- * @param storePidFile file with the process id and start time of the embedded log store. AION uses it to let
- *     microservices with a {@code cycle} of up to 10 ms preempt the store on the CPU. The scripts that start the store
+ * @param storePidFile file with the process id and start time of the embedded log store. AION needs the id to give
+ *     microservices with a {@code cycle} of up to 10 ms CPU priority over the store. The scripts that start the store
  *     set this property
- * @param rabbitmqPidFile file with the process id and start time of RabbitMQ's start script. AION uses it to give
- *     RabbitMQ a real-time priority while a microservice with a {@code cycle} of up to 10 ms has one. The scripts that
- *     start RabbitMQ set this property
+ * @param rabbitmqPidFile file with the process id and start time of RabbitMQ's start script. If a microservice with a
+ *     {@code cycle} of up to 10 ms runs at real-time priority, AION finds RabbitMQ through this file, and gives it
+ *     real-time priority too. The scripts that start RabbitMQ set this property
  * @param lease name of the Kubernetes Lease whose holder runs the rules. The component {@code cluster} sets this
  *     property. If empty, a file lock decides
- * @param acceptedRisks the warnings about a failover that AION does not raise, because their cause is intended:
- *     {@code queue-members}, {@code log-members}, {@code node-down}, {@code redis-persistence} or {@code redis-eviction}
+ * @param acceptedRisks warnings to turn off. AION normally warns if RabbitMQ or Redis is not ready for a failover. List
+ *     the risks that you accept: {@code queue-members}, {@code log-members}, {@code node-down},
+ *     {@code redis-persistence} or {@code redis-eviction}
  * @param grpc the gRPC server
  * @param gateway the delivery of kanban to and from gRPC clients
  * @param staticKanban the limits of static kanban, which are values retained under a topic
@@ -62,8 +63,8 @@ public record StatusKanbanProperties(
      *     leaves a margin for aion-core's clients, which ping about every 10 s
      * @param pingAfter how long a connection may be silent before the server pings it. gRPC treats a shorter value as
      *     10 s
-     * @param pingTimeout how long the client may take to answer a ping. Together with {@code ping-after}, it should
-     *     stay below {@code gateway.handled-after}, so that a dead client's kanban do not count as handled
+     * @param pingTimeout how long the client may take to answer a ping. The sum of this timeout and {@code ping-after}
+     *     should stay below {@code gateway.handled-after}, so that a dead client's kanban do not count as handled
      * @param maxReceivers maximum number of concurrent receive streams. Each instance opens one
      */
     public record Grpc(
@@ -89,22 +90,23 @@ public record StatusKanbanProperties(
      * as its answer to a kanban.
      *
      * @param window maximum number of delivered but unhandled kanban per stream
-     * @param windowBytes maximum total size of these kanban; a further kanban waits until it fits. The default holds
-     *     four of the largest kanban, or 64 of 250 KB
-     * @param patience how long a full window waits for an output before AION assumes that the microservice does not
-     *     answer every kanban. The default is longer than most handlers take. A microservice that does not answer is
-     *     delayed only once
+     * @param windowBytes maximum total size of a stream's unhandled kanban; a further kanban waits until it fits. The
+     *     default holds four of the largest kanban, or 64 of 250 KB
+     * @param patience how long AION waits for an output from a gRPC client that has reached its limit of unhandled
+     *     kanban ({@code window}). After this time, AION assumes that the client does not answer every kanban, and
+     *     stops waiting for its outputs. The default is longer than most handlers take
      * @param handledAfter time after which a kanban without an output counts as handled
-     * @param outputs maximum number of outputs that are attributed to one input kanban
+     * @param outputs maximum number of outputs that join one input kanban's flow (trace)
      * @param resendWithin how long the gateway recognises an output that a client resends after an error. Clients
      *     usually retry within 2 s
      * @param confirmWithin how long RabbitMQ may take to confirm a kanban. The default stays below the 1 s timeout of
      *     aion-core's clients
-     * @param attempts how often a microservice may disconnect while handling the same kanban before that kanban moves
-     *     to the dead-letter queue. A value of 1 is treated as 2, so that an ordinary restart causes no dead letter
-     * @param remembered number of handled kanban ids that each receiver remembers to detect duplicates. The default
-     *     covers fifteen full windows and takes 0.1 MB. The RabbitMQ clients remember 10,000 ids, but with that value
-     *     64 receivers would fill the heap
+     * @param attempts maximum delivery attempts for a kanban whose gRPC receiver keeps disconnecting. After the last
+     *     attempt, the kanban moves to the dead-letter queue. A value of 1 is treated as 2, so that an ordinary restart
+     *     causes no dead letter
+     * @param remembered number of kanban ids that the gRPC gateway remembers per receiver, to detect duplicates. The
+     *     default is fifteen times {@code window}, and takes 0.1 MB. With 10,000 ids each, 64 receivers would fill the
+     *     heap
      * @param maxInstances maximum number of sending instances. Each has its own RabbitMQ channel, so that a full queue
      *     blocks only its own senders
      * @param sendersKeptFor how long an instance's channel stays open while the instance sends nothing
@@ -174,13 +176,13 @@ public record StatusKanbanProperties(
      * @param lookBack how much of the past log the board reads at startup, so that it does not start empty
      * @param every how often subscribers receive an update. A person could not read faster updates
      * @param depthsEvery how often the board polls the queue depths while it has viewers
-     * @param countsEvery how often the board reads the statistics of RabbitMQ's management API. The default matches how
-     *     often RabbitMQ updates them
+     * @param countsEvery how often the live status (board) reads the statistics of RabbitMQ's management API. The
+     *     default matches how often RabbitMQ updates them
      * @param maxQueues maximum number of queues per poll, which limits the load on RabbitMQ. If there are more queues,
      *     they are polled in turn
      * @param ids number of recent kanban ids to remember, for detecting duplicates and measuring delivery times. The
      *     default covers 100 s at 200 kanban/s, and takes about 0.6 MB
-     * @param expected maximum number of kanban in transit to one instance that the board tracks to detect losses
+     * @param expected maximum number of undelivered kanban that the board tracks per instance, to detect losses
      * @param grace how long a kanban may be in transit before it counts as missing. The default allows for RabbitMQ's
      *     statistics, which are up to 10 s old
      * @param maxSubscribers maximum number of web pages and terminals that watch the board at once

@@ -17,14 +17,15 @@ import org.springframework.security.web.util.matcher.IpAddressMatcher;
  * @param codes maximum number of valid codes from {@code aionctl web}; a further code invalidates the oldest. The
  *     default of 8 is enough for a few people who open the page at the same time
  * @param validFor lifetime of a code. The default of 10 min leaves time to copy the link to a browser
- * @param triesAMinute number of wrong codes within the last minute at which AION rejects all codes. The default of 10
- *     allows for typing errors
- * @param wrongPasswords number of wrong passwords in 15 min at which an address is blocked. The limit per user is three
- *     times as high, so that one address can't lock a user out. The default of 10 allows for typing errors
+ * @param triesAMinute limit on wrong sign-in codes within the last minute. At this limit, AION rejects correct codes
+ *     too. The default of 10 allows for typing errors
+ * @param wrongPasswords limit on wrong passwords from one IP address in 15 min. At this limit, AION blocks the address.
+ *     The limit per user is three times as high, so that one address can't lock a user out. The default of 10 allows
+ *     for typing errors
  * @param idle how long an unused session lasts. A visible page keeps its session in use. The default of 8 h is a
  *     working day
- * @param sessions maximum number of sessions. At the limit, a new sign-in ends the least recently used session of the
- *     user with the most sessions. The default of 100 is far more than one device needs
+ * @param sessions maximum number of sessions. At the limit, the user with the most sessions loses the least recently
+ *     used one. The default of 100 is far more than one device needs
  * @param plainText whether AION accepts passwords and codes over unencrypted connections. Off by default, because
  *     others on the network could read them
  * @param proxies addresses or networks, such as {@code 10.42.0.0/16}, of reverse proxies on other machines. AION trusts

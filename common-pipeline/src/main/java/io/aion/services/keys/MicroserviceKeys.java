@@ -337,8 +337,8 @@ public final class MicroserviceKeys {
                             "order",
                             new Choice(List.of("normal", "strict")),
                             "normal",
-                            "`strict` sends each kanban after RabbitMQ confirms the previous one, preserving their"
-                                    + " order even when a queue is full"),
+                            "with `strict`, the microservice waits for RabbitMQ to confirm each kanban"
+                                    + " before sending the next. A full queue then can't reorder them"),
                     Key.of(
                             "fast",
                             BOOL,
@@ -385,8 +385,8 @@ public final class MicroserviceKeys {
                             "whenFull",
                             new Choice(List.of("wait", "dropOldest")),
                             "wait",
-                            "what happens when the microservice is stalled and its disk buffer is full: its senders wait, or AION"
-                                    + " drops the oldest kanban on disk",
+                            "applies when the microservice's queue and disk buffer are full. `wait`"
+                                    + " blocks its senders, and `dropOldest` drops the oldest kanban on disk",
                             "overflow"),
                     Key.of(
                             "personalData",

@@ -77,7 +77,8 @@ public final class ServicesKeys {
                             "allow",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_MICROSERVICES, "[recorder]"),
                             "none",
-                            "local microservices that the remote device may send to, besides those from `aionctl device allow`. A master sets this for each worker"),
+                            "local microservices that the remote device may send to. `aionctl device"
+                                    + " allow` can add more. A master sets this for each worker"),
                     Key.of(
                             "publicKey",
                             new Text(TextRules.PUBLIC_KEY),

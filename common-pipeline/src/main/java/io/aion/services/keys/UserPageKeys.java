@@ -89,7 +89,8 @@ public final class UserPageKeys {
                             "access",
                             new Choice(List.of("open", "viewer", "screen", "operator")),
                             "screen",
-                            "who may use the page: everybody (`open`), signed-in users (`viewer`), screen and operator roles (`screen`), operators (`operator`)",
+                            "the lowest role that may use the page. The roles rise from `viewer` to"
+                                    + " `screen` to `operator`. `open` needs no sign-in",
                             "signIn",
                             "kiosk",
                             "auth"),

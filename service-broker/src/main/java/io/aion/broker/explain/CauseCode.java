@@ -22,7 +22,7 @@ public enum CauseCode {
     BROKER_UNREACHABLE("RabbitMQ is unreachable.", Platform.BOTH),
     BROKER_FULL("RabbitMQ blocks publishers, because its disk or memory is at its limit.", Platform.BOTH),
     DISK_READ_ONLY("AION's disk has become read-only.", Platform.BOTH),
-    LAST_RUN_OPEN("AION does not know yet whether the instance's last run acknowledged a kanban.", Platform.BOTH),
+    LAST_RUN_OPEN("The instance has exited, and AION is still checking whether it handled a kanban.", Platform.BOTH),
     NO_COMMAND("The microservice has no program to start.", Platform.PROCESS),
     DEFINITION_INVALID(
             "The microservice's definition is invalid: for example, a secret is missing, or Kubernetes does not accept its name.",

@@ -32,7 +32,7 @@ public final class CheckCommand extends Subcommand {
 
     @Option(
             names = "--rows",
-            description = "Prints in words how AION reads each row of the lists of limits, tags and machines.")
+            description = "Explains how AION interprets each row of your lists of limits, tags and machines.")
     private boolean showsRows;
 
     @Override

@@ -16,8 +16,8 @@ final class FileReplacement {
     @Option(
             names = {"-y", "--yes"},
             description =
-                    "Skips the confirmation, even if the file stops every microservice of a device, or AION will not"
-                            + " find its programs. aionctl prompts only in an interactive terminal.")
+                    "Skips the confirmation. In a terminal, aionctl otherwise asks first when a file stops every"
+                            + " microservice of a device, or names a program that AION can't find.")
     private boolean skipConfirmation;
 
     /**

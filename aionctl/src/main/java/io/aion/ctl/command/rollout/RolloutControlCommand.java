@@ -31,7 +31,7 @@ public abstract class RolloutControlCommand extends AionCommand {
     /** Resumes a roll-out. */
     @Command(
             name = "resume",
-            description = "Resumes a paused roll-out. If AION stopped the roll-out, it starts over with one worker.")
+            description = "Resumes a paused roll-out. A roll-out that AION has stopped starts over with one worker.")
     public static final class Resume extends RolloutControlCommand {}
 
     /** Sends the change to all remaining workers at once. */
