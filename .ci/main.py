@@ -10,6 +10,7 @@ import sys
 import time
 import tomllib
 from pathlib import Path
+from typing import IO
 
 from plan import Choice, Suite, TimeLimits, plan, rotation_number
 from results import FAILED, LEFT_OUT, PASSED, CommitResults, Result
@@ -20,6 +21,8 @@ SERIES_SECONDS = 4 * 3600
 EXIT_UNSUPPORTED_MACHINE = 3  # exit code of .ci/install
 EXIT_SUITE_CANNOT_RUN = 77  # exit code of a suite
 GRACE_SECONDS = 60  # the time that a timed-out suite gets to stop its servers
+LOGS = PROJECT / ".run/ci/logs"
+REPEATED_LINES = 40  # of a failed suite's output
 STOP_SIGNALS = {signal.SIGINT, signal.SIGTERM}
 
 
@@ -53,12 +56,20 @@ def choose_suites(suites: list[Suite], limits: TimeLimits, since: str | None) ->
     return plan(suites, limits, changed_since(base), rotation_number(commit_times, SERIES_SECONDS))
 
 
-def run(command: list[str], timeout_seconds: float) -> int | None:
+def run(command: list[str], timeout_seconds: float, output: IO[bytes] | None = None) -> int | None:
     """Runs a command and returns its exit code, or None if it was stopped after `timeout_seconds`."""
     # A signal must wait until the process is known, because nothing would stop that process otherwise.
     # preexec_fn is safe here, because this program has no threads.
     allow_signals = functools.partial(signal.pthread_sigmask, signal.SIG_SETMASK, signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS))
-    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True, preexec_fn=allow_signals)  # noqa: PLW1509
+    process = subprocess.Popen(
+        command,
+        cwd=PROJECT,
+        stdin=subprocess.DEVNULL,
+        stdout=output,
+        stderr=output,
+        start_new_session=True,
+        preexec_fn=allow_signals,  # noqa: PLW1509
+    )
     try:
         allow_signals()
         return process.wait(timeout_seconds)
@@ -67,6 +78,25 @@ def run(command: list[str], timeout_seconds: float) -> int | None:
     finally:
         if process.poll() is None:
             stop_process_group(process)
+
+
+def run_logged(suite: Suite, timeout_seconds: float) -> int | None:
+    """Runs a suite's command like `run`, and copies its output to the suite's log."""
+    LOGS.mkdir(parents=True, exist_ok=True)
+    tee = subprocess.Popen(["tee", LOGS / suite.name], stdin=subprocess.PIPE, start_new_session=True)
+    try:
+        return run(["bash", "-c", suite.command], timeout_seconds, tee.stdin)
+    finally:
+        # A server that the suite has left running keeps the pipe open.
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            tee.communicate(timeout=2)
+
+
+def repeat_failure(name: str) -> None:
+    """Prints the end of a failed suite's output again, because a CI service may show only the end of a long run."""
+    with contextlib.suppress(FileNotFoundError):
+        lines = (LOGS / name).read_text("utf-8", errors="replace").splitlines()
+        log("\n".join([f"the last output of {name}:", *lines[-REPEATED_LINES:]]))
 
 
 def stop_process_group(process: subprocess.Popen[bytes]) -> None:
@@ -90,13 +120,14 @@ def run_suite(suite: Suite, limits: TimeLimits, budget_start: float, *, required
     """
     unsupported_result = Result(FAILED if required else LEFT_OUT, "this machine can't run it; the reason stands above")
     log(f"{suite.name}: {suite.command}")
+    (LOGS / suite.name).unlink(missing_ok=True)
     install_code = run([".ci/install", *suite.needs], limits.whole_run - (time.monotonic() - budget_start))
     if install_code == EXIT_UNSUPPORTED_MACHINE:
         return unsupported_result
     if install_code != 0:
         return Result(FAILED, "what it needs could not be installed")
     start = time.monotonic()
-    code = run(["bash", "-c", suite.command], limits.timeout_for(suite, start - budget_start))
+    code = run_logged(suite, limits.timeout_for(suite, start - budget_start))
     seconds = round(time.monotonic() - start)
     duration = f"{seconds} s (planned: {suite.seconds} s)"
     if code == EXIT_SUITE_CANNOT_RUN:
@@ -162,6 +193,8 @@ def main() -> int:
         fits = limits.fits(suite, time.monotonic() - budget_start)
         results[suite.name] = run_suite(suite, limits, budget_start) if fits else Result(LEFT_OUT, "this machine is slower than planned")
     results |= {choice.suite.name: Result(LEFT_OUT, choice.reason) for choice in choices if not choice.runs}
+    for name in (name for name, result in results.items() if result.outcome == FAILED):
+        repeat_failure(name)
     log(f"after {time.monotonic() - budget_start:.0f} s. `.ci/run SUITE` runs one alone:")
     for name, result in results.items():
         log(result.row(name))

@@ -110,6 +110,10 @@ class Run(unittest.TestCase):
         self.assertEqual(code, 1, output)
         self.assertRegex(output, "FAILED page ended with 7 .* passed go")
 
+    def test_output_of_a_failed_suite_is_repeated_before_the_table(self):
+        _, output = self.run_ci('command = "echo all is well"', 'command = "echo broken $((6 * 7)) >&2; exit 7"', "--all")
+        self.assertRegex(output, r"broken 42 .* the last output of page: broken 42 \[ci\] after")
+
     def test_hung_suite_fails_even_if_it_exits_with_zero_on_sigterm(self):
         code, output = self.run_ci('command = "true"', """command = "trap 'exit 0' TERM; sleep 1000 & wait" """)
         self.assertEqual(code, 1, output)
