@@ -1,8 +1,12 @@
-"""rates.py ROUNDS SECONDS: reads each detector's frame rate from the live status of a running AION."""
+"""rates.py ROUNDS SECONDS [COMMAND...]: reads each detector's frame rate from the live status of a running AION.
+
+The command starts plain_loop.py, which then runs at the same time.
+"""
 
 import json
 import os
 import statistics
+import subprocess
 import sys
 import time
 import urllib.request
@@ -44,8 +48,9 @@ def format_median_and_range(values: list[float]) -> str:
     return f"{statistics.median(values):.1f} ({min(values):.1f} to {max(values):.1f})"
 
 
-def main(rounds: int, seconds: int) -> None:
+def main(rounds: int, seconds: int, loop_command: list[str]) -> None:
     warm_up()
+    loop = subprocess.Popen([*loop_command, str(rounds), str(seconds)], stdout=subprocess.PIPE) if loop_command else None
     samples, was_raised = [read_counters()], False
     for _ in range(rounds):
         time.sleep(seconds)
@@ -57,9 +62,11 @@ def main(rounds: int, seconds: int) -> None:
         rates = [(after.frames - before.frames) / (after.read_at - before.read_at) for before, after in spans]
         handler_millis = [(after.handler_micros - before.handler_micros) / 1000 / (after.frames - before.frames) for before, after in spans]
         print(f"| {label} | {format_median_and_range(rates)} | {format_median_and_range(handler_millis)} |")
+    if loop:
+        print(f"| a plain loop | | {format_median_and_range([float(word) for word in loop.communicate()[0].split()])} |")
     if not was_raised:
         sys.exit("No person raised the alarm.")
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(int(sys.argv[1]), int(sys.argv[2]), sys.argv[3:])
