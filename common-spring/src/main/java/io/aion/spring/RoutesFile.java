@@ -19,11 +19,14 @@ public final class RoutesFile {
      * @param revision the revision of services.yml that was in effect when the file was written
      * @param fingerprints the {@linkplain io.aion.routes.InstanceRoutes#fingerprint routes} in RabbitMQ, by microservice
      * @param overdue the microservices that have waited for their routes for too long, each with the reason
+     * @param pause whether the rules that lack their routes must take no input, because the routes are about to change
      */
-    public record State(String revision, Map<String, String> fingerprints, Map<String, String> overdue) {
+    public record State(String revision, Map<String, String> fingerprints, Map<String, String> overdue, Boolean pause) {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
+            // Earlier releases do not write this field.
+            pause = Boolean.TRUE.equals(pause);
         }
     }
 
@@ -50,8 +53,8 @@ public final class RoutesFile {
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */
-    public void write(Map<String, String> fingerprints, Map<String, String> overdue) throws IOException {
-        State state = new State(revisionInEffect(), fingerprints, overdue);
+    public void write(Map<String, String> fingerprints, Map<String, String> overdue, boolean pause) throws IOException {
+        State state = new State(revisionInEffect(), fingerprints, overdue, pause);
         if (!parse().equals(Optional.of(state))) {
             file.write(JsonMapper.shared().writeValueAsBytes(state));
         }

@@ -2,14 +2,16 @@ package io.aion.spring;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Function;
 
 /**
  * The revision of services.yml that the rules are running. Rules are built-in microservices that run inside the service
  * status-kanban.
  *
  * @param name the revision's file name; empty before the first revision
+ * @param readyFor the newest revision, once each rule that still runs on an earlier one has paused; otherwise empty
  */
-public record RulesRevision(String name) {
+public record RulesRevision(String name, String readyFor) {
 
     /** The HTTP path at which status-kanban reports this revision. */
     public static final String PATH = "/api/board/rules/revision";
@@ -19,11 +21,22 @@ public record RulesRevision(String name) {
      * respond within 1 s.
      */
     public static boolean isInEffect(String statusKanbanUrl, AionHome home) {
+        return namesRevisionInEffect(statusKanbanUrl, home, RulesRevision::name);
+    }
+
+    /** Like {@link #isInEffect}, but also accepts rules that run on an earlier revision and have paused. */
+    public static boolean areHeldRulesPaused(String statusKanbanUrl, AionHome home) {
+        return namesRevisionInEffect(statusKanbanUrl, home, RulesRevision::readyFor);
+    }
+
+    private static boolean namesRevisionInEffect(
+            String statusKanbanUrl, AionHome home, Function<RulesRevision, String> field) {
         ServiceRequest request =
                 new ServiceRequest("GET", statusKanbanUrl.replaceAll("/$", "") + PATH, Duration.ofSeconds(1));
         try (ServiceResponse response = request.send()) {
+            String answer = field.apply(response.orThrow().readJson(RulesRevision.class));
             return RevisionHistory.nameInEffect(home.config().resolve("revisions"))
-                    .filter(response.orThrow().readJson(RulesRevision.class).name()::equals)
+                    .filter(revision -> revision.equals(answer))
                     .isPresent();
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -234,6 +234,7 @@ public class ServiceBrokerConfiguration {
                 clock);
         // A new services.yml that reroutes messages takes effect only once the queues of the old route are empty.
         topology.watchPendingFile(file, () -> RulesRevision.isInEffect(properties.kanbanUrl(), home));
+        topology.routes().watchRules(() -> RulesRevision.areHeldRulesPaused(properties.kanbanUrl(), home));
         file.onChange(topology::setDesired);
         if (file.isLoaded()) {
             topology.setDesired(file.current());

@@ -1,5 +1,6 @@
 package io.aion.broker.rabbit;
 
+import io.aion.broker.topology.CutOver;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,9 @@ public final class RoutesInPlace {
     private Map<String, String> wanted = Map.of();
     /** The fingerprints of the routes in RabbitMQ. Empty until this service broker has observed them. */
     private volatile Optional<Map<String, String>> observed = Optional.empty();
+
+    private CutOver cutOver = CutOver.NONE;
+    private volatile BooleanSupplier areRulesPaused = () -> true;
 
     RoutesInPlace(RoutesFile store, InstantSource clock) {
         this.store = store;
@@ -66,6 +71,28 @@ public final class RoutesInPlace {
 
     synchronized void setDesired(ServicesFile file) {
         wanted = fingerprintsOf(file);
+        cutOver = cutOver.afterEdit();
+    }
+
+    /** Sets the test of whether the held rules have paused. It may block. */
+    public void watchRules(BooleanSupplier arePaused) {
+        areRulesPaused = arePaused;
+    }
+
+    /** Advances the cut-over after {@link #record}, and returns its state. */
+    CutOver advanceCutOver(ServicesFile file, boolean hasNewQueues) {
+        boolean hasHeldRules = file.microservices().values().stream()
+                .filter(service -> service.isRule() && observed.orElse(Map.of()).containsKey(service.name()))
+                .anyMatch(rule -> !has(file, rule));
+        boolean arePaused = cutOver().phase() == CutOver.Phase.PAUSING && areRulesPaused.getAsBoolean();
+        synchronized (this) {
+            cutOver = cutOver.next(new CutOver.Facts(clock.instant(), hasHeldRules, hasNewQueues, arePaused));
+            return cutOver;
+        }
+    }
+
+    synchronized CutOver cutOver() {
+        return cutOver;
     }
 
     /**
@@ -103,7 +130,7 @@ public final class RoutesInPlace {
             }
         }
         try {
-            store.write(inPlace, overdue);
+            store.write(inPlace, overdue, cutOver.pausesRules());
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(
@@ -116,6 +143,7 @@ public final class RoutesInPlace {
     synchronized void standBy() {
         observed = Optional.empty();
         waitingSince.clear();
+        cutOver = CutOver.NONE;
     }
 
     private Optional<Map<String, String>> lastKnown() {

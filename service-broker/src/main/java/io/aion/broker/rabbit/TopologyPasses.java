@@ -1,5 +1,6 @@
 package io.aion.broker.rabbit;
 
+import io.aion.broker.topology.CutOver;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.IdlePollSchedule;
 import io.aion.broker.topology.ObservedTopology;
@@ -7,6 +8,7 @@ import io.aion.broker.topology.PlanDelays;
 import io.aion.broker.topology.QueueLoad;
 import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.Topology;
+import io.aion.broker.topology.TopologyAction;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
 import io.aion.fleet.desired.PendingFile;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -231,19 +234,20 @@ final class TopologyPasses {
             // early.
             state.setNewQueues(plan.newQueues());
             nextPlanDueAt = plan.replanAt().orElse(Instant.MAX);
-            if (state.fileOf(desired).orElse(null) instanceof ServicesFile file
-                    && routes.record(file, plan.unroutedSenders())) {
-                routes.publish(state.status());
-                changeListener.run();
+            CutOver cutOver =
+                    state.fileOf(desired).map(file -> recordRoutes(file, plan)).orElse(CutOver.NONE);
+            if (cutOver.phase() == CutOver.Phase.PAUSING) {
+                continue;
             }
-            TopologyExecutor.TopologyResult result = executor.execute(plan.actions(), this::mayAct);
+            List<TopologyAction> actions = cutOver.mayChangeRoutes() ? plan.actions() : plan.preparations();
+            TopologyExecutor.TopologyResult result = executor.execute(actions, this::mayAct);
             if (!mayAct()) {
                 return false;
             }
             state.markDeclared(desired);
             routes.setWaitReasons(result.waitsBySender());
             if (result.changeCount() > 0) {
-                log.info("topology: {} changes: {}", result.changeCount(), PlanSummary.of(plan.actions()));
+                log.info("topology: {} changes: {}", result.changeCount(), PlanSummary.of(actions));
             }
             boolean runAgain = moveEdges(holdPlan, plan, desired);
             if (state.fileOf(desired).orElse(null) instanceof ServicesFile file) {
@@ -273,6 +277,18 @@ final class TopologyPasses {
             }
         }
         return true;
+    }
+
+    /** Tells programs and rules which routes RabbitMQ has, and whether the rules must pause. */
+    private CutOver recordRoutes(ServicesFile file, Plan plan) {
+        boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders());
+        CutOver before = routes.cutOver();
+        CutOver cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());
+        if (haveRoutesChanged || !cutOver.equals(before)) {
+            routes.publish(state.status());
+            changeListener.run();
+        }
+        return cutOver;
     }
 
     /**

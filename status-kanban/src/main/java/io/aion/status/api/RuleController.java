@@ -42,7 +42,7 @@ public final class RuleController {
      */
     @GetMapping(RulesRevision.PATH)
     public RulesRevision revision() {
-        return new RulesRevision(rules.revision());
+        return new RulesRevision(rules.revision(), rules.readyFor());
     }
 
     /** Erases the rule state that concerns a person, or a microservice within a time range. */

@@ -7,6 +7,7 @@ import io.aion.spring.AionHome;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.audit.AuditEntry;
 import io.aion.spring.audit.AuditLog;
+import io.aion.status.rules.plan.RuleDefinition;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -41,6 +42,17 @@ final class LimitAudit {
     LimitAudit(AionHome home, Clock clock) {
         auditDir = home.root().resolve("audit");
         audit = new AuditLog(home, clock);
+    }
+
+    /** Records the changes of a rule's limits file, if the rule has one. */
+    void recordChanges(RuleDefinition rule) {
+        if (rule.readyMade().settings().get("limits") instanceof String fileName) {
+            // With a mapping, each rule may read other limits from the file.
+            String reader = rule.readyMade().settings().containsKey("columns")
+                    ? " of " + rule.instance().service()
+                    : "";
+            recordChanges(fileName + reader, rule.context().limits());
+        }
     }
 
     /** Records the differences between a file's current limits and its previous ones. */

@@ -2,34 +2,45 @@ package io.aion.status.rules;
 
 import io.aion.services.ServicesFile;
 import io.aion.spring.RoutesFile;
+import io.aion.status.rules.group.RuleGroup;
 import io.aion.status.rules.plan.RuleAdoption;
+import io.aion.status.rules.plan.RuleDefinition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows the routes that RabbitMQ has, and keeps the {@link RuleAdoption} up to date. Confined to the thread of
- * {@link RuleHost}, except where noted.
+ * Follows the routes that RabbitMQ has, and keeps the {@link RuleAdoption} up to date. Pauses the held rules
+ * while the service broker changes their routes. Confined to the thread of {@link RuleHost}, except where noted.
  */
 final class RouteWatch {
 
     /** How often to look for new routes while a rule lacks its routes. */
     private static final long POLL_MILLIS = 100;
+    /** The longest pause. Alarms must continue even if the service broker dies during a change. */
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+
+    /** The groups that run on an earlier revision than the named one. */
+    private record HeldGroups(String revision, List<RuleGroup> groups) {}
 
     private final RoutesFile routesFile;
     private final ScheduledExecutorService hostThread;
     private final Runnable onChange;
     private boolean isPollScheduled;
     private Optional<Map<String, String>> routesInPlace = Optional.empty();
+    private boolean isPauseRequested;
+    private long resumeAtNanos = System.nanoTime();
+    private volatile HeldGroups heldGroups = new HeldGroups("", List.of());
     private volatile RuleAdoption adoption = RuleAdoption.complete(ServicesFile.empty());
     private volatile long lastCheckNanos = System.nanoTime();
 
     /**
      * Creates the watcher.
      *
-     * @param onChange called when new routes have changed the adoption; must not throw
+     * @param onChange called when the adoption has changed, or a pause begins or ends; must not throw
      */
     RouteWatch(RoutesFile routesFile, ScheduledExecutorService hostThread, Runnable onChange) {
         this.hostThread = hostThread;
@@ -47,19 +58,49 @@ final class RouteWatch {
 
     /** Applies the next revision of services.yml. */
     void apply(ServicesFile file) {
-        routesInPlace = routesFile.read().map(RoutesFile.State::fingerprints);
+        readRoutes();
         adoption = adoption.next(file, routesInPlace);
         pollLaterIfIncomplete();
+    }
+
+    /** Pauses or resumes the held groups. Call this once the groups match the adoption of the named revision. */
+    void updatePauses(Map<List<RuleDefinition>, RuleGroup> groups, String revision) {
+        List<RuleGroup> held = groups.entrySet().stream()
+                .filter(group -> group.getKey().stream()
+                        .anyMatch(rule -> isHeld(rule.instance().service())))
+                .map(Map.Entry::getValue)
+                .toList();
+        // A rule whose settings did not change keeps its group when it adopts the revision.
+        groups.values().forEach(group -> group.pauseUntil(held.contains(group) ? resumeAtNanos : System.nanoTime()));
+        heldGroups = new HeldGroups(revision, held);
+    }
+
+    /** Returns the newest revision if all held rules have paused, and otherwise an empty string. Thread-safe. */
+    String readyFor() {
+        HeldGroups held = heldGroups;
+        return held.groups().stream().allMatch(RuleGroup::isPaused) ? held.revision() : "";
+    }
+
+    private void readRoutes() {
+        Optional<RoutesFile.State> state = routesFile.read();
+        routesInPlace = state.map(RoutesFile.State::fingerprints);
+        if (state.filter(RoutesFile.State::pause).isPresent() != isPauseRequested) {
+            isPauseRequested = !isPauseRequested;
+            resumeAtNanos = System.nanoTime() + (isPauseRequested ? MAX_PAUSE.toNanos() : 0);
+        }
     }
 
     private void poll() {
         isPollScheduled = false;
         RuleAdoption before = adoption;
-        if (!routesFile.read().map(RoutesFile.State::fingerprints).equals(routesInPlace)) {
-            apply(before.file());
+        Optional<Map<String, String>> routesBefore = routesInPlace;
+        boolean wasPauseRequested = isPauseRequested;
+        readRoutes();
+        if (!routesInPlace.equals(routesBefore)) {
+            adoption = adoption.next(before.file(), routesInPlace);
         }
         pollLaterIfIncomplete();
-        if (!adoption.equals(before) && !hostThread.isShutdown()) {
+        if ((!adoption.equals(before) || isPauseRequested != wasPauseRequested) && !hostThread.isShutdown()) {
             onChange.run();
         }
     }

@@ -190,6 +190,11 @@ public final class RuleHost implements AutoCloseable {
         return revision;
     }
 
+    /** Returns the newest revision once each rule that runs on an earlier one has paused, and otherwise empty. */
+    public String readyFor() {
+        return routes.readyFor();
+    }
+
     /** Returns whether Redis holds the state of any rule. May throw {@link DataAccessException}. */
     public boolean hasStoredState() {
         return !store.isEmpty();
@@ -332,16 +337,8 @@ public final class RuleHost implements AutoCloseable {
         groups.keySet().retainAll(desiredGroups);
         desiredGroups.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
         revision = routes.adoption().isComplete() ? groupedRevision : revision;
-        for (RuleDefinition rule : rules) {
-            if (rule.readyMade().settings().get("limits") instanceof String fileName
-                    && !routes.isHeld(rule.instance().service())) {
-                // With a mapping, each rule may read other limits from the file.
-                String reader = rule.readyMade().settings().containsKey("columns")
-                        ? " of " + rule.instance().service()
-                        : "";
-                limitAudit.recordChanges(fileName + reader, rule.context().limits());
-            }
-        }
+        routes.updatePauses(groups, groupedRevision);
+        rules.stream().filter(rule -> !routes.isHeld(rule.instance().service())).forEach(limitAudit::recordChanges);
     }
 
     /** Returns the context that all groups share. The first call connects to RabbitMQ. */

@@ -13,6 +13,7 @@ import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,52 @@ class RoutesBeforeWorkTest extends HostedRules {
     }
 
     @Test
+    void aKanbanThatArrivesDuringThePauseIsJudgedByTheNewFile() throws Exception {
+        try (Wires wires = new Wires("hot", "tell");
+                Running host = new Running(wires, TestRedis.get())) {
+            wires.tap("hot", Names.receiptKey(1));
+            String raised = wires.tap("hot", "raised.1");
+            pauseForEdit(host);
+            put(wires, "hot", 0, Map.of("n", 85));
+
+            recordRoutes(LOWERED);
+            assertThat(take(wires, raised, 1).getFirst().kanban().metadata()).containsEntry("n", 85L);
+        }
+    }
+
+    @Test
+    void alarmsContinueIfTheServiceBrokerNeverEndsThePause() throws Exception {
+        try (Wires wires = new Wires("hot", "tell");
+                Running host = new Running(wires, TestRedis.get())) {
+            String raised = wires.tap("hot", "#");
+            pauseForEdit(host);
+            put(wires, "hot", 0, Map.of("n", 95));
+
+            take(wires, raised, 1);
+            assertThat(host.host.readyFor()).isEmpty();
+            assertThat(host.host.revision()).isNotEqualTo(host.file.revision());
+        }
+    }
+
+    @Test
+    void aRecordWithoutTheFieldPauseIsRead() throws Exception {
+        Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
+        assertThat(new RoutesFile(home.resolve("revisions")).read())
+                .contains(new RoutesFile.State("", Map.of(), Map.of(), false));
+    }
+
+    /** Lowers the limit, and asks the held rule to pause, as the service broker does before it changes the routes. */
+    private void pauseForEdit(Running host) throws Exception {
+        host.follow(OLD);
+        recordRoutes(OLD);
+        host.awaitAlarms("hot");
+        host.follow(LOWERED);
+        assertThat(host.host.readyFor()).isNotEqualTo(host.file.revision());
+        recordRoutes(OLD, true);
+        await().atMost(SOON).until(() -> host.host.readyFor().equals(host.file.revision()));
+    }
+
+    @Test
     void aProgramThatBecomesARuleWaitsWithItsBacklog() throws Exception {
         String program = "  hot: {always: yes}\n";
         try (Wires wires = new Wires("hot", "tell");
@@ -95,6 +142,10 @@ class RoutesBeforeWorkTest extends HostedRules {
 
     /** Records the routes of these microservices, as the service broker does. */
     private void recordRoutes(String microservices) throws IOException {
+        recordRoutes(microservices, false);
+    }
+
+    private void recordRoutes(String microservices, boolean pause) throws IOException {
         ServicesFile file = ServicesParser.parse(
                         ("microservices:\n" + microservices).getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -103,6 +154,6 @@ class RoutesBeforeWorkTest extends HostedRules {
         file.microservices()
                 .forEach((name, service) ->
                         fingerprints.put(name, InstanceRoutes.of(file).fingerprint(service)));
-        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of());
+        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pause);
     }
 }

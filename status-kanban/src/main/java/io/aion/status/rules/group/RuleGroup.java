@@ -75,6 +75,10 @@ public final class RuleGroup implements AutoCloseable {
     private volatile long lastTurnAt = Uptime.millis();
     private volatile boolean closed;
     private volatile boolean replaced;
+    /** The group takes no turn before this {@link System#nanoTime()}. */
+    private volatile long resumeAtNanos = System.nanoTime();
+
+    private volatile boolean paused;
     /**
      * The number of {@link Error}s, such as out of memory. It is reset once the group has run for a minute, or has
      * dead-lettered the kanban that caused them.
@@ -164,6 +168,17 @@ public final class RuleGroup implements AutoCloseable {
             groupRun.commit();
             return changedCount;
         });
+    }
+
+    /** Tells the group to take no turn before the given {@link System#nanoTime()}. A past time ends a pause. */
+    public void pauseUntil(long nanoTime) {
+        resumeAtNanos = nanoTime;
+        wakeUpSignal.release();
+    }
+
+    /** Returns whether the group is pausing, and RabbitMQ has confirmed all its outputs. */
+    public boolean isPaused() {
+        return paused;
     }
 
     /**
@@ -272,8 +287,11 @@ public final class RuleGroup implements AutoCloseable {
                 // Propagate a failure of the call's commit.
                 call.get();
             }
+            boolean mustPause = System.nanoTime() - resumeAtNanos < 0;
+            paused = mustPause
+                    && groupRun.members.values().stream().allMatch(member -> member.outbox.unconfirmedCount() == 0);
             // A kanban that arrived under the new services.yml must not be routed by the old one.
-            long sleepMillis = context.isUpToDate().getAsBoolean() && !closed
+            long sleepMillis = !mustPause && context.isUpToDate().getAsBoolean() && !closed
                     ? groupRun.runTurn()
                     : REGROUP_POLL_INTERVAL.toMillis();
             if (wakeUpSignal.tryAcquire(sleepMillis, TimeUnit.MILLISECONDS)) {
