@@ -44,9 +44,9 @@ public record AvisBackendProperties(
     /**
      * Settings for picks (important log lines).
      *
-     * @param maxGroups maximum number of groups of similar lines, across all services. The default of 5,000 is enough
-     *     for a hundred services, and takes about 5 MB of memory
-     * @param learn how long AION observes a service before it reports any of its lines as new. The default is 1 h,
+     * @param maxGroups maximum number of groups of similar log lines, across all services. The default is enough for a
+     *     hundred services, and takes about 5 MB of memory
+     * @param learn how long AION observes a service before it reports any of its log lines as new. The default is 1 h,
      *     because most programs have printed their usual lines by then
      */
     public record Picks(
@@ -66,12 +66,12 @@ public record AvisBackendProperties(
     /**
      * Settings for the log lines in MongoDB.
      *
-     * @param maxAge how long a line is kept after its arrival. The default of 30 days allows a comparison with last
+     * @param maxAge how long a log line is kept after its arrival. The default of 30 days allows a comparison with last
      *     month
-     * @param maxSize maximum compressed size of all lines, shared fairly among the services. The default of 256 MB
+     * @param maxSize maximum compressed size of all log lines, shared fairly among the services. The default of 256 MB
      *     holds about 20 million lines
-     * @param storeTimeout timeout for connecting to MongoDB, and for each write or read. The default is 10 s, because a
-     *     sleeping disk takes seconds to wake up, although a write takes only milliseconds
+     * @param storeTimeout timeout for connecting to MongoDB, and for each write or read. The default of 10 s gives a
+     *     sleeping disk time to wake up
      */
     public record Logs(
             @DefaultValue("30d") Duration maxAge,
@@ -203,15 +203,14 @@ public record AvisBackendProperties(
     /**
      * Settings for reaching the other services, if avis-backend runs as a separate process.
      *
-     * @param serviceBroker address of service-broker. Each service's default is its usual port on this machine
+     * @param serviceBroker address of service-broker
      * @param statusKanban address of status-kanban
      * @param kanbanReplicator address of kanban-replicator
      * @param dataSweeper address of data-sweeper
      * @param sendAnything address of send-anything
      * @param calls maximum number of requests that avis-backend forwards at once. Each open page uses one or two of the
      *     default 64
-     * @param connectWithin timeout for connecting to a service. The default of 2 s is ample on a local network, where
-     *     connecting takes milliseconds
+     * @param connectWithin timeout for connecting to a service. The default is ample on a local network
      * @param answerWithin timeout for the start of a response. The default of 1 min is enough to apply a services.yml
      * @param silence idle timeout within a response. The default is 35 min, because service-broker closes an idle log
      *     stream after 30 min. Event streams send data every 10 s

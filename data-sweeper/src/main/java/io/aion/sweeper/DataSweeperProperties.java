@@ -21,7 +21,7 @@ import org.springframework.util.Assert;
  * @param grace age below which no file is deleted. The default of 1 min is longer than it takes to write a file and
  *     send its kanban
  * @param payloadKeep age below which no payload file is deleted, because a queued kanban may refer to it. The default
- *     of 7 days is the largest {@code AION_PAYLOAD_KEEP}
+ *     of 7 days is a payload's maximum lifetime ({@code AION_PAYLOAD_KEEP})
  * @param sweeper settings of the port for clients of the original data-sweeper
  * @param erase settings for erasing personal data
  */

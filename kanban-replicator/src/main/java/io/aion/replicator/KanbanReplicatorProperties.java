@@ -15,8 +15,7 @@ import org.springframework.util.unit.DataSize;
  *     the pause is up to five times as long. The default of 5 ms lets a kanban reach its receiver before it is logged,
  *     and allows 12,800 messages per second with a {@code prefetch} of 64
  * @param batchKanban maximum number of kanban in a batch. The default is 500, because a larger batch is no faster
- * @param batchBytes maximum size of a batch. The default is 1 MB, because a decoded batch takes up to ten times its
- *     size
+ * @param batchBytes maximum size of a batch. The default is 1 MB, because decoding makes a batch up to ten times larger
  * @param linger how long a batch waits for more kanban. The default of 250 ms means at most four batches per second
  *     under low load, and is too short for users to notice
  * @param firstPause initial retry delay after a failure. The default is 100 ms, because a lost connection usually
@@ -26,8 +25,8 @@ import org.springframework.util.unit.DataSize;
  * @param firstAnswer timeout for resuming the log stream. To resume, the replicator asks RabbitMQ for the last entry
  *     that it copied to MongoDB. If that entry does not arrive, the replicator assumes that the stream was recreated.
  *     The default of 20 s is ample, because RabbitMQ answers within milliseconds
- * @param storeTimeout timeout for connecting or writing to MongoDB. The default is 10 s, because a sleeping disk takes
- *     seconds to wake up, although a batch takes only milliseconds
+ * @param storeTimeout timeout for connecting or writing to MongoDB. The default of 10 s gives a sleeping disk time to
+ *     wake up
  * @param queryTimeout timeout for a MongoDB query. The default of 10 s is enough for any indexed query, but stops a
  *     scan of all metadata
  * @param queryBytes maximum total size of the kanban in one response. The default of 8 MB holds eight of the largest
@@ -57,7 +56,7 @@ public record KanbanReplicatorProperties(
      * @param queue maximum number of queued spans; further ones are dropped and counted. The default of 2,048 lasts 10
      *     s at 200 spans per second
      * @param batch maximum number of spans per request
-     * @param every the export interval: the maximum wait for a full batch
+     * @param every how long a batch waits for more spans before it is exported
      * @param timeout timeout for the collector's response
      */
     public record Traces(
@@ -77,10 +76,10 @@ public record KanbanReplicatorProperties(
      * The retention of the log. Each clean-up deletes the kanban that exceed any of the limits.
      *
      * @param maxAge age at which kanban are deleted. The default is 7 days, as in RabbitMQ's stream
-     * @param maxKanban maximum number of kanban. The default of 20,000,000 holds 7 days of 10 readings a second that
-     *     pass through three microservices
-     * @param maxSize maximum compressed size. The default is 1 GB, as in RabbitMQ's stream
-     * @param every interval between clean-ups. The default of 1 min is enough, because the log grows little in a minute
+     * @param maxKanban maximum number of logged kanban. The default is enough for 7 days if 10 readings a second pass
+     *     through three microservices
+     * @param maxSize maximum compressed size of the log. The default is 1 GB, as in RabbitMQ's stream
+     * @param every interval between clean-ups. The default is enough, because the log grows little in a minute
      */
     public record Retention(
             @DefaultValue("7d") Duration maxAge,

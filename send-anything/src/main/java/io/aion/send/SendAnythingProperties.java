@@ -11,10 +11,10 @@ import org.springframework.util.unit.DataSize;
  * {@code aion.send-anything.*}.
  *
  * @param plainText whether to exchange unencrypted kanban with devices that have not joined this one. Use it only if
- *     you trust every machine on the network: anyone who reaches the port can send kanban. An original AION on this
- *     same host works without this setting
- * @param window maximum number of kanban per queue that are sent but not yet acknowledged. The default of 64 allows
- *     more than 1,000 kanban a second at a round trip of 50 ms
+ *     you trust every machine on the network: anyone who reaches the port can send kanban. The original AION can
+ *     connect from this host without this setting
+ * @param window maximum number of kanban per queue that are sent but not yet acknowledged. The default allows more than
+ *     1,000 kanban a second at a round trip of 50 ms
  * @param windowBytes maximum total size of the unacknowledged kanban per queue; a larger kanban is sent alone. The
  *     default of 4 MB takes about 2 s on a 20 Mbit/s link
  * @param connectWithin connection timeout. The default of 5 s suffices even over satellite, where a round trip takes
@@ -22,8 +22,8 @@ import org.springframework.util.unit.DataSize;
  * @param silence idle timeout, after which a silent connection counts as lost. Each side sends three heartbeats within
  *     this time
  * @param longestPause maximum backoff between two attempts to connect or to listen
- * @param fileEvery polling interval at which send-anything checks services.yml for a change. A check is cheap, because
- *     it only reads the modification time
+ * @param fileEvery how often send-anything checks services.yml for a change. A check is cheap, because it only reads
+ *     the modification time
  * @param brokerUrl HTTP address of this device's service-broker. Masters and workers need it; otherwise it may be empty
  * @param apiUrl HTTP address of this device's complete API, which avis-backend serves. A worker uses it for its health
  *     checks and for calls from its master
@@ -82,15 +82,15 @@ public record SendAnythingProperties(
      * @param port port for other devices, which they set as {@code aionPort} in their services.yml; 0 chooses a free
      *     port
      * @param maxConnections maximum number of connections. A sending device uses one for kanban and up to two for
-     *     files. The default of 256 is meant for a master with 100 workers
-     * @param maxQueues maximum number of remote queues to receive from at once. Each gets its own RabbitMQ channel, so
-     *     that a full queue blocks only its own senders
-     * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default of 12 MB is
-     *     three times a sender's {@code window-bytes}. One device may hold no more than the space that is still free,
-     *     so that it normally leaves room for the others
+     *     files. The default is meant for a master with 100 workers
+     * @param maxQueues maximum number of remote queues from which this device receives at once. Each gets its own
+     *     RabbitMQ channel, so that a full queue blocks only its own senders
+     * @param buffer maximum total size of the received kanban that RabbitMQ has not confirmed. The default is three
+     *     times a sender's {@code window-bytes}. To leave room for others, one device normally takes at most half of
+     *     the available space
      * @param greetWithin handshake timeout, within which a new connection must identify itself
-     * @param remembered number of recent kanban IDs that are kept per queue to detect duplicates. The default of 1,000
-     *     is about fifteen times a sender's {@code window}
+     * @param remembered number of recent kanban IDs that are kept per queue to detect duplicates. The default is about
+     *     fifteen times a sender's {@code window}
      * @param keepFree disk space that incoming files must leave free; otherwise they wait. The default is 2 GB, because
      *     RabbitMQ accepts no kanban while less than 1 GB is free
      */
@@ -125,8 +125,7 @@ public record SendAnythingProperties(
      *
      * @param address address to listen on for devices with the original AION. The default is loopback, because senders
      *     are not authenticated. Other addresses need {@code aion.send-anything.plain-text}
-     * @param port port for devices with the original AION. The default of 11011 is the same as in the original; 0
-     *     chooses a free port
+     * @param port port for devices that run the original AION, which also uses 11011; 0 chooses a free port
      */
     public record Original(
             @DefaultValue("127.0.0.1") String address,

@@ -18,28 +18,28 @@ import org.springframework.util.unit.DataSize;
  *     changes, the service broker polls RabbitMQ less often
  * @param drainQuiet how long a removed queue must be empty and without a consumer before the service broker deletes it.
  *     The default is twice the interval at which RabbitMQ updates its counts
- * @param newQueuePause how long nothing is routed to a new quorum queue; 0 turns the pause off. If RabbitMQ 4.3 is
+ * @param newQueuePause pause before AION routes kanban to a new quorum queue; 0 turns the pause off. If RabbitMQ 4.3 is
  *     killed within about one second of a queue's declaration, the queue can come back empty, and confirmed kanban
  *     (messages) are lost
- * @param hintFor how long an on-demand instance must run before AION turns off its hints. A hint is an extra copy of a
- *     kanban, which tells the service broker to start the instance. Hints put load on RabbitMQ, but turning them off
- *     pays only for long runs
+ * @param hintFor how long an on-demand instance must run before AION stops sending hints for it. A hint is an extra
+ *     copy of a kanban, and tells the service broker to start the instance. Stopping hints reduces RabbitMQ's load, but
+ *     is worthwhile only for long runs
  * @param namedQueuesResync how often the service broker checks the virtual hosts, users and queues that services.yml
  *     names in {@code env}. The interval is long, because a check takes about ten requests and only finds objects that
  *     somebody has deleted by hand
  * @param fileLimit maximum size of services.yml. The default of 1 MiB is enough for about 5,000 microservices
- * @param revisions number of versions of services.yml to keep. The default of 20 covers about a day of changes, and
- *     takes at most 20 MB
+ * @param revisions number of versions of services.yml to keep. The default covers about a day of changes, and takes at
+ *     most 20 MB
  * @param rolloutStep minimum time for which a master watches each step of a roll-out to its workers. A step with few
- *     kanban takes up to five times as long, and a step without any kanban may keep waiting. With 0, all workers get
- *     each change at once, unchecked. The default is long enough to restart a microservice, and to notice if its
+ *     kanban takes up to five times as long, and a step without any kanban may wait indefinitely. With 0, all workers
+ *     get each change at once, unchecked. The default is long enough to restart a microservice, and to notice if its
  *     throughput has halved
- * @param queueLimit maximum size of the queue of one instance, and of each queue for another device. The default holds
+ * @param queueLimit maximum size of each instance's queue, and of each queue for another device. The default holds
  *     minutes of kanban at a device's full rate
- * @param spillLimit maximum total size of the spills, the compressed disk buffers for stalled receivers; 0 turns them
- *     off. The free disk space limits them too. The default is half of a small device's disk
- * @param parkedLimit maximum size of each of the queues for parked kanban: {@code dead} for those that failed, and
- *     {@code unrouted} for those without a route. The default holds thousands of kanban
+ * @param spillLimit maximum total size of the compressed disk buffers (spills) for stalled receivers; 0 turns the
+ *     buffers off. Free disk space also limits their size. The default is half of a small device's disk
+ * @param parkedLimit maximum size of each of the queues {@code dead} (failed kanban) and {@code unrouted} (kanban
+ *     without a route). The default holds thousands of kanban
  * @param logLimit maximum size of the log stream, where finished kanban wait while the log's database is unreachable.
  *     The default holds about two million small kanban
  * @param logAge age at which entries of the log stream are deleted. The default outlasts an unattended weekend
@@ -161,14 +161,14 @@ public record ServiceBrokerProperties(
      * @param claim volume claim that holds AION's folder. All pods that use the claim then run on the same node. If
      *     empty, {@code node-home} is used
      * @param moveReadersAfter how long a node may miss its heartbeats (Lease renewals) before AION moves connectors to
-     *     another node; 0 means never. AION moves only connectors that read data or send notifications. The component
-     *     {@code cluster} sets this property
+     *     another node; 0 means never. AION moves only connectors that read data or send notifications. The
+     *     {@code cluster} component sets this property
      * @param restricted whether all pods that are not privileged run with a {@code restricted} security context, as
      *     user 10010. If false, only built-in connectors without a {@code tag} run with that context
      * @param repositoryPrefix prefix of image names. The original AION's variable {@code REPOSITORY_PREFIX} sets it too
-     * @param readyMadeImage image of the built-in connectors that have no {@code tag}. The build sets it, so that an
-     *     upgrade replaces their pods. If the image name does not start with {@code repository-prefix}, AION uses
-     *     {@code <repository-prefix>/aion-ready-made:latest} instead
+     * @param readyMadeImage image of the built-in connectors that have no {@code tag}. The build sets this property, so
+     *     that an upgrade replaces the connectors' pods. If the image name does not start with
+     *     {@code repository-prefix}, AION uses {@code <repository-prefix>/aion-ready-made:latest} instead
      * @param registrySecret Secret for pulling images. The Secret need not exist. The original AION's variable
      *     {@code REGISTRY_SECRET} sets it too
      * @param gpuResource name under which a node lists GPUs among its resources
@@ -179,9 +179,8 @@ public record ServiceBrokerProperties(
      * @param firstPause pause before the first retry of a failed request. It is short, because a restarted API server
      *     is back quickly
      * @param longestPause maximum pause between retries of a failed request. The pause doubles after each failure
-     * @param seenWithin how long AION waits for an object that it has created to appear in Kubernetes' reports. After
-     *     this time, AION assumes that the object was deleted. Reports normally take milliseconds, but longer after a
-     *     lost connection
+     * @param seenWithin how long AION waits for Kubernetes to report a newly created object. After this time, AION
+     *     assumes that the object was deleted. Reports normally take milliseconds, but longer after a lost connection
      * @param runsKept number of ended Jobs to keep for each instance, with their logs
      * @param workers number of parallel requests to Kubernetes, so that one hanging request does not block the others
      * @param page maximum number of objects in one list response of Kubernetes. The default is that of kubectl

@@ -14,14 +14,14 @@ import org.springframework.util.unit.DataSize;
  *
  * @param fileEvery how often status-kanban checks services.yml for a change. The check is cheap, because an unchanged
  *     file is not read
- * @param storePidFile file with the process id and start time of the embedded log store. AION needs the id to give
- *     microservices with a {@code cycle} of up to 10 ms CPU priority over the store. The scripts that start the store
- *     set this property
+ * @param storePidFile file with the process id and start time of the embedded log store. If a microservice has a
+ *     {@code cycle} of up to 10 ms, AION uses the file to give that microservice CPU priority over the store. The
+ *     scripts that start the store set this property
  * @param rabbitmqPidFile file with the process id and start time of RabbitMQ's start script. If a microservice with a
  *     {@code cycle} of up to 10 ms runs at real-time priority, AION finds RabbitMQ through this file, and gives it
  *     real-time priority too. The scripts that start RabbitMQ set this property
- * @param lease name of the Kubernetes Lease whose holder runs the rules. The component {@code cluster} sets this
- *     property. If empty, a file lock decides
+ * @param lease name of the Kubernetes Lease that decides which process runs the rules. If empty, AION uses a file lock
+ *     instead. The {@code cluster} component sets this property
  * @param acceptedRisks warnings to turn off. AION normally warns if RabbitMQ or Redis is not ready for a failover. List
  *     the risks that you accept: {@code queue-members}, {@code log-members}, {@code node-down},
  *     {@code redis-persistence} or {@code redis-eviction}
@@ -55,14 +55,14 @@ public record StatusKanbanProperties(
     /**
      * The gRPC server, which offers the API of aion-core, AION's predecessor.
      *
-     * @param address address that the server listens on. The default is loopback, because the API has no authentication
-     * @param port port of the server. The default is that of aion-core; 0 chooses a free port
-     * @param maxMessage maximum size of a message in either direction. The default is the limit of gRPC and aion-core.
-     *     A larger value fails at startup, because other receivers would refuse such messages
+     * @param address address that the gRPC server listens on. The default is loopback, because the API has no
+     *     authentication
+     * @param port port of the gRPC server. The default is that of the original AION; 0 chooses a free port
+     * @param maxMessage maximum size of a message in either direction. The default is the limit of gRPC and the
+     *     original AION. AION refuses to start with a larger value, because other receivers would refuse such messages
      * @param permitPingsEvery shortest interval at which a client may ping, even without active calls. The default
-     *     leaves a margin for aion-core's clients, which ping about every 10 s
-     * @param pingAfter how long a connection may be silent before the server pings it. gRPC treats a shorter value as
-     *     10 s
+     *     leaves a margin for the original AION's clients, which ping about every 10 s
+     * @param pingAfter how long a connection may be silent before the server pings it. gRPC enforces a minimum of 10 s
      * @param pingTimeout how long the client may take to answer a ping. The sum of this timeout and {@code ping-after}
      *     should stay below {@code gateway.handled-after}, so that a dead client's kanban do not count as handled
      * @param maxReceivers maximum number of concurrent receive streams. Each instance opens one
@@ -89,18 +89,19 @@ public record StatusKanbanProperties(
      * The delivery of kanban over gRPC. That API has no acknowledgement, so the gateway takes a microservice's output
      * as its answer to a kanban.
      *
-     * @param window maximum number of delivered but unhandled kanban per stream
+     * @param window maximum number of delivered but unhandled kanban per gRPC stream
      * @param windowBytes maximum total size of a stream's unhandled kanban; a further kanban waits until it fits. The
      *     default holds four of the largest kanban, or 64 of 250 KB
-     * @param patience how long AION waits for an output from a gRPC client that has reached its limit of unhandled
-     *     kanban ({@code window}). After this time, AION assumes that the client does not answer every kanban, and
-     *     stops waiting for its outputs. The default is longer than most handlers take
-     * @param handledAfter time after which a kanban without an output counts as handled
-     * @param outputs maximum number of outputs that join one input kanban's flow (trace)
+     * @param patience maximum pause in delivery when a gRPC client's {@code window} is full. If no output arrives in
+     *     this time, AION assumes that the client does not answer every kanban, and resumes delivery. The default is
+     *     longer than most handlers take
+     * @param handledAfter time after which a kanban counts as handled, even if its gRPC receiver has sent no output
+     * @param outputs maximum number of outputs that AION traces back to one input kanban. Further outputs start new
+     *     flows
      * @param resendWithin how long the gateway recognises an output that a client resends after an error. Clients
      *     usually retry within 2 s
-     * @param confirmWithin how long RabbitMQ may take to confirm a kanban. The default stays below the 1 s timeout of
-     *     aion-core's clients
+     * @param confirmWithin how long RabbitMQ may take to confirm a kanban. The original AION's clients time out after 1
+     *     s
      * @param attempts maximum delivery attempts for a kanban whose gRPC receiver keeps disconnecting. After the last
      *     attempt, the kanban moves to the dead-letter queue. A value of 1 is treated as 2, so that an ordinary restart
      *     causes no dead letter
@@ -143,14 +144,13 @@ public record StatusKanbanProperties(
     /**
      * The limits of static kanban, which stay in the memory of Redis until they are deleted.
      *
-     * @param maxTopics maximum number of topics with entries
-     * @param maxEntries maximum number of entries per topic. Each new subscriber receives all of them
-     * @param maxBytes maximum total size of all entries
+     * @param maxTopics maximum number of topics with static kanban
+     * @param maxEntries maximum number of static kanban per topic. Each new subscriber receives all of them
+     * @param maxBytes maximum total size of all static kanban (retained values)
      * @param maxSubscribers maximum number of open subscriptions
-     * @param timeout longest wait for a response from Redis. The default stays below the 1 s timeout of aion-core's
-     *     clients
-     * @param recheck pause before a subscription tries Redis again after an outage. It is also the longest time until a
-     *     topic's first subscriber sees an entry that another gateway wrote
+     * @param timeout longest wait for a response from Redis. The original AION's clients time out after 1 s
+     * @param recheck pause before a subscription tries Redis again after an outage. A topic's first subscriber also
+     *     waits up to this long for entries written through another gateway
      */
     public record StaticKanban(
             @DefaultValue("1000") int maxTopics,
@@ -173,8 +173,8 @@ public record StatusKanbanProperties(
     /**
      * The board, which is the live status of all instances.
      *
-     * @param lookBack how much of the past log the board reads at startup, so that it does not start empty
-     * @param every how often subscribers receive an update. A person could not read faster updates
+     * @param lookBack how far back the board reads the log at startup, so that the board does not start empty
+     * @param every how often the board updates its viewers. A person could not read faster updates
      * @param depthsEvery how often the board polls the queue depths while it has viewers
      * @param countsEvery how often the live status (board) reads the statistics of RabbitMQ's management API. The
      *     default matches how often RabbitMQ updates them

@@ -14,26 +14,26 @@ import org.springframework.security.web.util.matcher.IpAddressMatcher;
 /**
  * Settings for signing in from other machines, {@code aion.avis-backend.sign-in.*}.
  *
- * @param codes maximum number of valid codes from {@code aionctl web}; a further code invalidates the oldest. The
- *     default of 8 is enough for a few people who open the page at the same time
+ * @param codes maximum number of valid sign-in codes from {@code aionctl web}. At the limit, a new code replaces the
+ *     oldest. The default of 8 lets a few people sign in at once
  * @param validFor lifetime of a code. The default of 10 min leaves time to copy the link to a browser
  * @param triesAMinute limit on wrong sign-in codes within the last minute. At this limit, AION rejects correct codes
  *     too. The default of 10 allows for typing errors
  * @param wrongPasswords limit on wrong passwords from one IP address in 15 min. At this limit, AION blocks the address.
  *     The limit per user is three times as high, so that one address can't lock a user out. The default of 10 allows
  *     for typing errors
- * @param idle how long an unused session lasts. A visible page keeps its session in use. The default of 8 h is a
+ * @param idle idle timeout of a session. A session is not idle while its page is visible. The default of 8 h is a
  *     working day
  * @param sessions maximum number of sessions. At the limit, the user with the most sessions loses the least recently
- *     used one. The default of 100 is far more than one device needs
+ *     used one. The default is far more than one device needs
  * @param plainText whether AION accepts passwords and codes over unencrypted connections. Off by default, because
  *     others on the network could read them
  * @param proxies addresses or networks, such as {@code 10.42.0.0/16}, of reverse proxies on other machines. AION trusts
  *     their {@code X-Forwarded-For} and {@code X-Forwarded-Proto} headers, as it does for proxies on this machine
  * @param roleClaim OpenID Connect claim that determines the role. The default is {@code groups}, which most providers
  *     can send
- * @param operators values of the {@code role-claim} that grant the role operator
- * @param viewers values of the {@code role-claim} that grant the role viewer; {@code *} admits all of the provider's
+ * @param operators values of the {@code role-claim} that grant the operator role
+ * @param viewers values of the {@code role-claim} that grant the viewer role; {@code *} admits all of the provider's
  *     users. Empty by default, because with a public provider {@code *} would admit everybody
  */
 @ConfigurationProperties("aion.avis-backend.sign-in")
