@@ -165,7 +165,7 @@ public final class MicroserviceKeys {
                     Key.of(
                             "command",
                             new ListOf(new Text(TextRules.COMMAND_ARGUMENT), MAX_ENTRIES, "[\"python3\", \"main.py\"]"),
-                            "the image's own; without Kubernetes the file `run`",
+                            "the image's command, or the file `run` outside Kubernetes",
                             "program and arguments, one entry each",
                             "cmd",
                             "args",
@@ -174,7 +174,7 @@ public final class MicroserviceKeys {
                             "readyMade",
                             ReadyMadeKeys.GROUP,
                             "none",
-                            "runs a built-in microservice with these settings. Makes `startup` and `always` default to yes",
+                            "runs a built-in connector or rule. `startup` and `always` then default to yes",
                             "use",
                             "uses"),
                     Key.of(
@@ -272,7 +272,7 @@ public final class MicroserviceKeys {
                             "position",
                             new Choice(List.of("Runtime", "BackendService", "UI")),
                             "Runtime",
-                            "the microservice's category, which also names its parent folder",
+                            "the microservice's category, and the name of its parent folder",
                             "kind",
                             "type"),
                     Key.of(

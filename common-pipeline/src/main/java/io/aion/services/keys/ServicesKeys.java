@@ -70,7 +70,8 @@ public final class ServicesKeys {
                                     MicroserviceKeys.MAX_ENTRIES,
                                     "plc: 10.0.4.2"),
                             "none",
-                            "values that replace `${value:name}` on this device, when using [workers](../operating/workers.md#values-that-differ-by-device)",
+                            "in a file with [workers](../operating/workers.md#values-that-differ-by-device):"
+                                    + " the values that replace `${value:name}` on that device",
                             "vars",
                             "variables"),
                     Key.of(

@@ -69,7 +69,7 @@ public final class ShowKeys {
                             "alarms",
                             new ListOf(new Text(TextRules.SERVICE_NAME), MAX_ITEMS, "- too-high"),
                             "none",
-                            "shows active alarms of these `alarm` rules above other entries"),
+                            "shows the active alarms of these `alarm` rules, above the other entries"),
                     Key.of(
                             "tags",
                             new Text(TextRules.SERVICE_NAME),
@@ -104,7 +104,7 @@ public final class ShowKeys {
                             "label",
                             LABEL,
                             "the field",
-                            "the label of the entry, or of the first column of `rows`",
+                            "the entry's label. For `rows`, the heading of the first column",
                             "name",
                             "title"),
                     Key.of("unit", LABEL, "none", "the unit, shown after the number"),

@@ -55,7 +55,7 @@ public final class UserPageKeys {
                     Key.of(
                             "folder",
                             new Text(FOLDER),
-                            "the page's name; none with `show`",
+                            "the page's name, unless `show` is set",
                             "the folder with the page's files, below `AION_SERVICES_DIR`",
                             "directory",
                             "path",

@@ -145,7 +145,17 @@ class ServicesManualTest {
                         + (map.textAlternative() == null ? "" : ", or " + describeShape(map.textAlternative()));
             case Group group
             when group == ReadyMadeKeys.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
-            case Group group -> "see " + group.title();
+            case Group group -> "see " + pointerTo(group);
         };
+    }
+
+    private static String pointerTo(Group group) {
+        if (group.equals(MicroserviceKeys.RESOURCE_AMOUNTS)) {
+            return "the next table";
+        }
+        if (ServicesKeys.GROUPS.contains(group)) {
+            return "[below](#" + group.title().replace(' ', '-') + ")";
+        }
+        return group.title();
     }
 }
