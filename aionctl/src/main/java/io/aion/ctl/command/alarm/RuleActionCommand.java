@@ -87,7 +87,7 @@ public abstract class RuleActionCommand extends AionCommand {
     /** Deletes a rule's state for one item. */
     @Command(
             name = "forget",
-            description =
-                    "Deletes a rule's state (alarm, stored field values, open time windows) for one 'by' value, such as a removed machine.")
+            description = "Deletes a rule's state (alarm, stored field values, open time windows) for one"
+                    + " value of its 'by' field, such as a removed machine.")
     public static final class Forget extends RuleActionCommand {}
 }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 /** Lists the entries of the audit log. */
 @Command(
         name = "audit",
-        description =
-                "Lists who did what in the last year: sign-ins, applies, set-points, erasures and more. Requires the API token.")
+        description = "Lists who did what in the last year: sign-ins, applied files, set-points, erasures and"
+                + " more. Requires the API token.")
 public final class GetAuditCommand extends ShowCommand {
 
     private static final List<String> COLUMN_FIELDS = List.of("at", "action", "person", "source", "result", "subject");

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 /** Validates a services.yml without a running AION. */
 @Command(
         name = "check",
-        description =
-                "Checks a services.yml as 'apply' does, without a running AION. Lists skipped checks that need a device.",
+        description = "Checks a services.yml as 'apply' does, without a running AION. Skips and lists the"
+                + " checks that need a device.",
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class)
 public final class CheckCommand extends Subcommand {

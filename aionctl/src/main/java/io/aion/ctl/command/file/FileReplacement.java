@@ -15,9 +15,8 @@ final class FileReplacement {
 
     @Option(
             names = {"-y", "--yes"},
-            description =
-                    "Skips the confirmation. In a terminal, aionctl otherwise asks first when a file stops every"
-                            + " microservice of a device, or names a program that AION can't find.")
+            description = "Skips the confirmation. In a terminal, aionctl asks you before it applies a file"
+                    + " that stops every microservice of a device, or names a program that AION can't find.")
     private boolean skipConfirmation;
 
     /**

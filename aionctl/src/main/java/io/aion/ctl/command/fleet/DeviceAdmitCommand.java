@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Admits a cloned device, one that was installed from a disk image, as a worker. */
 @Command(
         name = "admit",
-        description = "Accepts a device that was cloned from a disk image as a worker. Without arguments, lists the"
+        description = "Accepts a new worker that was cloned from a disk image. Without arguments, lists the"
                 + " devices that wait for admission.")
 public final class DeviceAdmitCommand extends AionCommand {
 

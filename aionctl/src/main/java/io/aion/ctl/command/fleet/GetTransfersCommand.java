@@ -16,9 +16,8 @@ import picocli.CommandLine.Mixin;
 /** Lists the queued kanban and file transfers for each other device. */
 @Command(
         name = "transfers",
-        description =
-                "Lists the number of kanban queued for each remote device, and each file transfer with its progress, rate, time"
-                        + " left and reason for waiting.")
+        description = "Shows how many kanban are queued for each remote device. Lists each file transfer with"
+                + " its progress, rate, time left and reason for waiting.")
 public final class GetTransfersCommand extends ShowCommand {
 
     @Mixin

@@ -31,8 +31,8 @@ abstract class DeadChangeCommand extends AionCommand {
 
     @Option(
             names = "--all",
-            description =
-                    "Selects all dead letters of one device. If AION refuses one dead letter, the command continues with the rest.")
+            description = "Selects all dead letters of this device, or of the worker given with --device. If"
+                    + " AION refuses a dead letter, the command continues with the rest.")
     private boolean all;
 
     @Option(

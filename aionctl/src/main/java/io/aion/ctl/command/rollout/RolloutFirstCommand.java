@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Chooses the worker that receives each roll-out first. */
-@Command(name = "first", description = "Chooses the worker that gets each change first, from the next roll-out on.")
+@Command(
+        name = "first",
+        description = "Chooses the worker that gets each change first, starting with the next roll-out.")
 public final class RolloutFirstCommand extends AionCommand {
 
     @Parameters(

@@ -15,7 +15,8 @@ import picocli.CommandLine.Mixin;
 /** Lists the health alerts of a device. */
 @Command(
         name = "health",
-        description = "Lists the health alerts of the device and its workers, and the daily disk writes.")
+        description = "Lists the health alerts of the device and its workers. Also shows the gigabytes written"
+                + " to disk per day.")
 public final class GetHealthCommand extends ShowCommand {
 
     @Mixin

@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
         name = "services",
-        description =
-                "Lists the instances of all microservices with state and reason. On a master, includes the workers.")
+        description = "Lists each microservice instance, its state, and the reason for that state. On a"
+                + " master, includes the workers.")
 public final class GetServicesCommand extends ShowCommand {
 
     @Mixin
