@@ -30,7 +30,7 @@ public enum CauseCode {
     NOT_STARTED("The system could not start the instance's process.", Platform.PROCESS),
     COMMAND_NOT_FOUND("The microservice's program, or the interpreter of its script, does not exist.", Platform.BOTH),
     COMMAND_NOT_EXECUTABLE("The microservice's program exists but can't be run.", Platform.BOTH),
-    EXITED("The instance exited, but should keep running.", Platform.BOTH),
+    EXITED("The instance exited, although it is meant to run continuously.", Platform.BOTH),
     CRASH_LOOP("The instance keeps exiting.", Platform.BOTH),
     KILLED("The instance was killed by signal 9, which AION did not send.", Platform.BOTH),
     NOTHING_ACKNOWLEDGED("The instance exited without acknowledging the kanban it was started for.", Platform.BOTH),
@@ -42,9 +42,7 @@ public enum CauseCode {
     RULE_CANT_JUDGE(
             "The rule is not producing results: it rejects every kanban, is too slow, or is blocked by Redis or a full queue.",
             Platform.BOTH),
-    RULE_NOT_RUN(
-            "The microservice is a rule, which runs inside AION's service status-kanban, but that service is not running the rule.",
-            Platform.BOTH),
+    RULE_NOT_RUN("AION's service `status-kanban`, which hosts all rules, is not running this rule.", Platform.BOTH),
     OUT_OF_MEMORY("The instance exceeded its memory limit.", Platform.POD),
     IMAGE_MISSING(
             "The image is not in the registry, or is missing on a node that is not allowed to pull it.", Platform.POD),
@@ -73,8 +71,8 @@ public enum CauseCode {
     REFUSED("Kubernetes rejected the microservice, for a reason that has no code of its own.", Platform.POD),
     NAMESPACE_MISSING("The namespace does not exist or is being deleted.", Platform.POD),
     VOLUME_MISSING("A folder or volume that the pod mounts does not exist.", Platform.POD),
-    SECRET_MISSING("A Secret, or a key of it, does not exist.", Platform.POD),
-    CONFIG_MAP_MISSING("A ConfigMap, or a key of it, does not exist.", Platform.POD),
+    SECRET_MISSING("A Secret or one of its keys is missing.", Platform.POD),
+    CONFIG_MAP_MISSING("A ConfigMap or one of its keys is missing.", Platform.POD),
     CONTAINER_NOT_MADE("The node can't create the pod's container.", Platform.POD),
     NOT_READY("The pod is running, but is not ready.", Platform.POD),
     NOT_LIVE("Kubernetes restarts the container because its liveness probe fails.", Platform.POD),
