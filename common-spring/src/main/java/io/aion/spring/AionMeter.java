@@ -66,7 +66,7 @@ public enum AionMeter {
             Kind.COUNTER,
             "",
             "Kanban logged after a newer kanban from the same instance with the same connection key (routing key)"),
-    LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that were sent, but neither arrived nor are in any queue"),
+    LOST("aion.kanban.lost", Kind.GAUGE, "", "Kanban that were sent, but never arrived and are in no queue"),
     // Kanban in the dead-letter queue.
     DEAD("aion.kanban.dead", Kind.GAUGE, "", "Kanban in the dead-letter queue `dead`"),
     UNROUTED(
@@ -135,12 +135,12 @@ public enum AionMeter {
             "aion.cache.used",
             Kind.GAUGE,
             "bytes",
-            "Memory that Redis uses, for microservices and AION; NaN while Redis is unreachable"),
+            "Memory that microservices and AION use in Redis; NaN while Redis is unreachable"),
     CACHE_LIMIT(
             "aion.cache.limit",
             Kind.GAUGE,
             "bytes",
-            "Memory limit of Redis, above which it evicts the keys that expire first; 0 means no limit"),
+            "Memory limit above which Redis evicts the keys closest to expiry; 0 means no limit"),
     CACHE_ENDLESS(
             "aion.cache.endless",
             Kind.GAUGE,
