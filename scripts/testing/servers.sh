@@ -61,12 +61,15 @@ test_aion_as_a_service_begins_without_its_servers_elsewhere() {
 }
 
 server_parts() { # NAME: sources the libraries of scripts/servers, and opens a state folder of that name
-  local part
+  local part ports
   for part in state engine packages; do
     # shellcheck source=/dev/null
     . "$here/lib/$part.sh"
   done
-  state_open "$work/state-parts-$1"
+  make_state "$work/state-parts-$1"
+  # Reserves the ports, because the test beside this one may have chosen the same and not listen yet.
+  until ports=$(free_ports 8) && mkdir "$work/ports-${ports%% *}" 2>/dev/null; do :; done
+  write_ports "${ports%% *}"
 }
 
 test_rabbitmq_that_refuses_the_data_of_an_older_one_says_what_helps() {
