@@ -120,7 +120,7 @@ export interface RolloutViewStepView { devices: string[]; name: string; note: st
 export interface RuleSnapshot { entries: Record<string, StateEntry>; instance: NamesInstance; kind: string; taken: Record<string, number> }
 export interface RuleTrialAnswer { faults: PickRulesLine[]; lines: number; picks: PickView[]; since: string }
 export interface RuleTrouble { cause: "GIVES_UP" | "SLOW" | "DEAD_FULL" | "NEXT_FULL" | "NO_STATE" | "NO_QUEUE" | "UPSTREAM" | "FAILED"; number: number; service: string; text: string }
-export interface RulesRevision { name: string }
+export interface RulesRevision { name: string; readyFor: string }
 export interface ServiceView { instances: InstanceView[]; name: string; nextByQueue: Record<string, string[]>; nextService: Record<string, string[]>; readyMade: string | null; removed: boolean }
 export interface ServicesDirUse { folder: string; missing: string[]; paths: string[] }
 export interface SessionCredentials { code?: string; name?: string; password?: string }

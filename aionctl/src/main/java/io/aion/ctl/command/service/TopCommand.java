@@ -51,8 +51,7 @@ public final class TopCommand extends AionCommand {
 
     @Option(
             names = "--require-started",
-            description =
-                    "With --for: exits with 6 and prints the cause if an instance fails before its first kanban.")
+            description = "With --for: exits with 6 and prints the cause if an instance fails before its first kanban.")
     private boolean requireStarted;
 
     @Option(names = "--no-colour", description = "No colours; NO_COLOR has the same effect.")
