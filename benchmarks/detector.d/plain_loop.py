@@ -1,4 +1,4 @@
-"""plain_loop.py MODEL VIDEO ROUNDS SECONDS: runs a YOLO (v5 or v8, 640 pixels) on JPEGs, with its usual pre- and post-processing.
+"""plain_loop.py MODEL VIDEO RATE ROUNDS SECONDS: runs a YOLO (v5 or v8, 640 pixels) on JPEGs, with its usual pre- and post-processing.
 
 Prints the mean milliseconds per frame for each round.
 """
@@ -11,19 +11,20 @@ import cv2
 import numpy as np
 import onnxruntime
 
-SIDE, FRAMES_PER_SECOND, WARM_UP_FRAMES, MIN_SCORE = 640, 10, 10, 0.5
+SIDE, WARM_UP_FRAMES, MIN_SCORE = 640, 10, 0.5
 
 cv2.setNumThreads(1)
 options = onnxruntime.SessionOptions()
 options.intra_op_num_threads = 1
 session, video, millis = onnxruntime.InferenceSession(sys.argv[1], options), cv2.VideoCapture(sys.argv[2]), []
 [model_input] = session.get_inputs()
-frames_per_round, began = int(sys.argv[4]) * FRAMES_PER_SECOND, time.monotonic()
-for frame in range(WARM_UP_FRAMES + int(sys.argv[3]) * frames_per_round):
+frames_per_second, rounds, seconds = map(int, sys.argv[3:])
+frames_per_round, began = seconds * frames_per_second, time.monotonic()
+for frame in range(WARM_UP_FRAMES + rounds * frames_per_round):
     if frame % video.get(cv2.CAP_PROP_FRAME_COUNT) == 0:
         video.set(cv2.CAP_PROP_POS_FRAMES, 0)
     jpeg = cv2.imencode(".jpg", video.read()[1], [cv2.IMWRITE_JPEG_QUALITY, 90])[1]
-    time.sleep(max(0, began + frame / FRAMES_PER_SECOND - time.monotonic()))
+    time.sleep(max(0, began + frame / frames_per_second - time.monotonic()))
     start = time.perf_counter()
     picture = np.asarray(cv2.imdecode(jpeg, cv2.IMREAD_COLOR))
     picture = cv2.resize(picture, None, fx=SIDE / max(picture.shape), fy=SIDE / max(picture.shape))
