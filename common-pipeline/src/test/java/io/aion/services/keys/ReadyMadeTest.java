@@ -156,7 +156,7 @@ class ReadyMadeTest {
                                 + String.join(", ", ReadyMadeCatalog.names()),
                         "21 a built-in microservice can't use 'multiple': its copies would share one session and process kanban out of order; use 'scale' instead",
                         "23 'to' has too few entries; as in: [shift@example.com]",
-                        "26 'url: tcp://broker' is not a URL of mqtt, mqtts, ws or wss without a user; as in: mqtts://broker.example.com:8883");
+                        "26 'url: tcp://broker' is not an mqtt, mqtts, ws or wss URL without credentials; as in: mqtts://broker.example.com:8883");
     }
 
     @Test
@@ -182,7 +182,7 @@ class ReadyMadeTest {
         assertThat(faults(file("sql: {url: 'postgresql://me:sesame@db/a', table: t}")))
                 .singleElement()
                 .asString()
-                .contains("without a user")
+                .contains("without credentials")
                 .doesNotContain("sesame");
         String before = file("sql: {url: 'mariadb://db/a', table: t, password: sesame}");
         List<Change> changes = ServicesDiff.between(
