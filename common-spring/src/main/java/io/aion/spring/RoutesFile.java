@@ -3,6 +3,7 @@ package io.aion.spring;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,14 +20,15 @@ public final class RoutesFile {
      * @param revision the revision of services.yml that was in effect when the file was written
      * @param fingerprints the {@linkplain io.aion.routes.InstanceRoutes#fingerprint routes} in RabbitMQ, by microservice
      * @param overdue the microservices that have waited for their routes for too long, each with the reason
-     * @param pause whether the rules that lack their routes must take no input, because the routes are about to change
+     * @param pauseId identifies a request to the rules that lack their routes to take no input, because those routes are
+     *     about to change. Empty if there is no request
      */
-    public record State(String revision, Map<String, String> fingerprints, Map<String, String> overdue, Boolean pause) {
+    public record State(String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
             // Earlier releases do not write this field.
-            pause = Boolean.TRUE.equals(pause);
+            pauseId = Objects.requireNonNullElse(pauseId, "");
         }
     }
 
@@ -53,8 +55,8 @@ public final class RoutesFile {
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */
-    public void write(Map<String, String> fingerprints, Map<String, String> overdue, boolean pause) throws IOException {
-        State state = new State(revisionInEffect(), fingerprints, overdue, pause);
+    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) throws IOException {
+        State state = new State(revisionInEffect(), fingerprints, overdue, pauseId);
         if (!parse().equals(Optional.of(state))) {
             file.write(JsonMapper.shared().writeValueAsBytes(state));
         }

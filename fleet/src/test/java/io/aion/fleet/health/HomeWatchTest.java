@@ -56,13 +56,13 @@ class HomeWatchTest {
     void reportsAMicroserviceThatWaitsForItsRoutes() throws IOException {
         AionHome home = new AionHome(folder);
         HomeWatch watch = new HomeWatch(home, () -> FILE, Optional.empty());
-        new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"), false);
+        new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"), "");
         assertThat(watch.troubles(BOARD))
                 .singleElement()
                 .asString()
                 .contains("no-routes", "press is waiting for its new routes", "a queue still has a consumer");
 
-        new RoutesFile(home).write(Map.of(), Map.of(), false);
+        new RoutesFile(home).write(Map.of(), Map.of(), "");
         assertThat(watch.troubles(BOARD)).isEmpty();
     }
 

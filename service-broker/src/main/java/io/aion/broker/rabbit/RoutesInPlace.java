@@ -42,6 +42,7 @@ public final class RoutesInPlace {
     private volatile Optional<Map<String, String>> observed = Optional.empty();
 
     private CutOver cutOver = CutOver.NONE;
+    private String pauseId = "";
     private volatile BooleanSupplier areRulesPaused = () -> true;
 
     RoutesInPlace(RoutesFile store, InstantSource clock) {
@@ -70,8 +71,9 @@ public final class RoutesInPlace {
     }
 
     synchronized void setDesired(ServicesFile file) {
-        wanted = fingerprintsOf(file);
-        cutOver = cutOver.afterEdit();
+        Map<String, String> fingerprints = fingerprintsOf(file);
+        cutOver = fingerprints.equals(wanted) ? cutOver : cutOver.afterEdit();
+        wanted = fingerprints;
     }
 
     /** Sets the test of whether the held rules have paused. It may block. */
@@ -87,6 +89,9 @@ public final class RoutesInPlace {
         boolean arePaused = cutOver().phase() == CutOver.Phase.PAUSING && areRulesPaused.getAsBoolean();
         synchronized (this) {
             cutOver = cutOver.next(new CutOver.Facts(clock.instant(), hasHeldRules, hasNewQueues, arePaused));
+            if (cutOver.phase() == CutOver.Phase.PAUSING) {
+                pauseId = cutOver.since().toString();
+            }
             return cutOver;
         }
     }
@@ -130,7 +135,7 @@ public final class RoutesInPlace {
             }
         }
         try {
-            store.write(inPlace, overdue, cutOver.pausesRules());
+            store.write(inPlace, overdue, cutOver.pausesRules() ? pauseId : "");
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(

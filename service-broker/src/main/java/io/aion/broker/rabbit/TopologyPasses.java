@@ -46,6 +46,8 @@ final class TopologyPasses {
     private static final Logger log = LoggerFactory.getLogger(TopologyReconciler.class);
     /** The maximum number of rounds in one reconciliation. */
     private static final int MAX_ROUNDS = 5;
+    /** How often to ask whether the held rules have paused. */
+    private static final Duration PAUSE_POLL_INTERVAL = Duration.ofMillis(50);
 
     final TopologyState state;
     final VirtualHostSetup virtualHost;
@@ -235,11 +237,12 @@ final class TopologyPasses {
             state.setNewQueues(plan.newQueues());
             nextPlanDueAt = plan.replanAt().orElse(Instant.MAX);
             CutOver cutOver =
-                    state.fileOf(desired).map(file -> recordRoutes(file, plan)).orElse(CutOver.NONE);
+                    state.fileOf(desired).map(file -> recordRoutes(file, plan)).orElseGet(routes::cutOver);
             if (cutOver.phase() == CutOver.Phase.PAUSING) {
+                Thread.sleep(PAUSE_POLL_INTERVAL);
                 continue;
             }
-            List<TopologyAction> actions = cutOver.mayChangeRoutes() ? plan.actions() : plan.preparations();
+            List<TopologyAction> actions = cutOver.dueActions(plan);
             TopologyExecutor.TopologyResult result = executor.execute(actions, this::mayAct);
             if (!mayAct()) {
                 return false;

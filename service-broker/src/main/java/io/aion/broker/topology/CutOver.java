@@ -2,6 +2,7 @@ package io.aion.broker.topology;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Decides when the routes of running rules change after an edit. A <em>held</em> rule still runs on the previous
@@ -63,7 +64,7 @@ public record CutOver(Phase phase, Instant since) {
 
     /** Returns the state after another edit. A cut-over that has not changed any route yet covers that edit too. */
     public CutOver afterEdit() {
-        return mayChangeRoutes() ? NONE : this;
+        return phase == Phase.PREPARING || phase == Phase.PAUSING ? this : NONE;
     }
 
     /** Returns whether the held rules must take no input. */
@@ -71,8 +72,18 @@ public record CutOver(Phase phase, Instant since) {
         return phase == Phase.PAUSING || phase == Phase.SWITCHING;
     }
 
-    /** Returns whether the whole plan may be executed. Otherwise only queues and their policies may be added. */
-    public boolean mayChangeRoutes() {
-        return phase != Phase.PREPARING && phase != Phase.PAUSING;
+    /** Returns the actions of a plan that may be executed in this phase. */
+    public List<TopologyAction> dueActions(TopologyAction.Plan plan) {
+        return plan.actions().stream()
+                .filter(action -> switch (phase) {
+                    case NONE, OVERDUE -> true;
+                    case PREPARING, PAUSING ->
+                        action instanceof TopologyAction.DeclareQueue || action instanceof TopologyAction.PutPolicy;
+                    // Moving a backlog takes seconds, so it must not use up the pause unless a route depends on it.
+                    case SWITCHING ->
+                        !(action instanceof TopologyAction.HandOver handOver)
+                                || plan.unroutedSenders().contains(handOver.sender());
+                })
+                .toList();
     }
 }

@@ -114,13 +114,6 @@ public sealed interface TopologyAction {
                     || actions.stream().anyMatch(action -> isAddition(action) || action instanceof Unbind);
         }
 
-        /** Returns the actions that add queues and their policies. They change no route. */
-        public List<TopologyAction> preparations() {
-            return actions.stream()
-                    .filter(action -> action instanceof DeclareQueue || action instanceof PutPolicy)
-                    .toList();
-        }
-
         /** Returns a copy with additional changes in progress. */
         public Plan withPendingChanges(List<String> additional) {
             return new Plan(

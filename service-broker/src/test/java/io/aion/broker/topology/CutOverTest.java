@@ -7,6 +7,8 @@ import io.aion.broker.topology.CutOver.Phase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CutOverTest {
@@ -17,20 +19,38 @@ class CutOverTest {
     private static final Facts RULES_ARE_PAUSED = new Facts(START, true, false, true);
     private static final Facts ROUTES_ARE_IN_PLACE = new Facts(START, false, false, true);
 
+    private static final TopologyAction DECLARE =
+            new TopologyAction.DeclareQueue(new Queue("before.history.001", QueueKind.SHARED));
+    private static final TopologyAction BIND =
+            new TopologyAction.Bind(Binding.queue("route.convert", "*.*", "before.history.001"));
+    private static final TopologyAction UNRELATED_MOVE = new TopologyAction.HandOver(
+            "other", List.of(new TopologyAction.Move("before.a.001", "before.b.001", false)), List.of(), List.of());
+    private static final TopologyAction.Plan PLAN = new TopologyAction.Plan(
+            List.of(DECLARE, BIND, UNRELATED_MOVE),
+            List.of(),
+            List.of(),
+            Set.of(),
+            Set.of("convert"),
+            List.of(),
+            Optional.empty());
+
     @Test
     void routesChangeOnlyWhileTheRulesPause() {
         CutOver preparing = CutOver.NONE.next(QUEUES_ARE_NEW).next(QUEUES_ARE_NEW);
-        assertThat(preparing).returns(false, CutOver::pausesRules).returns(false, CutOver::mayChangeRoutes);
+        assertThat(preparing.pausesRules()).isFalse();
+        assertThat(preparing.dueActions(PLAN)).containsExactly(DECLARE);
 
         CutOver pausing = preparing.next(QUEUES_ARE_READY).next(QUEUES_ARE_READY);
-        assertThat(pausing).returns(true, CutOver::pausesRules).returns(false, CutOver::mayChangeRoutes);
+        assertThat(pausing.pausesRules()).isTrue();
+        assertThat(pausing.dueActions(PLAN)).containsExactly(DECLARE);
 
         CutOver switching = pausing.next(RULES_ARE_PAUSED);
-        assertThat(switching).returns(true, CutOver::pausesRules).returns(true, CutOver::mayChangeRoutes);
+        assertThat(switching.pausesRules()).isTrue();
+        assertThat(switching.dueActions(PLAN)).containsExactly(DECLARE, BIND);
 
-        assertThat(switching.next(ROUTES_ARE_IN_PLACE))
-                .returns(false, CutOver::pausesRules)
-                .returns(true, CutOver::mayChangeRoutes);
+        CutOver done = switching.next(ROUTES_ARE_IN_PLACE);
+        assertThat(done.pausesRules()).isFalse();
+        assertThat(done.dueActions(PLAN)).isEqualTo(PLAN.actions());
     }
 
     @Test
@@ -44,7 +64,8 @@ class CutOverTest {
         assertThat(phases)
                 .containsExactly(
                         Phase.PREPARING, Phase.PAUSING, Phase.SWITCHING, Phase.OVERDUE, Phase.OVERDUE, Phase.OVERDUE);
-        assertThat(cutOver).returns(false, CutOver::pausesRules).returns(true, CutOver::mayChangeRoutes);
+        assertThat(cutOver.pausesRules()).isFalse();
+        assertThat(cutOver.dueActions(PLAN)).isEqualTo(PLAN.actions());
     }
 
     @Test

@@ -31,7 +31,7 @@ final class RouteWatch {
     private final Runnable onChange;
     private boolean isPollScheduled;
     private Optional<Map<String, String>> routesInPlace = Optional.empty();
-    private boolean isPauseRequested;
+    private String pauseId = "";
     private long resumeAtNanos = System.nanoTime();
     private volatile HeldGroups heldGroups = new HeldGroups("", List.of());
     private volatile RuleAdoption adoption = RuleAdoption.complete(ServicesFile.empty());
@@ -84,9 +84,10 @@ final class RouteWatch {
     private void readRoutes() {
         Optional<RoutesFile.State> state = routesFile.read();
         routesInPlace = state.map(RoutesFile.State::fingerprints);
-        if (state.filter(RoutesFile.State::pause).isPresent() != isPauseRequested) {
-            isPauseRequested = !isPauseRequested;
-            resumeAtNanos = System.nanoTime() + (isPauseRequested ? MAX_PAUSE.toNanos() : 0);
+        String requested = state.map(RoutesFile.State::pauseId).orElse("");
+        if (!requested.equals(pauseId)) {
+            pauseId = requested;
+            resumeAtNanos = System.nanoTime() + (requested.isEmpty() ? 0 : MAX_PAUSE.toNanos());
         }
     }
 
@@ -94,13 +95,13 @@ final class RouteWatch {
         isPollScheduled = false;
         RuleAdoption before = adoption;
         Optional<Map<String, String>> routesBefore = routesInPlace;
-        boolean wasPauseRequested = isPauseRequested;
+        String pauseBefore = pauseId;
         readRoutes();
         if (!routesInPlace.equals(routesBefore)) {
             adoption = adoption.next(before.file(), routesInPlace);
         }
         pollLaterIfIncomplete();
-        if ((!adoption.equals(before) || isPauseRequested != wasPauseRequested) && !hostThread.isShutdown()) {
+        if ((!adoption.equals(before) || !pauseId.equals(pauseBefore)) && !hostThread.isShutdown()) {
             onChange.run();
         }
     }

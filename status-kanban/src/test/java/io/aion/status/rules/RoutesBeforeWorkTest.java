@@ -92,10 +92,10 @@ class RoutesBeforeWorkTest extends HostedRules {
     }
 
     @Test
-    void aRecordWithoutTheFieldPauseIsRead() throws Exception {
+    void aRecordWithoutAPauseIdIsRead() throws Exception {
         Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
         assertThat(new RoutesFile(home.resolve("revisions")).read())
-                .contains(new RoutesFile.State("", Map.of(), Map.of(), false));
+                .contains(new RoutesFile.State("", Map.of(), Map.of(), ""));
     }
 
     /** Lowers the limit, and asks the held rule to pause, as the service broker does before it changes the routes. */
@@ -105,7 +105,7 @@ class RoutesBeforeWorkTest extends HostedRules {
         host.awaitAlarms("hot");
         host.follow(LOWERED);
         assertThat(host.host.readyFor()).isNotEqualTo(host.file.revision());
-        recordRoutes(OLD, true);
+        recordRoutes(OLD, "first");
         await().atMost(SOON).until(() -> host.host.readyFor().equals(host.file.revision()));
     }
 
@@ -142,10 +142,10 @@ class RoutesBeforeWorkTest extends HostedRules {
 
     /** Records the routes of these microservices, as the service broker does. */
     private void recordRoutes(String microservices) throws IOException {
-        recordRoutes(microservices, false);
+        recordRoutes(microservices, "");
     }
 
-    private void recordRoutes(String microservices, boolean pause) throws IOException {
+    private void recordRoutes(String microservices, String pauseId) throws IOException {
         ServicesFile file = ServicesParser.parse(
                         ("microservices:\n" + microservices).getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -154,6 +154,6 @@ class RoutesBeforeWorkTest extends HostedRules {
         file.microservices()
                 .forEach((name, service) ->
                         fingerprints.put(name, InstanceRoutes.of(file).fingerprint(service)));
-        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pause);
+        new RoutesFile(home.resolve("revisions")).write(fingerprints, Map.of(), pauseId);
     }
 }
