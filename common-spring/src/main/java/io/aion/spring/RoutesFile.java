@@ -23,7 +23,8 @@ public final class RoutesFile {
      * @param pauseId identifies a request to the rules that lack their routes to take no input, because those routes are
      *     about to change. Empty if there is no request
      */
-    public record State(String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) {
+    public record State(
+            String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) {
         public State {
             fingerprints = Map.copyOf(fingerprints);
             overdue = Map.copyOf(overdue);
@@ -55,7 +56,8 @@ public final class RoutesFile {
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */
-    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) throws IOException {
+    public void write(Map<String, String> fingerprints, Map<String, String> overdue, String pauseId)
+            throws IOException {
         State state = new State(revisionInEffect(), fingerprints, overdue, pauseId);
         if (!parse().equals(Optional.of(state))) {
             file.write(JsonMapper.shared().writeValueAsBytes(state));
