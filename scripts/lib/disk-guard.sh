@@ -20,7 +20,13 @@ start_from_kb() {
   find "$state/rabbitmq/data/" -maxdepth 4 -name '*.wal' -exec du -k {} + 2>/dev/null |
     awk -v sum=$((stop_below_kb + wal_kb)) '{ sum += $1 } END { print sum }' || true
 }
-data_free_kb() { { df -Pk "$state/rabbitmq/data/" 2>/dev/null || df -Pk "$state"; } | awk 'NR == 2 { print $4 }'; }
+# Sets `free_kb`. Starts only one process, because the guard calls it all day.
+read_free_kb() {
+  local folder=$state/rabbitmq/data/
+  [ -d "$folder" ] || folder=$state
+  { read -r _ && read -r _ _ _ free_kb _; } < <(df -Pk "$folder")
+}
+data_free_kb() { local free_kb && read_free_kb && echo "$free_kb"; }
 has_space_to_start() { [ "$(data_free_kb)" -ge "$(start_from_kb)" ]; }
 is_stopped_for_space() { [ -e "$state/run/no-space" ]; }
 
@@ -79,11 +85,11 @@ guard_disk() {
   trap '[ -z "$starter" ] || end_job "$starter"; exit 0' TERM
   until_true 5 test -s "$state/run/disk-guard.pid"
   while [ -s "$state/run/disk-guard.pid" ]; do
-    free_kb=$(data_free_kb) || free_kb=$stop_below_kb
+    read_free_kb || free_kb=$stop_below_kb
     [ "$free_kb" -ge "$stop_below_kb" ] || [ ! -e "$state/run/rabbitmq.pid" ] || kill_rabbitmq_for_space
-    # Check ten times a second near the limit, and every 3 s far from it. That keeps up with a writer of 1 GB a second.
+    # Check ten times a second near the limit, and every 10 s far from it. That keeps up with a writer of 1 GB a second.
     tenths=$(((free_kb - stop_below_kb) / 100000))
-    tenths=$((tenths < 1 ? 1 : tenths > 30 ? 30 : tenths))
+    tenths=$((tenths < 1 ? 1 : tenths > 100 ? 100 : tenths))
     read_uptime
     if ! is_stopped_for_space; then
       [ $((uptime - held_until)) -lt "$same_outage_seconds" ] || held_since=''
