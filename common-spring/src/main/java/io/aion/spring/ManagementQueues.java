@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ManagementQueues {
 
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final String COLUMNS = "name,messages_ready,messages_unacknowledged,arguments,"
+    private static final String COLUMNS = "name,messages_ready,messages_unacknowledged,arguments,exclusive,"
             + "message_stats.ack,message_stats.deliver_no_ack,message_stats.get_no_ack,"
             + "message_stats.ack_details.rate,message_stats.deliver_no_ack_details.rate";
 
@@ -37,6 +37,7 @@ public final class ManagementQueues {
      * @param consumed the number of kanban consumed since RabbitMQ started counting
      * @param hasSingleActiveConsumer whether the queue has a single active consumer
      * @param consumeRate the number of kanban consumed per second
+     * @param isExclusive whether the queue belongs to one connection. RabbitMQ refuses it to all others
      */
     public record QueueStats(
             boolean hasCounts,
@@ -44,7 +45,8 @@ public final class ManagementQueues {
             long unacknowledged,
             long consumed,
             boolean hasSingleActiveConsumer,
-            double consumeRate) {}
+            double consumeRate,
+            boolean isExclusive) {}
 
     private final URI managementUrl;
     private final URI apiUrl;
@@ -153,6 +155,7 @@ public final class ManagementQueues {
                         + stats.path("get_no_ack").asLong(0),
                 queue.path("arguments").path("x-single-active-consumer").asBoolean(false),
                 stats.at("/ack_details/rate").asDouble(0)
-                        + stats.at("/deliver_no_ack_details/rate").asDouble(0));
+                        + stats.at("/deliver_no_ack_details/rate").asDouble(0),
+                queue.path("exclusive").asBoolean(false));
     }
 }

@@ -44,9 +44,9 @@ class ManagementQueuesTest {
              {"name": "new", "arguments": {}}]"""))
                 .isEqualTo(Map.of(
                         "full",
-                        new QueueStats(true, 3, 2, 11, true, 0),
+                        new QueueStats(true, 3, 2, 11, true, 0, false),
                         "new",
-                        new QueueStats(false, 0, 0, 0, false, 0)));
+                        new QueueStats(false, 0, 0, 0, false, 0, false)));
     }
 
     @Test

@@ -62,13 +62,15 @@ final class QueueDrainWatch {
             return; // No kanban is tracked, so there is no need to ask RabbitMQ.
         }
         Map<String, QueueCount> counts = new HashMap<>();
+        Map<String, QueueStats> statistics;
         try {
-            management.read().forEach((name, queue) -> counts.put(name, toQueueCount(queue)));
+            statistics = management.read();
             error = "";
         } catch (IOException e) {
             error = String.valueOf(e.getMessage());
             return;
         }
+        statistics.forEach((name, queue) -> counts.put(name, toQueueCount(queue)));
         // Count a queue as not empty while some of its kanban may be in a disk buffer (a spill).
         QueueTracker.adjustForSpills(counts);
         // If a kanban's queue is unknown, all queues matter. The lowest numbers are reserved for "queue unknown", so it
@@ -82,7 +84,8 @@ final class QueueDrainWatch {
                 .map(Map.Entry::getKey)
                 .filter(name -> QueueTracker.isParkingQueue(name) || isTracked.test(name))
                 .toList();
-        Set<String> confirmedEmpty = confirmEmpty(maybeEmpty);
+        Set<String> confirmedEmpty = confirmEmpty(
+                maybeEmpty, name -> statistics.get(name) instanceof QueueStats queue && queue.isExclusive());
         state.onCounts(counts, isTracked, confirmedEmpty::contains);
     }
 
@@ -96,9 +99,9 @@ final class QueueDrainWatch {
 
     /**
      * Returns the queues that have no ready messages according to AMQP. The statistics alone do not prove this, because
-     * they are a few seconds old.
+     * they are a few seconds old. For an exclusive queue they must suffice, because only its owner may ask for its depth.
      */
-    private Set<String> confirmEmpty(Collection<String> names) {
+    private Set<String> confirmEmpty(Collection<String> names, Predicate<String> isExclusive) {
         Set<String> empty = new HashSet<>();
         // The shared connection normally delays its reads, which would slow down each of these requests.
         reader.disableDelay();
@@ -108,9 +111,10 @@ final class QueueDrainWatch {
                 if (currentChannel == null) {
                     return Set.of();
                 }
-                if (depths.read(currentChannel, name)
-                        .filter(depth -> depth.ready() == 0)
-                        .isPresent()) {
+                if (isExclusive.test(name)
+                        || depths.read(currentChannel, name)
+                                .filter(depth -> depth.ready() == 0)
+                                .isPresent()) {
                     empty.add(name);
                 }
             }

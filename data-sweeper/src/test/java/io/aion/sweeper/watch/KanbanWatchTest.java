@@ -61,6 +61,24 @@ class KanbanWatchTest extends WatchScene {
         assertThat(why("Data/camera_1/slow")).isEqualTo("a kanban for slow-001 needs it");
     }
 
+    /** The rules have an exclusive queue, and so do users' programs that wait for replies. */
+    @Test
+    void anExclusiveQueueKeepsAFileOnlyWhileItHoldsKanban() throws Exception {
+        // services.yml does not name this sender, so its kanban may be in any queue.
+        String exchange = Names.afterExchange("stranger");
+        String exclusive = channel.queueDeclare().getQueue();
+        channel.exchangeDeclare(exchange, "topic", true);
+        channel.queueBind(Names.LOG_STREAM, exchange, "#");
+        channel.queueBind(exclusive, exchange, "#");
+        sendFrom("stranger", "default", "Data/camera_1/reply");
+        await().during(Duration.ofSeconds(10))
+                .atMost(SOON)
+                .until(() -> !why("Data/camera_1/reply").isEmpty());
+
+        channel.queuePurge(exclusive);
+        awaitWhy("Data/camera_1/reply", "");
+    }
+
     /** Plain RabbitMQ clients do not set a send time on a kanban. */
     @Test
     void watchCatchesUpWhileKanbanWithoutASendTimeArriveContinuously() {

@@ -127,12 +127,16 @@ abstract class WatchScene {
     }
 
     void send(String service, String file) throws Exception {
+        sendFrom("camera", service, file);
+    }
+
+    void sendFrom(String source, String service, String file) throws Exception {
         Kanban kanban = Kanban.empty()
                 .withFiles(
                         home.resolve("Data/camera_1").toString(),
                         List.of(home.resolve(file).toString()));
         String id = KanbanId.newFlowId(CLOCK);
-        sender.send(PublishTarget.onAfterExchange("camera", service, 1), kanban, Trail.first(id, "camera", 1, 0))
+        sender.send(PublishTarget.onAfterExchange(source, service, 1), kanban, Trail.first(id, source, 1, 0))
                 .get(60, TimeUnit.SECONDS);
     }
 
