@@ -148,7 +148,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   if (process.env.PICTURES === "yes") {
     await page.setViewportSize({ width: 1440, height: 1050 });
     await page.locator(".pointing").hover({ position: { x: 860, y: 50 } });
-    await page.screenshot({ path: "../docs/images/screen-trend.png", clip: { x: 0, y: 138, width: 1440, height: 830 } });
+    await page.screenshot({ path: "../docs/images/screen-trend.png", clip: { x: 0, y: 108, width: 1440, height: 870 } });
   }
   await page.setViewportSize({ width: 390, height: 800 });
   await page.emulateMedia({ colorScheme: "dark" });
