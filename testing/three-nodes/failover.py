@@ -110,7 +110,8 @@ def main(project: Path, folder: Path) -> None:
     in_background(http.server.ThreadingHTTPServer(("127.0.0.1", OUTLET), Outlet).serve_forever)
     in_background(send_readings)
     await_true("readings flow", lambda: len(alarm_times) > 10 and is_current())
-    classic = [queue["name"] for queue in manage("/queues/plant") if queue["type"] == "classic"]
+    # An exclusive queue, such as that of the rules' probe, holds no kanban and can't be replicated.
+    classic = [queue["name"] for queue in manage("/queues/plant") if queue["type"] == "classic" and not queue["exclusive"]]
 
     pauses = []
     for node in NODES:
