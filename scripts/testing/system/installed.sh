@@ -172,6 +172,21 @@ an_upgrade_from_the_last_release_keeps_alarm_kanban_log_and_settings() {
   the_screen_shows 6.25
 }
 
+a_restart_on_a_full_disk_loses_no_kanban() {
+  m=4
+  typed 'systemctl stop aion; cd /var/lib; mv aion large; mkdir aion; mount -t tmpfs -o size=2g small aion; cp -a large/. aion; systemctl start aion'
+  typed 'aionctl send late --metadata "{}" --timeout 2m'
+  # Takes the last 200 MB at no more than 50 MB a second.
+  typed 'cd /var/lib/aion; fallocate -l $(($(df -k --output=avail . | tail -n 1) - 200000))K video
+    while head -c 5MB /dev/zero >>video; do sleep 0.1; done'
+  prints 'aionctl get health' 'AION has stopped RabbitMQ'
+  typed 'systemctl restart aion'
+  typed 'test -e /var/lib/aion/servers/run/no-space; rm /var/lib/aion/video'
+  prints 'aionctl get services -o json' '"waiting" : 2'
+  keeps_its_state
+  typed 'systemctl stop aion; cd /var/lib; umount aion; mv -T large aion; systemctl start aion'
+}
+
 the_upgraded_package_runs_the_plant() {
   local query='sudo -u user sqlite3 -readonly /home/user/.local/state/aion/examples/plant'
   m=4
