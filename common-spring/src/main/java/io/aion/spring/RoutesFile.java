@@ -18,10 +18,11 @@ public final class RoutesFile {
      * The content of the file.
      *
      * @param revision the revision of services.yml that was in effect when the file was written
-     * @param fingerprints the {@linkplain io.aion.routes.InstanceRoutes#fingerprint routes} in RabbitMQ, by microservice
+     * @param fingerprints the {@linkplain io.aion.routes.InstanceRoutes#fingerprint routes} in RabbitMQ, by microservice.
+     *     A rule is left out while it waits to switch together with a program
      * @param overdue the microservices that have waited for their routes for too long, each with the reason
-     * @param pauseId identifies a request to the rules that lack their routes to take no input, because those routes are
-     *     about to change. Empty if there is no request
+     * @param pauseId a new value asks the rules that still run on an earlier revision to pause. An empty one ends the
+     *     pause
      */
     public record State(
             String revision, Map<String, String> fingerprints, Map<String, String> overdue, String pauseId) {
@@ -42,7 +43,7 @@ public final class RoutesFile {
     public RoutesFile(Path revisionsFolder) {
         this.revisionsFolder = revisionsFolder;
         file = new AtomicFile(revisionsFolder.resolveSibling(".routes.json"));
-        outdated = parse().filter(state -> !state.revision().equals(revisionInEffect()));
+        outdated = parse().filter(state -> !isCurrent(state));
     }
 
     /** Refers to this device's file. */
@@ -53,6 +54,11 @@ public final class RoutesFile {
     /** Returns the stored state, or empty if the file is missing, corrupt or outdated. */
     public Optional<State> read() {
         return parse().filter(state -> !outdated.equals(Optional.of(state)));
+    }
+
+    /** Returns whether the service broker has written the state after it stored the revision in effect. */
+    public boolean isCurrent(State state) {
+        return state.revision().equals(revisionInEffect());
     }
 
     /** Stores the state for the revision in effect. Writes nothing if the file already has that state. */

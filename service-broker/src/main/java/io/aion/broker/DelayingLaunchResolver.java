@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Wraps a {@link LaunchResolver}, and delays the start of an instance in three cases.
+ * Wraps a {@link LaunchResolver}, and delays the start of an instance in four cases.
  *
  * <p>First, the instance's queue may hold batches (messages that contain many kanban) although its program can't read
  * them. The start then waits until AION has unpacked the batches.
@@ -28,6 +28,9 @@ import java.util.function.Function;
  * <p>Third, RabbitMQ may still lack the routes that the file gives the instance's outputs. A process or pod that
  * already runs keeps its previous definition meanwhile. If the wait is long, one that has ended starts again with that
  * definition.
+ *
+ * <p>Fourth, the same edit may change a rule that sends to the instance. The instance then restarts while that rule
+ * pauses.
  *
  * @param bridgeWaitReason returns why the intermediate queues are not ready, or empty if they are
  */
@@ -53,6 +56,11 @@ record DelayingLaunchResolver(
             if (queuesWithBatches.get().contains(Variables.inputQueue(service, number))) {
                 return ResolvedLaunch.notReady(Launchable.NotYet.UNPACKING, resolved.queue());
             }
+        }
+        if (resolved.launch().isPresent() && routes.waitsForSenders(service.name())) {
+            return ResolvedLaunch.notReady(
+                    new Launchable.NotYet("the rules that send to it have yet to pause for the new services.yml"),
+                    resolved.queue());
         }
         if (resolved.launch().isPresent() && !routes.has(file, service)) {
             return resolvePrevious(service, number)

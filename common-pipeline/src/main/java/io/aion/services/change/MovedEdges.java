@@ -4,10 +4,6 @@ import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Describes a change of {@code services.yml} after which a microservice receives the same flows from a different
@@ -50,6 +44,13 @@ public record MovedEdges(
          */
         SPILLED
     }
+
+    /**
+     * A full queue that may be rejecting a sender's kanban.
+     *
+     * @param receiver the microservice on this device that reads the queue, or an empty string for any other queue
+     */
+    public record Rejection(String sender, String receiver) {}
 
     /**
      * Returns the moved edges, or empty if there are none. A change without moved edges may still have to wait: see
@@ -120,8 +121,7 @@ public record MovedEdges(
 
     /**
      * Detects a microservice that is inserted into an edge or removed from it, as when {@code a → c} becomes {@code a →
-     * b → c}. Such a change holds no kanban back, and waits only while a receiver of the affected senders has a full
-     * queue.
+     * b → c}. Such a change holds no kanban back, and waits only if it {@linkplain #mayDuplicate may duplicate} one.
      */
     public static Optional<MovedEdges> ofInsertions(ServicesFile before, ServicesFile after) {
         SenderGraph oldGraph = SenderGraph.of(before, name -> name);
@@ -139,6 +139,18 @@ public record MovedEdges(
         return senders.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new MovedEdges(Set.of(), Set.of(), senders, Map.of()));
+    }
+
+    /**
+     * Returns whether a rejected kanban could arrive twice after this insertion between the two files. It can't if the
+     * only route that changes leads to the full queue, which has not taken that kanban.
+     */
+    public boolean mayDuplicate(Rejection rejection, ServicesFile before, ServicesFile after) {
+        return senders.contains(rejection.sender())
+                && !minus(
+                                SenderGraph.of(before, name -> name).directTargets(rejection.sender()),
+                                SenderGraph.withFormerNames(before, after).directTargets(rejection.sender()))
+                        .equals(Set.of(rejection.receiver()));
     }
 
     /** Returns whether the new file waits until a spill is drained. Meanwhile, all kanban use the old routes. */
@@ -190,66 +202,5 @@ public record MovedEdges(
         Set<String> difference = new TreeSet<>(all);
         difference.removeAll(removed);
         return difference;
-    }
-
-    /** The senders of each microservice and of each target on another device. */
-    private record SenderGraph(Map<String, Set<String>> sendersByTarget) {
-
-        static SenderGraph of(ServicesFile file, UnaryOperator<String> rename) {
-            Map<String, Set<String>> senders = new HashMap<>();
-            file.microservices().keySet().forEach(service -> senders.put(rename.apply(service), new HashSet<>()));
-            for (InstanceRoutes.Edge edge : InstanceRoutes.of(file).edges()) {
-                boolean isLocal = edge.device().isEmpty() || edge.device().equals(file.deviceName());
-                String target = isLocal ? rename.apply(edge.target()) : edge.target() + " on " + edge.device();
-                senders.computeIfAbsent(target, _ -> new HashSet<>()).add(rename.apply(edge.source()));
-            }
-            return new SenderGraph(senders);
-        }
-
-        /** Returns the senders in the new file, with renamed microservices under their names in the old file. */
-        static SenderGraph withFormerNames(ServicesFile before, ServicesFile after) {
-            Map<String, String> formerNames = new HashMap<>();
-            after.withRenamesOf(before).servicesByFormerName().forEach((formerName, service) -> {
-                if (before.microservices().containsKey(formerName)) {
-                    formerNames.putIfAbsent(service.name(), formerName);
-                }
-            });
-            return of(after, name -> formerNames.getOrDefault(name, name));
-        }
-
-        Set<String> commonTargets(SenderGraph other) {
-            return sendersByTarget.keySet().stream()
-                    .filter(other.sendersByTarget::containsKey)
-                    .collect(Collectors.toSet());
-        }
-
-        Set<String> directSenders(String target) {
-            return sendersByTarget.getOrDefault(target, Set.of());
-        }
-
-        /**
-         * Returns the nearest senders that exist in both files. The search passes through added and removed
-         * microservices, because inserting or removing a step does not move an edge.
-         */
-        Set<String> nearestSenders(String target, Set<String> keptNames) {
-            Set<String> found = upstream(directSenders(target), keptNames::contains);
-            found.retainAll(keptNames);
-            return found;
-        }
-
-        /**
-         * Returns the given microservices and everything upstream of them. A microservice that matches {@code isBoundary}
-         * is included, but its senders are not searched.
-         */
-        Set<String> upstream(Set<String> start, Predicate<String> isBoundary) {
-            Set<String> found = new HashSet<>(start);
-            Deque<String> pending = new ArrayDeque<>(start);
-            while (pending.poll() instanceof String service) {
-                if (!isBoundary.test(service)) {
-                    directSenders(service).stream().filter(found::add).forEach(pending::add);
-                }
-            }
-            return found;
-        }
     }
 }

@@ -8,6 +8,8 @@ import io.aion.services.parser.ServicesParser;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MovedEdgesTest {
 
@@ -77,6 +79,23 @@ class MovedEdgesTest {
                             .as(lookup)
                             .isEqualTo(moves);
                 });
+    }
+
+    @ParameterizedTest(name = "from {0} to {1}, with a full queue at {2}")
+    @CsvSource({
+        "abc b c, afc fb b c, b, false",
+        "abc b c, afc fb b c, c, true",
+        "abc b c, afc fb b c, '', true",
+        "abc b c, afg fb gc b c, b, true",
+        "afc fb b c, abc b c, f, false",
+        "abc b c, afc fd d/b c, b, false"
+    })
+    void anInsertionWaitsOnlyForAFullQueueOnAnotherRoute(String before, String after, String full, boolean waits) {
+        MovedEdges insertion =
+                MovedEdges.ofInsertions(file(before), file(after)).orElseThrow();
+
+        assertThat(insertion.mayDuplicate(new MovedEdges.Rejection("a", full), file(before), file(after)))
+                .isEqualTo(waits);
     }
 
     private static void check(String before, String after, String expected) {

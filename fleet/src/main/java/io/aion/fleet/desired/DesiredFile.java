@@ -128,8 +128,8 @@ public final class DesiredFile implements DesiredState, PendingFile, AutoCloseab
     }
 
     @Override
-    public void updateQueueState(Set<String> rejectedSenders, Map<String, MovedEdges.BacklogReason> backlogs) {
-        runningFile.updateQueueState(rejectedSenders, backlogs);
+    public void updateQueueState(Set<MovedEdges.Rejection> rejections, Map<String, MovedEdges.BacklogReason> backlogs) {
+        runningFile.updateQueueState(rejections, backlogs);
     }
 
     @Override

@@ -17,10 +17,10 @@ public interface PendingFile {
     /**
      * Reports the current state of the queues.
      *
-     * @param rejectedSenders the microservices whose kanban a full queue may be rejecting
+     * @param rejections the full queues that may be rejecting kanban
      * @param backlogs the microservices that will not finish their backlog soon
      */
-    void updateQueueState(Set<String> rejectedSenders, Map<String, MovedEdges.BacklogReason> backlogs);
+    void updateQueueState(Set<MovedEdges.Rejection> rejections, Map<String, MovedEdges.BacklogReason> backlogs);
 
     /**
      * Puts the file into effect after the given edges have drained. Does nothing if {@link #pendingEdges} has changed

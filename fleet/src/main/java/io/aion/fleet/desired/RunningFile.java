@@ -4,7 +4,6 @@ import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.threads.Monitors;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +21,7 @@ final class RunningFile {
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private volatile Optional<ServicesFile> file = Optional.empty();
     private volatile Optional<MovedEdges> pendingEdges = Optional.empty();
-    /** The microservices whose messages a full queue may be rejecting. */
-    private volatile Set<String> rejectedSenders = Set.of();
+    private volatile Set<MovedEdges.Rejection> rejections = Set.of();
 
     private volatile Map<String, MovedEdges.BacklogReason> backlogs = Map.of();
 
@@ -38,16 +36,15 @@ final class RunningFile {
     /**
      * Returns the edges that must drain before {@code next} takes effect.
      *
-     * <p>An insertion turns the route A to C into A to B to C, or the reverse. It normally needs no wait, unless the
-     * sender A is in {@link #rejectedSenders}. Such a sender resends each rejected kanban, and its other receivers
-     * recognize the duplicate only if it takes the old route. Once an insertion is pending, it stays in the result even
-     * if the rejections stop.
+     * <p>An insertion turns the route A to C into A to B to C, or the reverse. It needs no wait, unless another
+     * receiver of A has a full queue. A resends each rejected kanban, and C recognizes the duplicate only if it takes
+     * the old route. Once an insertion is pending, it stays in the result even if the rejections stop.
      */
     Optional<MovedEdges> edgesToDrain(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next, backlogs)
                 .or(() -> MovedEdges.ofInsertions(running, next)
                         .filter(insertions -> pendingEdges.equals(Optional.of(insertions))
-                                || !Collections.disjoint(insertions.senders(), rejectedSenders))));
+                                || rejections.stream().anyMatch(one -> insertions.mayDuplicate(one, running, next)))));
     }
 
     /**
@@ -59,9 +56,9 @@ final class RunningFile {
         offer(stored, true, () -> {});
     }
 
-    void updateQueueState(Set<String> newRejectedSenders, Map<String, MovedEdges.BacklogReason> newBacklogs) {
+    void updateQueueState(Set<MovedEdges.Rejection> newRejections, Map<String, MovedEdges.BacklogReason> newBacklogs) {
         backlogs = newBacklogs;
-        rejectedSenders = newRejectedSenders;
+        rejections = newRejections;
     }
 
     void onChange(Consumer<ServicesFile> listener) {

@@ -4,6 +4,7 @@ import io.aion.broker.topology.CutOver;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.change.CoupledChanges;
 import io.aion.spring.RoutesFile;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,8 +42,8 @@ public final class RoutesInPlace {
     /** The fingerprints of the routes in RabbitMQ. Empty until this service broker has observed them. */
     private volatile Optional<Map<String, String>> observed = Optional.empty();
 
+    private ServicesFile desired = ServicesFile.empty();
     private CutOver cutOver = CutOver.NONE;
-    private String pauseId = "";
     private volatile BooleanSupplier areRulesPaused = () -> true;
 
     RoutesInPlace(RoutesFile store, InstantSource clock) {
@@ -72,8 +73,17 @@ public final class RoutesInPlace {
 
     synchronized void setDesired(ServicesFile file) {
         Map<String, String> fingerprints = fingerprintsOf(file);
-        cutOver = fingerprints.equals(wanted) ? cutOver : cutOver.afterEdit();
+        CoupledChanges coupled = CoupledChanges.between(desired, file);
+        if (!fingerprints.equals(wanted) || !coupled.equals(CoupledChanges.NONE)) {
+            cutOver = cutOver.afterEdit(coupled, clock.instant());
+        }
+        desired = file;
         wanted = fingerprints;
+    }
+
+    /** Returns whether a program must keep its previous definition until the rules that send to it have paused. */
+    public synchronized boolean waitsForSenders(String service) {
+        return cutOver.waitingPrograms(clock.instant()).contains(service);
     }
 
     /** Sets the test of whether the held rules have paused. It may block. */
@@ -83,15 +93,12 @@ public final class RoutesInPlace {
 
     /** Advances the cut-over after {@link #record}, and returns its state. */
     CutOver advanceCutOver(ServicesFile file, boolean hasNewQueues) {
-        boolean hasHeldRules = file.microservices().values().stream()
+        boolean hasUnroutedRules = file.microservices().values().stream()
                 .filter(service -> service.isRule() && observed.orElse(Map.of()).containsKey(service.name()))
                 .anyMatch(rule -> !has(file, rule));
         boolean arePaused = cutOver().phase() == CutOver.Phase.PAUSING && areRulesPaused.getAsBoolean();
         synchronized (this) {
-            cutOver = cutOver.next(new CutOver.Facts(clock.instant(), hasHeldRules, hasNewQueues, arePaused));
-            if (cutOver.phase() == CutOver.Phase.PAUSING) {
-                pauseId = cutOver.since().toString();
-            }
+            cutOver = cutOver.next(new CutOver.Facts(clock.instant(), hasUnroutedRules, hasNewQueues, arePaused));
             return cutOver;
         }
     }
@@ -134,8 +141,11 @@ public final class RoutesInPlace {
                 overdue.put(name, describeWait(status, waitReasons.getOrDefault(name, "")));
             }
         }
+        // A rule stays on the previous file for as long as the record lacks its routes.
+        Map<String, String> released = new HashMap<>(inPlace);
+        released.keySet().removeAll(cutOver.waitingRules(clock.instant()));
         try {
-            store.write(inPlace, overdue, cutOver.pausesRules() ? pauseId : "");
+            store.write(released, overdue, cutOver.pauseId());
             warnings.warn(List.of());
         } catch (IOException e) {
             warnings.warn(List.of(

@@ -8,6 +8,7 @@ import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
+import io.aion.services.change.MovedEdges.Rejection;
 import io.aion.time.SteadyClock;
 import io.aion.topology.InstanceNumbers;
 import io.aion.topology.Names;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,8 +102,8 @@ final class SourceHold {
      */
     private Map<String, Long> initialBacklogs = Map.of();
 
-    /** The last time at which a queue may have rejected a kanban, by sender. */
-    private final Map<String, Instant> lastRejectedAt = new HashMap<>();
+    /** The last time at which a queue may have rejected a kanban. */
+    private final Map<Rejection, Instant> lastRejectedAt = new HashMap<>();
     /** Whether the last release stopped before it had sent on all held kanban. */
     private boolean isPartlyReleased;
 
@@ -119,9 +122,9 @@ final class SourceHold {
         this.mayAct = mayAct;
     }
 
-    /** Records the senders whose kanban may be rejected now, and returns all senders that may still be retrying one. */
-    Set<String> trackRejectedSenders(Set<String> senders) {
-        senders.forEach(sender -> lastRejectedAt.put(sender, clock.now()));
+    /** Records where kanban may be rejected now, and returns all rejections whose sender may still be retrying. */
+    Set<Rejection> trackRejections(Set<Rejection> current) {
+        current.forEach(rejection -> lastRejectedAt.put(rejection, clock.now()));
         lastRejectedAt.values().removeIf(last -> last.plus(RETRY_WINDOW).isBefore(clock.now()));
         return Set.copyOf(lastRejectedAt.keySet());
     }
@@ -147,7 +150,7 @@ final class SourceHold {
         // Before the hold starts, let senders finish retrying kanban that a full queue rejected. A sender's other
         // receivers may already have such a kanban, and they recognize the retry as a duplicate only if it takes the
         // same path.
-        if (!isHolding && movedEdges.senders().stream().anyMatch(lastRejectedAt::containsKey) && !plan.hasHoldQueue()) {
+        if (!isHolding && rejectedSenders().anyMatch(movedEdges.senders()::contains) && !plan.hasHoldQueue()) {
             if (!enterAndCheckElapsed(HoldPhase.REFUSED, INTERNAL_TIMEOUT)) {
                 return false;
             }
@@ -253,7 +256,7 @@ final class SourceHold {
         }
         if (phase == HoldPhase.REFUSED) {
             return List.of("a change of services.yml waits for free space in a queue downstream of "
-                    + String.join(", ", lastRejectedAt.keySet()));
+                    + rejectedSenders().collect(Collectors.joining(", ")));
         }
         return phase == HoldPhase.NONE
                 ? List.of()
@@ -273,6 +276,10 @@ final class SourceHold {
         bypassedBacklogs.onRoutesSwitched();
         phase = HoldPhase.NONE;
         isPartlyReleased = false;
+    }
+
+    private Stream<String> rejectedSenders() {
+        return lastRejectedAt.keySet().stream().map(Rejection::sender).distinct();
     }
 
     /**

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -134,8 +135,8 @@ final class TopologyPasses {
     }
 
     /**
-     * Returns the delay until the next reconciliation. The delay is shortened if a new queue
-     * becomes ready for kanban before then.
+     * Returns the delay until the next reconciliation. The delay is shortened if a new queue becomes ready for kanban
+     * before then, or if paused rules are due to resume.
      */
     Duration nextDelay() {
         Instant now = steadyClock.now();
@@ -235,9 +236,9 @@ final class TopologyPasses {
             // Record the new queues in the state before declaring them, so that no instance is started for them too
             // early.
             state.setNewQueues(plan.newQueues());
-            nextPlanDueAt = plan.replanAt().orElse(Instant.MAX);
             CutOver cutOver =
                     state.fileOf(desired).map(file -> recordRoutes(file, plan)).orElseGet(routes::cutOver);
+            nextPlanDueAt = Collections.min(List.of(plan.replanAt().orElse(Instant.MAX), cutOver.releaseAt()));
             if (cutOver.phase() == CutOver.Phase.PAUSING) {
                 Thread.sleep(PAUSE_POLL_INTERVAL);
                 continue;
@@ -310,12 +311,11 @@ final class TopologyPasses {
             throws IOException, InterruptedException {
         // Find the senders that a full queue may be rejecting. The counts are seconds old, so a half-full queue may be
         // full by now.
-        Set<String> rejectedSenders =
-                sourceHold.trackRejectedSenders(holdPlan.sendersThatMayResend(queue -> observer.loads()
-                        .getOrDefault(queue, QueueLoad.NONE)
-                        .isHalfFull(settings.limits().queueBytes())));
+        Set<MovedEdges.Rejection> rejections = sourceHold.trackRejections(holdPlan.rejections(queue -> observer.loads()
+                .getOrDefault(queue, QueueLoad.NONE)
+                .isHalfFull(settings.limits().queueBytes())));
         pendingFile.ifPresent(
-                pending -> pending.updateQueueState(rejectedSenders, bypassedBacklogs.blockingBacklogs(holdPlan)));
+                pending -> pending.updateQueueState(rejections, bypassedBacklogs.blockingBacklogs(holdPlan)));
         Optional<MovedEdges> movedEdges = pendingFile.flatMap(PendingFile::pendingEdges);
         Optional<ServicesFile> file = state.fileOf(desired);
         if (file.isEmpty()) {

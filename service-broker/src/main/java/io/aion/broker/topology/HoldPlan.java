@@ -6,6 +6,7 @@ import io.aion.broker.topology.TopologyAction.Switch;
 import io.aion.broker.topology.TopologyAction.Unbind;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges.Rejection;
 import io.aion.topology.Names;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -165,17 +166,21 @@ public final class HoldPlan {
                 .map(Ownership.InstanceRef::service);
     }
 
-    /**
-     * Returns the microservices whose kanban may be rejected and resent, because they send to a full queue or are being
-     * held.
-     */
-    public Set<String> sendersThatMayResend(Predicate<String> isFull) {
-        Stream<String> sendersToFullQueues = observed.bindings().stream()
+    /** Returns where kanban may be rejected and then resent: at each full queue, and at the queue of held kanban. */
+    public Set<Rejection> rejections(Predicate<String> isFull) {
+        Stream<Rejection> atFullQueues = observed.bindings().stream()
                 .filter(binding -> binding.toQueue()
                         && !binding.destination().equals(Names.LOG_STREAM)
                         && isFull.test(binding.destination()))
-                .flatMap(binding -> Ownership.publisherOf(binding.source()).stream());
-        return Stream.concat(sendersToFullQueues, gatedSources.stream().filter(_ -> hasHoldQueue()))
+                .flatMap(binding -> Ownership.publisherOf(binding.source()).stream()
+                        .map(sender -> new Rejection(
+                                sender,
+                                Ownership.instanceRefOf(binding.destination())
+                                        .map(Ownership.InstanceRef::service)
+                                        .orElse(""))));
+        return Stream.concat(
+                        atFullQueues,
+                        gatedSources.stream().filter(_ -> hasHoldQueue()).map(source -> new Rejection(source, "")))
                 .collect(Collectors.toSet());
     }
 

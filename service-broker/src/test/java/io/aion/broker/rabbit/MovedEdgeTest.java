@@ -130,12 +130,14 @@ class MovedEdgeTest extends OwnedTopology {
 
     @Test
     void noRouteOfASenderChangesWhileItMayRepeatARefusedKanban() throws Exception {
-        byte[] longer = bytes(FILE.formatted("{name: step}", "{name: c}")
-                + "  step: {startup: yes, nextService: {default: [{name: b}]}}\n");
+        String step = "  step: {startup: yes, nextService: {default: [{name: %s}]}}\n";
+        byte[] longer = bytes(FILE.formatted("{name: b}, {name: step}", "") + step.formatted("c"));
+        byte[] relieving = bytes(FILE.formatted("{name: step}, {name: c}", "") + step.formatted("b"));
         try (DesiredFile file = openDesiredFile()) {
-            file.apply(CHAIN);
+            file.apply(DIRECT);
             await().atMost(SOON).until(() -> owner.status().inPlace());
             assertThat(file.preview(longer).faults().toString()).doesNotContain("waits");
+            channel.basicConsume(Names.beforeQueue("c", 1), true, (_, _) -> {}, _ -> {});
             // With a reader that is only slow, the queue gets no spill.
             channel.basicQos(1);
             channel.basicConsume(Names.beforeQueue("b", 1), false, (_, _) -> {}, _ -> {});
@@ -144,8 +146,10 @@ class MovedEdgeTest extends OwnedTopology {
             }
             await().atMost(SOON)
                     .until(() -> file.preview(longer).faults().toString().contains("that receives from a"));
+            // A step before the full queue itself can't cause a duplicate.
+            assertThat(file.preview(relieving).faults().toString()).doesNotContain("waits");
 
-            file.apply(DIRECT);
+            file.apply(CHAIN);
             await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for free space"));
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             file.apply(longer);

@@ -85,9 +85,10 @@ class SourceHoldTest {
     void aNewStepWaitsWhileItsSenderIsRefused(String refused, int fullFor, int minutes) throws Exception {
         MovedEdges step = new MovedEdges(Set.of(), Set.of(), Set.of("source"), Map.of());
 
-        hold.trackRejectedSenders(Set.of(refused));
+        Set<MovedEdges.Rejection> full = Set.of(new MovedEdges.Rejection(refused, "program"));
+        hold.trackRejections(full);
         while (minute.get() < 60 && !hold.drain(backlog("program", 100), step, FILE)) {
-            hold.trackRejectedSenders(minute.incrementAndGet() < fullFor ? Set.of(refused) : Set.of());
+            hold.trackRejections(minute.incrementAndGet() < fullFor ? full : Set.of());
         }
 
         assertThat(minute).hasValue(minutes);

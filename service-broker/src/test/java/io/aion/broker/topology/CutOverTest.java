@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.broker.topology.CutOver.Facts;
 import io.aion.broker.topology.CutOver.Phase;
+import io.aion.services.change.CoupledChanges;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ class CutOverTest {
     private static final Facts QUEUES_ARE_READY = new Facts(START, true, false, false);
     private static final Facts RULES_ARE_PAUSED = new Facts(START, true, false, true);
     private static final Facts ROUTES_ARE_IN_PLACE = new Facts(START, false, false, true);
+    private static final CoupledChanges COUPLED = new CoupledChanges(Set.of("convert"), Set.of("history"));
 
     private static final TopologyAction DECLARE =
             new TopologyAction.DeclareQueue(new Queue("before.history.001", QueueKind.SHARED));
@@ -37,19 +39,19 @@ class CutOverTest {
     @Test
     void routesChangeOnlyWhileTheRulesPause() {
         CutOver preparing = CutOver.NONE.next(QUEUES_ARE_NEW).next(QUEUES_ARE_NEW);
-        assertThat(preparing.pausesRules()).isFalse();
+        assertThat(preparing.pauseId()).isEmpty();
         assertThat(preparing.dueActions(PLAN)).containsExactly(DECLARE);
 
         CutOver pausing = preparing.next(QUEUES_ARE_READY).next(QUEUES_ARE_READY);
-        assertThat(pausing.pausesRules()).isTrue();
+        assertThat(pausing.pauseId()).isNotEmpty();
         assertThat(pausing.dueActions(PLAN)).containsExactly(DECLARE);
 
         CutOver switching = pausing.next(RULES_ARE_PAUSED);
-        assertThat(switching.pausesRules()).isTrue();
+        assertThat(switching.pauseId()).isEqualTo(pausing.pauseId());
         assertThat(switching.dueActions(PLAN)).containsExactly(DECLARE, BIND);
 
         CutOver done = switching.next(ROUTES_ARE_IN_PLACE);
-        assertThat(done.pausesRules()).isFalse();
+        assertThat(done.pauseId()).isEmpty();
         assertThat(done.dueActions(PLAN)).isEqualTo(PLAN.actions());
     }
 
@@ -64,16 +66,45 @@ class CutOverTest {
         assertThat(phases)
                 .containsExactly(
                         Phase.PREPARING, Phase.PAUSING, Phase.SWITCHING, Phase.OVERDUE, Phase.OVERDUE, Phase.OVERDUE);
-        assertThat(cutOver.pausesRules()).isFalse();
+        assertThat(cutOver.pauseId()).isEmpty();
         assertThat(cutOver.dueActions(PLAN)).isEqualTo(PLAN.actions());
     }
 
     @Test
     void anotherEditDoesNotProlongTheWaitButGetsItsOwnPause() {
         CutOver preparing = CutOver.NONE.next(QUEUES_ARE_NEW);
-        assertThat(preparing.afterEdit()).isEqualTo(preparing);
+        assertThat(preparing.afterEdit(CoupledChanges.NONE, START)).isEqualTo(preparing);
 
-        CutOver overdue = new CutOver(Phase.OVERDUE, START);
-        assertThat(overdue.afterEdit().next(QUEUES_ARE_READY).pausesRules()).isTrue();
+        CutOver overdue = new CutOver(Phase.OVERDUE, START, CoupledChanges.NONE, "");
+        assertThat(overdue.afterEdit(CoupledChanges.NONE, START)
+                        .next(QUEUES_ARE_READY)
+                        .pauseId())
+                .isNotEmpty();
+    }
+
+    @Test
+    void aCoupledProgramRestartsWhileItsSenderPauses() {
+        CutOver pausing = CutOver.NONE.afterEdit(COUPLED, START).next(new Facts(START, false, false, false));
+        assertThat(pausing.pauseId()).isNotEmpty();
+        assertThat(pausing.waitingPrograms(START)).containsExactly("history");
+
+        CutOver switching = pausing.next(ROUTES_ARE_IN_PLACE).next(ROUTES_ARE_IN_PLACE);
+        assertThat(switching.waitingPrograms(START)).isEmpty();
+        assertThat(switching.waitingRules(START)).containsExactly("convert");
+
+        assertThat(switching.releaseAt()).isBefore(START.plusSeconds(2));
+        assertThat(switching.next(new Facts(switching.releaseAt(), false, false, true)))
+                .isEqualTo(CutOver.NONE);
+    }
+
+    @Test
+    void coupledChangesTakeEffectEvenIfRabbitMqOrTheRulesDoNotAnswer() {
+        CutOver unobserved = CutOver.NONE.afterEdit(COUPLED, START);
+        assertThat(unobserved.waitingRules(START.plusSeconds(5))).isEmpty();
+        assertThat(unobserved.waitingPrograms(START.plusSeconds(5))).isEmpty();
+
+        CutOver pausing = unobserved.next(new Facts(START, false, false, false));
+        assertThat(pausing.next(new Facts(START.plusSeconds(2), false, false, false)))
+                .isEqualTo(CutOver.NONE);
     }
 }

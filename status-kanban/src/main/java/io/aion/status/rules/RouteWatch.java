@@ -1,20 +1,24 @@
 package io.aion.status.rules;
 
 import io.aion.services.ServicesFile;
+import io.aion.services.change.CoupledChanges;
 import io.aion.spring.RoutesFile;
 import io.aion.status.rules.group.RuleGroup;
 import io.aion.status.rules.plan.RuleAdoption;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Follows the routes that RabbitMQ has, and keeps the {@link RuleAdoption} up to date. Pauses the held rules
- * while the service broker changes their routes. Confined to the thread of {@link RuleHost}, except where noted.
+ * while the service broker changes their routes or restarts their receivers. Confined to the thread of {@link RuleHost}, except where noted.
  */
 final class RouteWatch {
 
@@ -29,6 +33,9 @@ final class RouteWatch {
     private final RoutesFile routesFile;
     private final ScheduledExecutorService hostThread;
     private final Runnable onChange;
+    /** The rules that an edit has coupled to a program, until the service broker has recorded that edit. */
+    private final Set<String> coupledRules = new HashSet<>();
+
     private boolean isPollScheduled;
     private Optional<Map<String, String>> routesInPlace = Optional.empty();
     private String pauseId = "";
@@ -58,6 +65,7 @@ final class RouteWatch {
 
     /** Applies the next revision of services.yml. */
     void apply(ServicesFile file) {
+        coupledRules.addAll(CoupledChanges.between(adoption.file(), file).rules());
         readRoutes();
         adoption = adoption.next(file, routesInPlace);
         pollLaterIfIncomplete();
@@ -83,7 +91,14 @@ final class RouteWatch {
 
     private void readRoutes() {
         Optional<RoutesFile.State> state = routesFile.read();
-        routesInPlace = state.map(RoutesFile.State::fingerprints);
+        if (state.map(routesFile::isCurrent).orElse(true)) {
+            coupledRules.clear();
+        }
+        routesInPlace = state.map(found -> {
+            Map<String, String> routes = new HashMap<>(found.fingerprints());
+            routes.keySet().removeAll(coupledRules);
+            return routes;
+        });
         String requested = state.map(RoutesFile.State::pauseId).orElse("");
         if (!requested.equals(pauseId)) {
             pauseId = requested;

@@ -192,6 +192,8 @@ public final class RuleHost implements AutoCloseable {
 
     /** Returns the newest revision once each rule that runs on an earlier one has paused, and otherwise empty. */
     public String readyFor() {
+        // The service broker asks right after an edit, and paused rules wait for the answer.
+        services.current(Duration.ZERO);
         return routes.readyFor();
     }
 

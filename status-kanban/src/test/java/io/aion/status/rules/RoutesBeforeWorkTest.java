@@ -92,6 +92,26 @@ class RoutesBeforeWorkTest extends HostedRules {
     }
 
     @Test
+    void aRuleThatChangesTogetherWithItsReceiverWaitsForTheServiceBroker() throws Exception {
+        String edited = LOWERED.replace("80", "70").replace("always: yes", "always: yes, env: {UNIT: bar}");
+        try (Wires wires = new Wires("hot", "tell");
+                Running host = new Running(wires, TestRedis.get())) {
+            String receipts = wires.tap("hot", Names.receiptKey(1));
+            host.follow(LOWERED);
+            recordRoutes(LOWERED);
+            host.awaitAlarms("hot");
+            host.follow(edited);
+            put(wires, "hot", 0, Map.of("n", 75));
+            take(wires, receipts, 1);
+            host.awaitAlarms("hot");
+            assertThat(host.host.revision()).isNotEqualTo(host.file.revision());
+
+            recordRoutes(edited);
+            await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
+        }
+    }
+
+    @Test
     void aRecordWithoutAPauseIdIsRead() throws Exception {
         Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
         assertThat(new RoutesFile(home.resolve("revisions")).read())
