@@ -22,6 +22,11 @@ record LimitEntryKey(Kind kind, String subject, Machine machine) {
         Kind(String prefix) {
             this.prefix = prefix;
         }
+
+        /** Returns whether an entry may be of this kind. That is much cheaper than parsing its name. */
+        boolean mayName(String entryName) {
+            return entryName.startsWith(prefix);
+        }
     }
 
     /** The part of the key that all entries of one machine share. */
@@ -59,9 +64,9 @@ record LimitEntryKey(Kind kind, String subject, Machine machine) {
 
     /** Returns empty for any other entry, such as a shelf, or an alarm from before the rule had {@code limits}. */
     static Optional<LimitEntryKey> parse(String name) {
-        Kind kind = name.startsWith(Kind.ALARM.prefix) ? Kind.ALARM : Kind.CLOCK;
+        Kind kind = Kind.ALARM.mayName(name) ? Kind.ALARM : Kind.CLOCK;
         int end = name.indexOf('\n');
-        return name.startsWith(kind.prefix) && end >= 0
+        return kind.mayName(name) && end >= 0
                 ? Optional.of(new LimitEntryKey(
                         kind, name.substring(kind.prefix.length(), end), new Machine(name.substring(end + 1))))
                 : Optional.empty();

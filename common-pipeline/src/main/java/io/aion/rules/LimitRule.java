@@ -289,9 +289,9 @@ final class LimitRule extends AlarmRule {
     /** Returns the keys of one kind that were created with the current {@code by} and {@code time} settings. */
     Stream<LimitEntryKey> keysOf(RuleState state, Kind kind) {
         return state.entries().keySet().stream()
+                .filter(kind::mayName)
                 .map(this::currentKey)
-                .flatMap(Optional::stream)
-                .filter(key -> key.kind() == kind);
+                .flatMap(Optional::stream);
     }
 
     private Optional<LimitEntryKey> currentKey(String name) {
