@@ -11,7 +11,9 @@ from pathlib import Path
 from plan import Suite, TimeLimits, plan, rotation_number
 
 HERE = Path(__file__).resolve().parent
+# All times are in seconds. The suites that a run chooses must fit into the budget.
 TIMES = TimeLimits(budget=100, whole_run=250, slack=5)
+# Each suite has a name, a command and an expected duration. Suites without `always` take turns: this is the rotation.
 SUITES = [
     Suite("unit", "", 40, always=True),
     Suite("go", "", 30, paths=["go/*"]),
@@ -21,6 +23,7 @@ SUITES = [
 
 
 def planned_suites(changed=(), turn=0, suites=SUITES, times=TIMES):
+    """Returns the names of the suites that run for the changed files, in order. `turn` indexes the rotation: go, page, package."""
     return [choice.suite.name for choice in plan(suites, times, changed, turn) if choice.runs]
 
 
@@ -36,15 +39,19 @@ class Plan(unittest.TestCase):
         self.assertEqual(planned_suites(["go/cache/a", "docs/go.md"], turn=2, suites=suites), ["unit", "package", "go-cache"])
 
     def test_rotation_advances_by_one_per_submission_regardless_of_size_and_pause(self):
+        # The commit times of each submission, in seconds. A submission spans less than 10 s.
         submissions = [[100], [110, 111, 112, 119], [5000, 5009], [5012, 5013, 5014]]
         self.assertEqual([rotation_number([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
 
     def test_always_suite_runs_even_without_remaining_budget(self):
         self.assertEqual(planned_suites(times=TimeLimits(1, 1, 1)), ["unit"])
+        # After 80 of the 100 s, only the `always` suite and the 20 s suite may start.
         self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
 
 
 class Table(unittest.TestCase):
+    """Checks the project's real suites.toml."""
+
     def setUp(self):
         table = tomllib.loads((HERE / "suites.toml").read_text("utf-8"))
         self.times, self.suites = TimeLimits(**table["times"]), [Suite(name, **fields) for name, fields in table["suites"].items()]
@@ -79,9 +86,13 @@ class Table(unittest.TestCase):
 
 
 class Run(unittest.TestCase):
-    """Runs .ci/run on a small project with two commits, a day apart. The second changes `page`, which is also next in the rotation."""
+    """Runs .ci/run on a small project with two commits, a day apart. The second changes `page`, which is also next in the rotation.
+
+    The gate is `.ci/run --all`, which requires every suite to pass. A suite exits with 77 if the machine cannot run it.
+    """
 
     def run_ci(self, go, page, *arguments):
+        """Creates the project and runs CI. `go` and `page` are the TOML fields of its two suites. Returns the exit code and output."""
         self.project = project = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(HERE, project / ".ci")
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
@@ -140,7 +151,7 @@ class Run(unittest.TestCase):
     def test_the_gate_continues_after_an_interruption(self):
         interrupts_once = 'command = "mkdir .run/interrupted && kill $PPID && sleep 1000; true"'
         code, output = self.run_ci(interrupts_once, 'command = "mkdir -p .run && echo ran >>.run/page"', "--all")
-        self.assertEqual(code, 143, output)
+        self.assertEqual(code, 143, output)  # 128 + SIGTERM
         code, output = self.run_again("--all")
         self.assertEqual(code, 0, output)
         self.assertRegex(output, r"passed page \d+ s .* passed go \d+ s .* 2 passed, 0 failed")

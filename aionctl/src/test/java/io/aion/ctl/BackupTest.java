@@ -28,7 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
-/** Backs up a device's folders and a real Redis, and restores them to a second folder that acts as another machine. */
+/**
+ * Tests {@code aionctl backup} and {@code restore} on a device's folders and a real Redis. The backup is made from
+ * {@code home}, and restored below {@code other}, which acts as another machine. The test clock is fixed at
+ * 2026-11-22T12:00:00Z.
+ */
 @Tag("more")
 @SuppressWarnings("NullAway.Init") // set before each test
 @OnServers
@@ -74,6 +78,7 @@ class BackupTest extends CommandTest {
         assertThat(backup.code()).as(backup.err()).isZero();
     }
 
+    /** An erasure is a request to delete personal data. A restore must not bring that data back. */
     @Test
     void restoreOnTheSameDeviceKeepsNewerErasuresAndRepeatsThem() throws Exception {
         write("token", "the token");
@@ -94,6 +99,7 @@ class BackupTest extends CommandTest {
 
         assertThat(sweeper.resolve("erasures")).hasContent("[{\"id\":\"later\"}]");
         assertThat(sweeper.resolve("erasures.key")).hasContent("key");
+        // This marker file makes AION repeat the erasures.
         assertThat(sweeper.resolve("restored")).exists();
     }
 
@@ -252,6 +258,7 @@ class BackupTest extends CommandTest {
                 assertThat(jedis.hlen("aion:history:" + place.getKey())).isEqualTo(700);
                 assertThat(jedis.xlen("aion:{static:" + place.getKey() + "}:topic:注文"))
                         .isEqualTo(700);
+                // The three AION keys; the "key N" entries are left out.
                 assertThat(jedis.dbSize()).isEqualTo(3);
             });
         }
@@ -315,6 +322,7 @@ class BackupTest extends CommandTest {
         flipped[200_000] ^= 1;
         for (byte[] damaged :
                 List.of(flipped, Arrays.copyOf(intact, intact.length - 1), Arrays.copyOf(intact, 20), new byte[0])) {
+            // Exit code 3: the file is invalid.
             assertThat(restore(PASSPHRASE, Files.write(file, damaged)).code()).isEqualTo(3);
         }
         assertThat(restore(PASSPHRASE, Files.writeString(file, "AION backup 2\n"))
@@ -326,6 +334,7 @@ class BackupTest extends CommandTest {
     @Test
     void regularBackupsKeepTheNewestFilesAndReportAFailure() throws IOException {
         write("secrets/backup-passphrase", "\uFEFF" + PASSPHRASE + "\r\n");
+        // Exit code 6: the command failed.
         assertThat(run("backup", other.resolve("unmounted").toString(), "--keep", "2")
                         .code())
                 .isEqualTo(6);
@@ -335,6 +344,7 @@ class BackupTest extends CommandTest {
         // These two backups are dated in the future, as if the clock had been set back.
         Files.createFile(Path.of(today.replace("20261122", "20300101")));
         Path last = Files.createFile(Path.of(today.replace("20261122", "20300102")));
+        // The backup of a device with another id.
         Path neighbours = Files.createFile(Path.of(today.replace("0a1b2c3d", "00000000")));
 
         run("backup", other.toString(), "--keep", "2");
@@ -354,6 +364,7 @@ class BackupTest extends CommandTest {
                 other.resolve("state").toString());
     }
 
+    /** Runs aionctl with one line on standard input. */
     private CommandResult runWithInput(String line, String... args) {
         return CommandResult.of(aion, variables, line + "\n", false, args);
     }
@@ -363,6 +374,7 @@ class BackupTest extends CommandTest {
         return Files.writeString(home.resolve(name), text);
     }
 
+    /** Runs Python code in which {@code db} is a connection to the SQLite database below {@code home}. */
     private static void python(Path home, String code) throws Exception {
         ProcessBuilder python = new ProcessBuilder(
                 "python3", "-c", "import os, sqlite3; db = sqlite3.connect('Data/rows_1/plant.db'); " + code);

@@ -10,11 +10,19 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl check}, which validates a {@code services.yml} and its CSV files offline. {@code file()} is the
+ * path of that file, and {@code aion} is a fake server that records requests. Exit code 3 means an invalid file.
+ */
 class CheckCommandTest extends CommandTest {
 
+    /** A Modbus reader whose machines are listed in {@code plcs.csv}. */
     private static final String PLANT =
             "microservices: {a: {readyMade: {modbus: {machines: plcs.csv, read: {n: holding 0}}}}}";
 
+    /**
+     * A master with two workers (managed devices). {@code %s} is the name of the value of press-2, which must be "plc".
+     */
     private static final String FLEET = """
             deviceName: office
             devices:
@@ -107,6 +115,7 @@ class CheckCommandTest extends CommandTest {
                   cloud: {whenFull: dropOldest}
                 """);
 
+        // If the queue of "history" fills up, it blocks "plc", which feeds the alarm. "cloud" drops messages instead.
         assertThat(run("check", file()).out()).contains("alarms stop: history. If", "'whenFull: dropOldest'");
     }
 

@@ -10,7 +10,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the alternative command forms that users try because they know kubectl or have read {@code --help}. */
+/**
+ * Tests the alternative command forms that users try because they know kubectl or have read {@code --help}. The fake
+ * server {@code aion} has two microservices, "sensor" and "watch". Exit code 2 means an invalid command line, and 5
+ * refused or not found.
+ */
 class CommandAliasesTest extends CommandTest {
 
     private static final String WATCH =
@@ -166,6 +170,10 @@ class CommandAliasesTest extends CommandTest {
         assertThat(aion.calls()).hasSize(1);
     }
 
+    /**
+     * An argument {@code @FILE} is replaced with the words in that file, although {@code send -m} gives {@code @}
+     * another meaning.
+     */
     @Test
     void argumentFilesAreStillExpanded() throws IOException {
         String words = "@" + Files.write(home.resolve("words"), "services\nwatch\n".getBytes(StandardCharsets.UTF_8));

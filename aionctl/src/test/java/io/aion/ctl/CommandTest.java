@@ -17,6 +17,7 @@ abstract class CommandTest {
     protected Path home;
 
     protected FakeAion aion;
+    /** The environment variables of aionctl. */
     protected final Map<String, String> variables = new HashMap<>();
 
     @BeforeEach
@@ -32,14 +33,17 @@ abstract class CommandTest {
         aion.close();
     }
 
+    /** Returns the path of {@code services.yml}. */
     protected final String file() {
         return home.resolve("services.yml").toString();
     }
 
+    /** Runs aionctl against the fake AION, without input and outside a terminal. */
     protected final CommandResult run(String... args) {
         return CommandResult.of(aion, variables, "", false, args);
     }
 
+    /** Runs aionctl as if piped into {@code head}: its output closes after {@code lines} lines. */
     protected final CommandResult head(int lines, String... args) {
         return CommandResult.head(lines, aion, variables, "", false, args);
     }

@@ -11,9 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Tests how commands report cycles, that is, whether microservices meet their deadlines. */
+/**
+ * Tests how aionctl reports whether microservices meet their deadlines. A cycle is the period within which a
+ * microservice must send or handle each message (kanban), and its goal is the percentage of cycles that must be on
+ * time. {@code aion.on} stubs the status and body of a request to a fake AION server.
+ */
 class CycleCommandsTest extends CommandTest {
 
+    /**
+     * The measurements of two instances: "sensor" meets its goal, and "control" misses it. The "rival" is the program
+     * that competes for the CPU.
+     */
     private static final String CYCLES = """
             [{"service":"sensor","number":1,"cycleMs":1.0,"goal":99.0,"onTime":100.0,"belowGoal":false,
               "delays":{"longestMs":0.4}},
@@ -78,6 +86,7 @@ class CycleCommandsTest extends CommandTest {
                   slow: {cycle: 1s}
                   quick: {cycle: 500us, inMemory: yes}
                 """);
+        // /cycles/kept lists the best past results of this device, for senders ("source") and for receivers.
         aion.on("PUT /api/file?dryRun=false", 200, "{\"changed\":true}").on("GET /api/board/cycles/kept", 200, """
                 [{"source":true,"cycleMs":1.0,"onTime":99.5},{"source":false,"cycleMs":1.0,"onTime":18.0},
                  {"source":false,"cycleMs":10.0,"onTime":100.0}]""");

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code describe} and {@code explain}, which report on a single microservice. */
+/**
+ * Tests {@code aionctl describe} and {@code explain}, which report on a single microservice and its messages (kanban).
+ * The fake server {@code aion} stubs the API, in which {@code /api/board} is the live status. The test clock is fixed
+ * at 2026-11-22T12:00:00Z.
+ */
 class DescribeAndExplainTest extends CommandTest {
 
     @Test
@@ -36,6 +40,7 @@ class DescribeAndExplainTest extends CommandTest {
     @Test
     void describeAndExplainAdviseAConsumerThatReportsNoFinishedKanban() {
         String sink = "{\"name\":\"sink\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}";
+        // "unreported" counts the kanban that an instance received without reporting them as finished.
         String board = """
             {"services":[{"service":"other","number":1,"unreported":3},{"service":"sink","number":1,"in":0,"unreported":12}]}""";
         aion.on("GET /api/services/sink", 200, sink)
@@ -68,6 +73,7 @@ class DescribeAndExplainTest extends CommandTest {
         assertThat(run.code()).isZero();
         assertThat(run("explain", "camera", "-o", "json").out()).contains("\"code\" : \"image-missing\"");
         assertThat(run("explain", "camera", "-o", "yaml").out()).contains("code: image-missing");
+        // Exit code 5 means refused or not found, and 2 an invalid command line.
         assertThat(run("explain", "nobody").code()).isEqualTo(5);
         assertThat(run("explain").code()).isEqualTo(2);
     }

@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the aionctl commands that pair two devices and allow one to send to the other's microservices. {@code aion.on}
+ * stubs the status and body of a request to a fake AION server. Exit code 2 means an invalid command line, and 5
+ * refused or not found.
+ */
 class DeviceCommandsTest extends CommandTest {
 
+    /** An invitation code: the inviting device's address, and a secret. */
     private static final String CODE = "192.168.1.20:11012/7K3M-9QXT-2BVN-RH5C";
 
     @Test
@@ -59,6 +65,10 @@ class DeviceCommandsTest extends CommandTest {
         assertThat(run("device").code()).isEqualTo(2);
     }
 
+    /**
+     * {@code /api/devices} lists the devices of {@code services.yml}, and {@code /api/trust} the paired ones. The test
+     * clock is at 12:00:00.
+     */
     @Test
     void getDevicesListsConfiguredAndPairedDevices() {
         aion.on("GET /api/devices", 200, """

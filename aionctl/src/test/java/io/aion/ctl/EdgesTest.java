@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests that queues named in {@code services.yml} are shown as edges between microservices. */
+/**
+ * Tests that {@code aionctl describe} shows the RabbitMQ queues named in {@code services.yml} as edges, that is, routes
+ * from a writing to a reading microservice. {@code aion.on} stubs the status and body of a request to a fake AION
+ * server.
+ */
 class EdgesTest extends CommandTest {
 
     @Test
     void describeShowsNamedQueuesAsEdges() {
+        // "register" reads the queue "q" and writes to "gone". The queue "other" does not concern it.
         aion.on("GET /api/services/register", 200, """
             {"name":"register","instances":[],"nextService":{}}\
             """)

@@ -5,8 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl erase}, which permanently deletes the data of a person or a microservice. {@code aion.on} stubs
+ * the status and body of a request to a fake AION server. Exit code 2 means an invalid command line, and 5 that the
+ * erasure was not confirmed.
+ */
 class EraseCommandsTest extends CommandTest {
 
+    /**
+     * An unfinished erasure. "gone" counts the erased items of each kind (a kanban is a message), and "waits" explains
+     * what remains.
+     */
     private static final String ERASURE = """
             {"id":"1","asked":"2026-11-22T11:59:00Z","what":"a person","gone":{"files":2,"bytes":1999,"kanban":7,"parked":1,"statics":2,"lines":3},
              "waits":["RabbitMQ's log stream still has copies"],"tried":null,"done":null}
@@ -38,6 +47,7 @@ class EraseCommandsTest extends CommandTest {
     void eraseDeletesNothingWithoutConfirmation() {
         aion.on("POST /api/erasures", 200, ERASURE);
         assertThat(runWithInput("", "erase", "person", "4711").code()).isEqualTo(5);
+        // With "-", the first input line names the person. The second answers the prompt.
         assertThat(runWithInput("4711\nno\n", "erase", "person", "-").code()).isEqualTo(5);
         CommandResult plan = runWithInput("", "erase", "service", "camera", "--from", "15m", "--dry-run");
         assertThat(plan.out()).startsWith("would be erased: 2 files");
@@ -49,6 +59,7 @@ class EraseCommandsTest extends CommandTest {
         assertThat(runWithInput("", "erase", "again").out()).startsWith("repeating 3 erasures");
     }
 
+    /** "terms" are the retention periods in {@code services.yml}, after which AION erases data continuously. */
     @Test
     void getErasuresListsErasedAndRemainingData() {
         aion.on(

@@ -7,6 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the aionctl commands that apply, compare, show and roll back {@code services.yml}, whose path is
+ * {@code file()}. {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer in order,
+ * and the last repeats. Exit code 1 means a difference, 3 an invalid file, and 5 refused or not found.
+ */
 class FileCommandsTest extends CommandTest {
 
     @Test
@@ -108,6 +113,7 @@ class FileCommandsTest extends CommandTest {
                 .isEqualTo(new CommandResult(0, "", "no microservice changes\napplied\n"));
     }
 
+    /** The stored versions of {@code services.yml}, newest first. The first is the current one. */
     private static final String REVISIONS = """
             [{"id":"20260102T100000000Z-bb.yml","at":"2026-01-02T10:00:00Z","bytes":40},
              {"id":"20260101T100000000Z-aa.yml","at":"2026-01-01T10:00:00Z","bytes":30},

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code get services} and {@code get queues}, with and without {@code --watch}. */
+/**
+ * Tests {@code aionctl get services} and {@code get queues}, with and without {@code --watch}. {@code aion.on} stubs a
+ * response of a fake AION server; stubs for the same request answer in order, and the last repeats. The test clock is
+ * fixed at 2026-11-22T12:00:00Z.
+ */
 class GetCommandsTest extends CommandTest {
 
     private static final String SERVICES = """
@@ -75,6 +79,7 @@ class GetCommandsTest extends CommandTest {
     @Test
     void watchPrintsOneJsonLinePerPoll() {
         aion.on("GET /api/services", 200, "[{\"name\":\"a\"}]").on("GET /api/services", 200, "[{\"name\":\"b\"}]");
+        // Closing the output after two lines ends the watch.
         CommandResult run = head(2, "get", "services", "-o", "json", "--watch", "--every", "10ms", "--for", "60s");
         assertThat(run.out()).startsWith("[{\"name\":\"a\"}]\n[{\"name\":\"b\"}]\n");
         assertThat(run.code()).isZero();
@@ -88,6 +93,7 @@ class GetCommandsTest extends CommandTest {
         CommandResult run = run(watch);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).endsWith("aionctl: AION is ending\n");
+        // Exit code 4: AION is unreachable.
         assertThat(run.code()).isEqualTo(4);
     }
 }

@@ -7,11 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Tests the warnings and prompts for a file that is valid but probably not what its author intended. */
+/**
+ * Tests the warnings and prompts of {@code aionctl apply} for a {@code services.yml} that is valid but probably not
+ * what its author intended. {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer
+ * in order, and the last repeats. Exit code 5 means that the user declined.
+ */
 class HarmfulApplyTest extends CommandTest {
 
     private static final String PLAN = "PUT /api/file?dryRun=true";
     private static final String APPLY = "PUT /api/file?dryRun=false";
+    /** AION's response to a file that would stop all running microservices. */
     private static final String STOPS_EVERYTHING = """
             {"changed":true,"faults":[],"endsEverything":true,"pipelineBefore":[{"name":"reader"},{"name":"store"}],
              "changes":[{"kind":"REMOVED","subject":"microservice","name":"reader"}]}""";
@@ -59,6 +64,7 @@ class HarmfulApplyTest extends CommandTest {
         Files.createFile(home.resolve("run"));
         Path other = Files.createDirectory(home.resolve("other"));
         Files.createFile(other.resolve("run"));
+        // "servicesDir" is the folder in which AION looks for programs, with the relative paths that the file uses.
         String answer =
                 "{\"faults\":[],\"changes\":[],\"servicesDir\":{\"folder\":\"%s\",\"paths\":[\"./run\",\"elsewhere\"]}}";
         aion.on(APPLY, 200, answer.formatted(other)).on(APPLY, 200, answer.formatted(home));
@@ -100,6 +106,7 @@ class HarmfulApplyTest extends CommandTest {
         assertThat(run("get", "services").err()).isEmpty();
     }
 
+    /** Runs aionctl in an interactive terminal, in which the user types {@code input}. */
     private CommandResult runInTerminal(String input, String... args) {
         return CommandResult.of(aion, variables, input, true, args);
     }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests the commands that find, trace, send, drain and resend kanban. */
+/**
+ * Tests the aionctl commands that find, trace, send, drain and resend kanban (messages); a flow is an initial kanban
+ * and all that result from it. {@code aion.on} stubs a response of a fake AION server; stubs for the same request
+ * answer in order, and the last repeats. Exit code 4 means unreachable, and 5 refused or not found.
+ */
 class KanbanCommandsTest extends CommandTest {
 
     @Test
@@ -18,6 +22,7 @@ class KanbanCommandsTest extends CommandTest {
         assertThat(run.err())
                 .isEqualTo(
                         "older matching kanban are not shown. To see them, use a higher --limit or an earlier --to. To export all matches, use --save FILE\n");
+        // WORK MS is the time from "entered" to "left".
         assertThat(run.out()).isEqualTo("""
             SENT                         SERVICE  NO  KEY      WORK MS  FLOW  ID  METADATA
             2026-11-22T11:00:00.000001Z  a         1  default     12.5  f 1   i1  {"load":1.0}
@@ -60,6 +65,7 @@ class KanbanCommandsTest extends CommandTest {
                         "POST /api/services/watch/2/kanban {\"fileList\":[\"/a\",\"/b\"],\"metadata\":{\"load\":1}}");
     }
 
+    /** {@code drain} empties the input queues of a microservice, which are named {@code before.SERVICE.INSTANCE}. */
     @Test
     void drainRepeatsWhileKanbanAreStillMoving() {
         aion.on("POST /api/services/old/drain", 200, """
@@ -84,6 +90,7 @@ class KanbanCommandsTest extends CommandTest {
 
     @Test
     void aDeadLetterIsShownWithItsStackTrace() {
+        // Three runs search the logs. They find a JSON line, then a plain line with its context, and then an error.
         String search = "GET /api/logs?service=stock&number=1&from=2026-03-01T06%3A00%3A00Z"
                 + "&text=the%20handler%20failed%20on%20kanban%20k1%20&limit=1";
         aion.on("GET /api/dead/k1", 200, """

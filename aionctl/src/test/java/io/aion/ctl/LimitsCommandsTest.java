@@ -9,7 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the commands that read an alarm's {@code limits} file, which is next to {@code services.yml}. */
+/**
+ * Tests the aionctl commands that read the CSV files next to {@code services.yml}. The Modbus reader "plcs" reads the
+ * tags (named values) in {@code tags.csv}, and the alarm "beyond" compares them with {@code limits.csv}. Exit code 3
+ * means an invalid file.
+ */
 class LimitsCommandsTest extends CommandTest {
 
     @BeforeEach
@@ -46,6 +50,7 @@ class LimitsCommandsTest extends CommandTest {
 
     @Test
     void aRowThatWasInvalidBeforeDoesNotBlockApply() throws IOException {
+        // The fake AION reports that this row is already invalid in the applied file.
         aion.on("GET /api/file/invalid-rows", 200, "[\"limits.csv: p1, heat\"]")
                 .on("PUT /api/file?dryRun=false", 200, "{}");
         writeLimits(",Oil level,2\np1,heat,hot");
@@ -144,6 +149,7 @@ class LimitsCommandsTest extends CommandTest {
                         .replace("tags.csv", "tags.csv, columns: {tag: Point, address: Reg}")
                         .replace("limits.csv", "limits.csv, columns: {tag: 1, bit: 2, delay: 3, priority: 4}"));
         Files.writeString(home.resolve("tags.csv"), "Point,Reg\nFAULTS,40001\n");
+        // Tag, bit, delay in seconds and priority. The value 8 below sets bit 3.
         Files.writeString(home.resolve("limits.csv"), "FAULTS,3,5,High\n");
         Files.writeString(home.resolve("services.test.yml"), """
                 bit 3:
@@ -198,6 +204,7 @@ class LimitsCommandsTest extends CommandTest {
                 .contains("1 more cleared, 1 more raised");
     }
 
+    /** Writes {@code limits.csv}. Its first row is on line 2, and a row without a machine applies to all machines. */
     private void writeLimits(String rows) throws IOException {
         Files.writeString(home.resolve("limits.csv"), "machine,tag,high,delay\n" + rows);
     }

@@ -21,7 +21,10 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests how aionctl streams the output of microservices to the terminal. */
+/**
+ * Tests how {@code aionctl logs -f} streams the output of microservices to the terminal. A small HTTP server stands in
+ * for AION. {@code shown.await} is the assertion: it blocks until the output equals the text, or the test times out.
+ */
 @Timeout(60)
 class LogStreamTest {
 
@@ -73,6 +76,7 @@ class LogStreamTest {
         exchange.getResponseBody().flush();
     }
 
+    /** Runs {@code aionctl logs -f} on a new thread, outside a terminal. */
     private Thread follow(HttpServer aion) {
         Env env = new Env(
                 new ByteArrayInputStream(new byte[0]),

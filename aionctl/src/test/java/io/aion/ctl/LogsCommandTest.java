@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl logs} for the microservice "watch", which has the instances 1 and 2. {@code aion.on} and
+ * {@code aion.text} stub responses of a fake AION server; stubs for the same request answer in order. Exit code 5 means
+ * not found.
+ */
 class LogsCommandTest extends CommandTest {
 
     @Test
@@ -23,6 +28,7 @@ class LogsCommandTest extends CommandTest {
     @Test
     void followContinuesAfterAionRestarts() {
         aion.on("GET /api/services/watch", 200, "{\"name\":\"watch\",\"instances\":[{\"number\":1},{\"number\":2}]}");
+        // Each stream ends, and aionctl reconnects until the instance no longer exists.
         for (int number : new int[] {1, 2}) {
             String log = "GET /api/services/watch/" + number + "/log?lines=";
             aion.text(log + "100&follow=true", "before\n")

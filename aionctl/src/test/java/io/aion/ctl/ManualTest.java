@@ -22,7 +22,10 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks that the exit codes, commands and options in {@code docs/reference/aionctl.md} match the program. */
+/**
+ * Checks that the exit codes, commands and options in {@code docs/reference/aionctl.md} match the program.
+ * {@code Generated.part} asserts that the named section of the manual equals the given text.
+ */
 class ManualTest {
 
     private static final Path MANUAL = Path.of("..", "docs", "reference", "aionctl.md");
@@ -49,14 +52,14 @@ class ManualTest {
     @Test
     void manualContainsTheHelpOfEveryCommand() throws IOException {
         StringBuilder help = new StringBuilder();
-        describe(CommandTree.build(silentEnv()), CommandTree.build(silentEnv()), shared(), help);
+        appendHelp(CommandTree.build(silentEnv()), CommandTree.build(silentEnv()), sharedOptions(), help);
         Generated.part(MANUAL, "commands", help.toString());
     }
 
     @Test
     void manualListsTheSharedOptions() throws IOException {
         StringBuilder table = new StringBuilder("| option | meaning |\n|---|---|\n");
-        for (OptionSpec option : shared()) {
+        for (OptionSpec option : sharedOptions()) {
             boolean value = !option.paramLabel().isEmpty() && option.arity().max() > 0;
             table.append("| `")
                     .append(String.join("`, `", option.names()))
@@ -71,10 +74,10 @@ class ManualTest {
     /** aionctl builds only the part of the command tree that the arguments need. That part must match the full tree. */
     @Test
     void partialCommandTreeMatchesTheFullTree() {
-        compare(CommandTree.build(silentEnv()));
+        assertPartialTreeMatches(CommandTree.build(silentEnv()));
     }
 
-    private static void compare(CommandLine line) {
+    private static void assertPartialTreeMatches(CommandLine line) {
         String[] words = line.getCommandSpec()
                 .qualifiedName()
                 .replaceFirst("^aionctl ?", "")
@@ -86,7 +89,7 @@ class ManualTest {
             }
             assertThat(found.getUsageMessage(Ansi.OFF)).isEqualTo(line.getUsageMessage(Ansi.OFF));
         }
-        line.getSubcommands().values().forEach(ManualTest::compare);
+        line.getSubcommands().values().forEach(ManualTest::assertPartialTreeMatches);
     }
 
     /**
@@ -95,7 +98,7 @@ class ManualTest {
      * @param line the command with all its options
      * @param own a copy of the command, from which this method removes the shared options
      */
-    private static void describe(CommandLine line, CommandLine own, List<OptionSpec> shared, StringBuilder help) {
+    private static void appendHelp(CommandLine line, CommandLine own, List<OptionSpec> shared, StringBuilder help) {
         List.copyOf(own.getCommandSpec().options()).stream()
                 .filter(option -> shared.stream().anyMatch(each -> same(each, option)))
                 .forEach(own.getCommandSpec()::remove);
@@ -107,7 +110,7 @@ class ManualTest {
                         .strip())
                 .append("\n```\n\n");
         line.getSubcommands()
-                .forEach((name, sub) -> describe(
+                .forEach((name, sub) -> appendHelp(
                         sub, Objects.requireNonNull(own.getSubcommands().get(name)), shared, help));
     }
 
@@ -126,7 +129,7 @@ class ManualTest {
     }
 
     /** Returns the options of every command that calls AION or prints a result. */
-    private static List<OptionSpec> shared() {
+    private static List<OptionSpec> sharedOptions() {
         CommandLine get = Objects.requireNonNull(
                 CommandTree.build(silentEnv()).getSubcommands().get("get"));
         return Objects.requireNonNull(get.getSubcommands().get("services"))

@@ -9,7 +9,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the {@code -n} option with a fake kubectl. The cluster suite uses the real one. */
+/**
+ * Tests aionctl's {@code -n} option with a fake kubectl that prints its arguments and fails. {@code -n NAME} selects a
+ * Kubernetes namespace, whereas {@code -n NUMBER} selects an instance. The cluster suite uses the real kubectl.
+ */
 class NamespaceTest extends CommandTest {
 
     @Test
@@ -21,6 +24,7 @@ class NamespaceTest extends CommandTest {
         for (String typed : List.of("-n edge-1 get pods", "logs a -n 2 -n edge-1", "get --namespace=edge-1 alarms")) {
             CommandResult result = run(typed.split(" ", -1));
             assertThat(result.err()).contains("error: --namespace=edge-1 port-forward");
+            // Exit code 4: AION is unreachable.
             assertThat(result.code()).isEqualTo(4);
         }
         assertThat(run("logs", "a", "-n", "2").err()).doesNotContain("kubectl");

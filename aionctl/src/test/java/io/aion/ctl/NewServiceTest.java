@@ -23,6 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code aionctl new service}, which creates a microservice project in {@code folder} and adds it to
+ * {@code services.yml}. {@code clients} holds a fake client library for each language. Exit code 2 means an invalid
+ * command line, and 5 that the command was refused.
+ */
 class NewServiceTest {
 
     private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath().normalize();
@@ -53,6 +58,7 @@ class NewServiceTest {
         return command(variables, "--lang", language, "--", name);
     }
 
+    /** Runs {@code aionctl new service} with the given environment variables and further arguments. */
     private CommandResult command(Map<String, String> variables, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -101,6 +107,7 @@ class NewServiceTest {
         }
         assertThat(services().microservices().keySet())
                 .containsExactly("watch-python", "watch-go", "watch-node", "watch-java");
+        // On Kubernetes, only the Python microservice runs from the shared folder of programs.
         assertThat(services().microservices().values())
                 .map(service -> service.fromFolder())
                 .containsExactly(true, false, false, false);
@@ -347,6 +354,7 @@ class NewServiceTest {
                 .contains("<java.version>" + property("client.java") + "</java.version>");
     }
 
+    /** Returns a property of the root {@code pom.xml}. */
     private static String property(String name) throws IOException {
         String pom = Files.readString(Path.of("../pom.xml"));
         return pom.substring(pom.indexOf("<" + name + ">") + name.length() + 2, pom.indexOf("</" + name + ">"));

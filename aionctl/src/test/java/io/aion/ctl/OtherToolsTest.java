@@ -9,7 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the commands and input that users bring from kubectl, docker, systemctl or Windows. */
+/**
+ * Tests how aionctl handles the commands and input that users bring from kubectl, docker, systemctl or Windows. The
+ * fake server {@code aion} has two microservices, "sensor" and "reader". Exit code 2 means an invalid command line.
+ */
 class OtherToolsTest extends CommandTest {
 
     private static final String READER = "{\"name\":\"reader\",\"instances\":[{\"number\":1},{\"number\":2}]}";

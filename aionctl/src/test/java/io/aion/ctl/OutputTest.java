@@ -9,6 +9,7 @@ import io.aion.ctl.json.YamlWriter;
 import io.aion.ctl.output.Table;
 import org.junit.jupiter.api.Test;
 
+/** Tests aionctl's output formats: JSON, YAML and text tables. */
 class OutputTest {
 
     @Test
@@ -53,6 +54,7 @@ class OutputTest {
 
     @Test
     void aTableIsCutToTheWidth() {
+        // ">" right-aligns a column. The argument of lines() is the terminal width.
         Table table = new Table("NAME", "N>", "REASON");
         table.addRow("load-watch", "12", "exited 1, three times in 20 s");
         assertThat(table.lines(30)).containsExactly("NAME         N  REASON", "load-watch  12  exited 1, thr…");

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl get picks}, which lists the log lines that AION has selected as important. {@code aion.on} stubs
+ * the status and body of a request to a fake AION server.
+ */
 class PicksCommandTest extends CommandTest {
 
     @Test
     void getPicksListsImportantLogLinesWithTheirReason() {
+        // The reason "before-end" marks the last error before a crash, and "rule" a match of a user's rule.
         aion.on("GET /api/picks", 200, """
             {"lines":5,"other":3,"picks":[
               {"last":"2026-11-22T11:59:18Z","count":6,"severity":"error","service":"reader",

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Renders the README's picture of {@code make run} with the real live view, from a fixed status. */
+/**
+ * Renders the README's picture of {@code make run} with the real live view, from a fixed status.
+ * {@code Generated.whole} asserts that the committed SVG file equals the result.
+ */
 class PictureTest {
 
     private static final Path PROJECT = Path.of("..");
@@ -37,6 +40,7 @@ class PictureTest {
 
     @Test
     void readmeShowsWhatTheLiveViewDraws() throws IOException {
+        // No named queues and no warning, 110 columns by 20 rows, in colour.
         List<String> lines = BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(110, 20), true);
         String title = "make run: " + BoardView.totalsLine(json(BOARD));
         Generated.whole(PROJECT.resolve("docs/images/make-run.svg"), TerminalPicture.svg(title, lines));

@@ -4,13 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl rollout}, which controls the staged deployment of a change to managed devices (workers).
+ * {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer in order, and the last
+ * repeats. Exit code 5 means refused, 7 that the roll-out was stopped, and 8 that no message has reached the changed
+ * microservices yet.
+ */
 class RolloutCommandsTest extends CommandTest {
 
+    /** A roll-out in its first step. "previous" is the revision of {@code services.yml} before it. */
     private static final String RUNNING = """
             {"state":"running","summary":"AION watches press-1.","previous":"r1",
              "steps":[{"name":"one","state":"running","size":1,"devices":["press-1"],"note":""}]}\
             """;
 
+    /**
+     * A roll-out that was stopped because the share of failed messages ("givenUp") rose from 0.01 % to 10 %. The worker
+     * press-9 is unreachable ("away").
+     */
     private static final String STOPPED = """
             {"state":"stopped","summary":"It was stopped.","previous":"r1","givenUp":{"press-1":41},"away":["press-9"],
              "steps":[{"name":"one","state":"stopped","size":1,"devices":["press-1"],"note":""}],
@@ -67,6 +78,7 @@ class RolloutCommandsTest extends CommandTest {
                 .text("GET /api/file/revisions/r3", "three")
                 .on("PUT /api/file?rollback=true&dryRun=false", 200, "{\"changed\":true}");
 
+        // During the roll-out, undo returns to "previous". After the stop, it applies the newest revision.
         assertThat(run("rollout", "undo").err()).contains("applied revision r1");
         assertThat(run("rollout", "undo").err()).contains("applied revision r3");
     }

@@ -8,14 +8,18 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the warnings of {@code aionctl check} about a screen (a generated dashboard) for 50 machines. AION records at
+ * most 200 curves (time series), so four curves per machine fit, but five fit for only 40 machines.
+ */
 class ScreenWarningsTest extends CommandTest {
 
     @Test
     void checkWarnsIfSomeMachinesWouldHaveNoCurve() throws IOException {
-        String four = "{curve: kept.a}, {curve: kept.b}, {curve: kept.c}, {curve: kept.d}";
-        assertThat(warnings("{rows: machine.name, show: [{tags: plcs}, " + four + "]}"))
+        String fourCurves = "{curve: kept.a}, {curve: kept.b}, {curve: kept.c}, {curve: kept.d}";
+        assertThat(warnings("{rows: machine.name, show: [{tags: plcs}, " + fourCurves + "]}"))
                 .isEmpty();
-        assertThat(warnings("{rows: machine.name, show: [{curve: plcs.e}, " + four + "]}"))
+        assertThat(warnings("{rows: machine.name, show: [{curve: plcs.e}, " + fourCurves + "]}"))
                 .hasSize(2)
                 .allMatch(one -> one.contains("only 40 of the 50 machines"));
     }
@@ -25,6 +29,7 @@ class ScreenWarningsTest extends CommandTest {
         assertThat(warnings("{curve: plcs.a}")).singleElement().asString().contains("rows: machine.name");
     }
 
+    /** Checks a {@code services.yml} whose screen shows the given entry, and returns the warnings about that screen. */
     private List<String> warnings(String entry) throws IOException {
         String text = """
                 microservices:

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the validation of a {@code services.yml} before AION starts. Errors prevent the start, but warnings do not. */
 class ServicesFileCheckTest {
 
     @TempDir
@@ -25,6 +26,7 @@ class ServicesFileCheckTest {
 
     @Test
     void refusesBrokenYamlAlsoInAFileForWorkers() throws IOException {
+        // "targetNode" assigns a microservice to a worker (a managed device). The closing brace is missing.
         Path file = Files.writeString(folder.resolve("a.yml"), "microservices:\n  a: {targetNode: press-1\n");
 
         assertThat(ServicesFileCheck.errorLines(file)).endsWith(file + " has errors; nothing was started");
@@ -32,6 +34,7 @@ class ServicesFileCheckTest {
 
     @Test
     void acceptsAFileWithAWarningInUtf16() throws IOException {
+        // The unknown key "colour" causes the warning.
         String text = "microservices:\r\n  a:\r\n    command: [run]\r\n    colour: red\r\n";
 
         assertThat(ServicesFileCheck.errorLines(

@@ -17,7 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a change that takes longer than the timeout, such as an apply with a large model. */
+/**
+ * Tests aionctl's HTTP client on a change that takes longer than the timeout, such as an apply with a large model. The
+ * fake server leaves the request open. With {@code withLongWait}, the client then probes {@code /actuator} and tells
+ * the user what it is waiting for.
+ */
 class SlowChangeTest {
 
     private final CompletableFuture<HttpExchange> change = new CompletableFuture<>();
@@ -38,6 +42,7 @@ class SlowChangeTest {
 
     @Test
     void clientKeepsWaitingWhileAionAnswersHealthChecks() {
+        // Completes the change only after the client has sent a health check.
         server.createContext("/actuator", probe -> {
             answer(probe);
             answer(change.join());
@@ -50,6 +55,7 @@ class SlowChangeTest {
 
     @Test
     void timeoutSaysThatTheChangeMayStillComplete() {
+        // Health checks get no response either.
         server.createContext("/actuator", _ -> {});
 
         for (AionApi api : List.of(api(200), api(200).withLongWait(notes::add))) {

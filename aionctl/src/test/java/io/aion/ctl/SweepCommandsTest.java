@@ -7,6 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code aionctl sweep}, which deletes old files, and {@code aionctl keep}, which protects files from deletion.
+ * {@code aion.on} stubs the status and body of a request to a fake AION server. Exit code 2 means an invalid command
+ * line, and 5 that a file could not be deleted.
+ */
 class SweepCommandsTest extends CommandTest {
 
     @Test

@@ -9,9 +9,17 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
-/** Tests {@code aionctl test} on pipelines of rules. {@code TrialTest} in system-tests covers programs. */
+/**
+ * Tests {@code aionctl test}, which runs a user's {@code services.test.yml} on a pipeline of built-in rules in
+ * simulated time. In that file, {@code given} lists the input messages (kanban), {@code expect} what each microservice
+ * must receive, and {@code dead} the messages that it must fail on. {@code TrialTest} in system-tests covers programs.
+ */
 class TestCommandTest extends CommandTest {
 
+    /**
+     * A press whose raw readings are converted to bar, and then go to an alarm and a 10 s window. A daily schedule
+     * starts an SQL query.
+     */
     static final String PRESS = """
             microservices:
               press: {nextService: {default: [{name: to-bar}]}}
@@ -34,6 +42,7 @@ class TestCommandTest extends CommandTest {
               foreman: {always: yes}
             """;
 
+    /** One kanban every 4 ms makes 2,500 in each 10 s window. */
     @Test
     void windowsCountAllKanbanOfALongInputAndCloseOnTime() throws IOException {
         CommandResult result = test("""
@@ -88,6 +97,7 @@ class TestCommandTest extends CommandTest {
                   expect: {foreman: [{key: cleared}]}
                 """, "--junit", junit.toString());
 
+        // Exit code 1: a test has failed.
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out())
                 .contains(
@@ -106,6 +116,7 @@ class TestCommandTest extends CommandTest {
                 .isEqualTo("a <peak> & \"more\"");
     }
 
+    /** The field "raw" is misspelt, so "to-bar" fails on the kanban. */
     @Test
     void deadLetterFailsTheTestUnlessItIsExpected() throws IOException {
         CommandResult result = test("""
@@ -202,6 +213,7 @@ class TestCommandTest extends CommandTest {
                   expcet: {}
                 """);
 
+        // Exit code 3: the file is invalid.
         assertThat(result.code()).isEqualTo(3);
         assertThat(result.out()).isEmpty();
         assertThat(result.err())
@@ -215,6 +227,7 @@ class TestCommandTest extends CommandTest {
                         "did you mean expect?");
     }
 
+    /** Runs {@code aionctl test} on {@code PRESS}, with the given content of {@code services.test.yml}. */
     private CommandResult test(String tests, String... options) throws IOException {
         Files.writeString(Path.of(file()), PRESS);
         Files.writeString(home.resolve("services.test.yml"), tests);

@@ -15,11 +15,20 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code aionctl top}, the live view of all instances and their messages (kanban). {@code BoardView.render} takes
+ * the live status, the instances, the named queues, a warning, the terminal size, and whether to use colour.
+ * {@code CommandResult.of} runs aionctl with a fake server, environment variables, standard input, and whether it is in
+ * a terminal.
+ */
 class TopTest {
 
     @TempDir
     Path folder;
 
+    /**
+     * The live status. A hop is the delivery from one microservice to the next; its latency is given as percentiles.
+     */
     private static final String BOARD = """
             {"at":"2026-11-22T12:00:01.123456Z","services":[
               {"service":"sensor","number":1,"in":0,"out":1200,"inRate":0.0,"outRate":10.04,"lastIn":null,"ageMs":80,"hopP50Ms":null,"hopP99Ms":null,"waiting":null},
@@ -115,6 +124,7 @@ class TopTest {
                 aion.on("GET /api/board", 200, BOARD).on("GET /api/services", 200, failing.formatted(name));
                 CommandResult result =
                         CommandResult.of(aion, Map.of(), "", false, "top", "--for", "100ms", "--require-started");
+                // Only "watch" has handled kanban according to BOARD. Exit code 6 means a failure.
                 boolean worked = name.equals("watch");
                 assertThat(result.code()).isEqualTo(worked ? 0 : 6);
                 assertThat(result.err().contains(name + "-1 could not start: no venv"))
@@ -159,6 +169,8 @@ class TopTest {
             CommandResult terminal = CommandResult.of(
                     aion, Map.of("NO_COLOR", "1"), "", true, "top", "--for", "600ms", "--note", note.toString());
             assertThat(terminal.out().lines()).hasSize(1);
+            // ANSI codes: ?25l and ?25h hide and show the cursor, ?7l turns off line wrapping, 2K clears a line, and 8F
+            // moves up eight lines to redraw.
             assertThat(terminal.err())
                     .startsWith("\u001B[?25l\u001B[?7l\u001B[2K12:00:01")
                     .contains("mine.yml:1:1: error")

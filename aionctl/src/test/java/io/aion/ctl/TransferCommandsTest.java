@@ -4,8 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the aionctl commands for transfers: messages (kanban) and their files on the way to another device.
+ * {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer in order, and the last
+ * repeats. Exit code 5 means not found.
+ */
 class TransferCommandsTest extends CommandTest {
 
+    /**
+     * A running ("crossing") transfer to edge-2, and a paused link to edge-3. "done" is in bytes, "rate" in bytes per
+     * second, and "left" in seconds.
+     */
     private static final String TRANSFERS = """
             [{"device":"edge-2","state":"crossing","why":"","queued":12,"limit":null,"rate":12000000,"transfers":[
               {"kanban":"k1","flow":"k1","service":"recorder","number":1,"direction":"out","files":3,"bytes":1000000000,
@@ -32,6 +41,7 @@ class TransferCommandsTest extends CommandTest {
         aion.on("GET /api/transfers", 200, TRANSFERS)
                 .on("GET /api/transfers", 200, TRANSFERS)
                 .on("GET /api/transfers", 200, TRANSFERS.replace("\"done\":52000000", "\"done\":990000000"));
+        // Closing the output after four lines ends the watch.
         String out = head(4, "get", "transfers", "--watch", "--every", "10ms", "--for", "60s")
                 .out();
         assertThat(out).isEqualTo("""

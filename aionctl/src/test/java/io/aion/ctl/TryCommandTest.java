@@ -13,10 +13,18 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code aionctl try} on a recording. {@code TrialTest} in system-tests reads the log of a real device. */
+/**
+ * Tests {@code aionctl try}, a dry run that feeds recorded messages (kanban) through a changed {@code services.yml} and
+ * compares the outputs with the recorded ones. It exits with 1 if they differ; "finished" in its report means "sent as
+ * output". {@code TrialTest} in system-tests reads the log of a real device.
+ */
 class TryCommandTest extends CommandTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-22T10:00:00Z");
+    /**
+     * A pipeline from a press through a conversion to an alarm. The parameters are the conversion's name, its formula,
+     * its receiver, and an extra setting.
+     */
     private static final String FILE = """
             microservices:
               press: {nextService: {default: [{name: %1$s}]}}
@@ -55,6 +63,7 @@ class TryCommandTest extends CommandTest {
     void differencesAreGroupedByFieldAndKeyAndCanBeSavedAsATest() throws IOException {
         Path tests = home.resolve("services.test.yml");
 
+        // Only the peak changes: 17,000 / 80 = 212.5 bar, which raises the alarm.
         CommandResult result = runTry("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--save", tests.toString());
 
         assertThat(result.code()).as(result.err()).isEqualTo(1);
@@ -149,14 +158,19 @@ class TryCommandTest extends CommandTest {
                 .containsExactly("2026-11-22T10:00:30Z");
     }
 
-    private CommandResult runTry(String name, String bar, String more, String... options) throws IOException {
-        Files.writeString(Path.of(file()), FILE.formatted(name, bar, "too-high", more));
+    /**
+     * Runs {@code aionctl try} on the recording, with the given name, formula and extra YAML setting for the
+     * conversion.
+     */
+    private CommandResult runTry(String name, String formula, String extraSetting, String... options) throws IOException {
+        Files.writeString(Path.of(file()), FILE.formatted(name, formula, "too-high", extraSetting));
         List<String> arguments = new ArrayList<>(List.of(
                 "try", "-f", file(), "--recording", home.resolve("day.jsonl").toString()));
         arguments.addAll(List.of(options));
         return run(arguments.toArray(String[]::new));
     }
 
+    /** Returns the recorded output of a microservice, {@code second} seconds after {@code BEGIN}. */
     private static String entry(int second, String service, String metadata) {
         return """
                 {"id": "%2$s-%1$d", "flow": "flow-%1$d", "service": "%2$s", "number": 1, "key": "default", "at": "%3$s", "metadata": %4$s}""".formatted(second, service, BEGIN.plusSeconds(second), metadata);

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which state snapshot a dry run starts from, and which kanban it adds to that state. {@code TrialStateTest} in
- * system-tests uses a real device.
+ * Tests which state snapshot a dry run ({@code aionctl try}) starts from, and which logged messages (kanban) it adds to
+ * that state. The rule "total" keeps a running sum of the parts that the press reports, and {@code aion} is a fake
+ * server. {@code TrialStateTest} in system-tests uses a real device.
  */
 class TryFromStateTest extends CommandTest {
 
@@ -41,6 +42,7 @@ class TryFromStateTest extends CommandTest {
                 "GET /api/board/snapshots",
                 200,
                 "[{\"at\": " + SNAPSHOT.toEpochMilli() + ", \"blank\": false, \"idle\": false}]");
+        // "taken" is the send time, in microseconds, of the last kanban that the snapshot includes.
         aion.on("GET /api/board/snapshots/" + SNAPSHOT.toEpochMilli(), 200, """
                 [{"instance": {"service": "total", "number": 1}, "kind": "compute", "taken": {"press.1": %d},
                   "entries": {"\\n\\n": {"value": {"fields": {"sum": 100}, "changed": 1}, "due": %d, "evictable": false}}}]
@@ -50,6 +52,7 @@ class TryFromStateTest extends CommandTest {
         stubLog(
                 -30,
                 30,
+                // 114 = 100 in the snapshot + 2 + 4 + 8
                 entry(20, "total", "8, \"sum\": 114"),
                 entry(20, "press", "8"),
                 entry(5, "press", "4"),
@@ -89,6 +92,7 @@ class TryFromStateTest extends CommandTest {
                 .contains("does not know the state of total", "--since " + SNAPSHOT);
     }
 
+    /** Stubs the logged kanban of a time range, given in seconds relative to the snapshot. */
     private void stubLog(int from, int to, String... newestFirst) {
         aion.on(
                 "GET /api/kanban?limit=1000&from=%s&to=%s&receipts=false"
@@ -97,6 +101,7 @@ class TryFromStateTest extends CommandTest {
                 "{\"next\": null, \"kanban\": [" + String.join(",", newestFirst) + "]}");
     }
 
+    /** Returns a logged kanban that was sent {@code second} seconds after the snapshot. */
     private static String entry(int second, String service, String parts) {
         return """
                 {"id": "%2$s%1$d", "flow": "%1$d", "service": "%2$s", "number": 1, "key": "default", "at": "%3$s", "metadata": {"parts": %4$s}}""".formatted(second, service, SNAPSHOT.plusSeconds(second), parts);

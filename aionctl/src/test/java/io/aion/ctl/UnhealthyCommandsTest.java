@@ -8,7 +8,11 @@ import io.aion.ctl.top.BoardView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests how aionctl reports and handles microservices that look healthy but are not. */
+/**
+ * Tests how aionctl reports and handles microservices that look healthy but do not process their messages (kanban).
+ * {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer in order, and the last
+ * repeats. Exit code 4 means unreachable, and 5 refused or not found.
+ */
 class UnhealthyCommandsTest extends CommandTest {
 
     private static final String REMOVED_SERVICE = """
@@ -28,6 +32,7 @@ class UnhealthyCommandsTest extends CommandTest {
 
     @Test
     void drainWaitsUntilTheInstanceHasStopped() {
+        // The three responses: the instance is stopping, the queue still has a reader, and three kanban have moved.
         String answer = "{'queues':[{'queue':'q','to':'dead','moved':%d,'trouble':'%s'}],'stopping':[%s]}";
         for (String next : List.of(
                 answer.formatted(0, "read", "'a-001'"), answer.formatted(0, "read", ""), answer.formatted(3, "", ""))) {
@@ -93,6 +98,7 @@ class UnhealthyCommandsTest extends CommandTest {
                         "a-3 falls behind: its queue has been growing since 10:00:00, now 800 kanban");
     }
 
+    /** Returns the microservice "a", whose only instance has the number 2 and is displayed as "a-002". */
     private static String service(String state, String reason) {
         return "{\"name\":\"a\",\"instances\":[{\"number\":2,\"state\":\"%s\",\"reason\":\"%s\"}]}"
                 .formatted(state, reason);

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that {@code try}, {@code test} and {@code replay} do not run microservices with side effects, and do not report
- * an untried change as equivalent.
+ * Tests that {@code aionctl try}, {@code test} and {@code replay} do not run microservices with side effects, and do
+ * not report an untried change as equivalent. {@code try} is a dry run of a changed {@code services.yml} on recorded
+ * messages (kanban). It exits with 0 if the outputs are the same, 1 if they differ, and 8 if it could not try the
+ * change.
  */
 class UntriedTest extends CommandTest {
 
@@ -35,6 +37,7 @@ class UntriedTest extends CommandTest {
               foreman: {always: yes}
               report: {always: yes}
             """;
+    /** A recording: three readings of the press, and the alarm that the second one raised. */
     private static final String DAY = """
             at,service,key,bar,alarm.state
             2026-03-01T09:00:00Z,press,,100
@@ -62,6 +65,10 @@ class UntriedTest extends CommandTest {
         assertTryResult("600", "601", 8, "checker +not tried: .* did not allow it to run");
     }
 
+    /**
+     * Replaces a text in {@code FILE} and compares the result with the unchanged revision 7. Answers "n" if aionctl
+     * asks to start the user's programs, which only the change to "checker" causes.
+     */
     private void assertTryResult(String oldText, String newText, int code, String expectedPattern) throws IOException {
         Files.writeString(Path.of(file()), FILE.replace(oldText, newText));
         String day = home.resolve("day.csv").toString();

@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Tests help, invalid command lines, and calls that AION refuses or does not answer. */
+/**
+ * Tests aionctl's help, invalid command lines, and calls that the fake server {@code aion} refuses or does not answer.
+ * Exit code 2 means an invalid command line, 4 unreachable, 5 refused or not found, and 6 a server error.
+ */
 class UsageAndFailuresTest extends CommandTest {
 
     @Test

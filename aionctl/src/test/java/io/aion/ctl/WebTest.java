@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code aionctl web}, which prints the address of the web page. */
+/**
+ * Tests {@code aionctl web}, which prints the address of AION's web page with a one-time sign-in code. {@code aion.on}
+ * stubs the status and body of a request to a fake AION server. Exit code 4 means unavailable.
+ */
 class WebTest extends CommandTest {
 
     @Test

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code aionctl web user}, which manages the users of the web page. */
+/**
+ * Tests {@code aionctl web user}, which manages the users of the web page. {@code aion.on} stubs a response of a fake
+ * AION server; stubs for the same request answer in order, and the last repeats. Exit code 2 means an invalid command
+ * line, and 5 refused or not found.
+ */
 class WebUserTest extends CommandTest {
 
     @Test
     void thePasswordComesFromStandardInput() {
         aion.on("PUT /api/users/anna%20b", 200, "{}");
+        // Runs outside a terminal, with two lines on standard input. Only the first is the password.
         CommandResult run = CommandResult.of(
                 aion,
                 variables,

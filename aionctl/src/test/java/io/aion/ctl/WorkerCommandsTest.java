@@ -9,8 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests aionctl on a master ("office"), a device that distributes {@code services.yml} to its workers ("press-1" and
+ * "press-2"). {@code aion.on} stubs a response of a fake AION server; stubs for the same request answer in order, and
+ * the last repeats. Exit code 5 means refused or not found.
+ */
 class WorkerCommandsTest extends CommandTest {
 
+    /** The list of workers after press-2 has refused its configuration. */
     private static final String REFUSED = """
             [{"name":"press-1","state":"current","why":""},{"name":"press-2","state":"refused","why":"disk full"}]\
             """;
@@ -93,6 +99,7 @@ class WorkerCommandsTest extends CommandTest {
                   "waiting":0,"headline":"press moves kanban to the dead-letter queue","reason":"too small","troubleMs":180000}}]\
                 """.formatted(HEALTH));
 
+        // Columns: device, health, age of the status, waiting and dead messages, and state ("away" is unreachable).
         assertThat(collapseSpaces(run("get", "devices")))
                 .containsSubsequence(
                         "c press moves kanban to the dead-letter queue 0s 0 7 current",
@@ -152,6 +159,7 @@ class WorkerCommandsTest extends CommandTest {
 
         CommandResult logs = run("logs", "press-001");
 
+        // Each line has the device, the instance and the text. Instance 1 of "press" is also displayed as "press-1".
         assertThat(logs.out()).isEqualTo("press-1 press-1 | 1\noffice press-1 | 2\npress-1 press-1 | 3\n");
         assertThat(logs.err()).contains("press-2 is not connected");
     }
@@ -179,6 +187,7 @@ class WorkerCommandsTest extends CommandTest {
 
     @Test
     void anOlderAionCanNotBeAWorker() {
+        // The response of an older AION lacks the field "manages".
         aion.on("PUT /api/trust/office", 200, "{\"name\":\"office\",\"allowed\":[]}");
 
         CommandResult run = run("device", "allow", "office", "--manage");

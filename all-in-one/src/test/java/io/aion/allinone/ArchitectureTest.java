@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Enforces the architecture's rules on packages, dependencies and documentation. */
 class ArchitectureTest {
 
+    /** The packages that contain only decision logic, and so must not use I/O, clocks or threads. */
     private static final String[] PURE_PACKAGES = {
         "io.aion.kanban..",
         "io.aion.topology..",
@@ -72,6 +73,7 @@ class ArchitectureTest {
     private static final Pattern DOCUMENTED_TYPE =
             Pattern.compile("(?m)^ ?(?:/\\*\\*.*)?\\*/\\R(?:[@ }).\"].*\\R)*" + TYPE.replace("(?m)^", ""));
 
+    /** Matches a log call that names a kanban (message) or its flow only in the text, without structured ids. */
     private static final Pattern PLAIN_LINE =
             Pattern.compile("(?i)\\blog\\.(?:info|warn|error)\\(\\s*\"[^\"]*(?<!static )\\b(?:kanban|flow) \\{}");
 
@@ -194,6 +196,7 @@ class ArchitectureTest {
 
     @Test
     void everyPackageIsNullMarked() {
+        // io.aion.kanbanpb is generated from Protocol Buffers.
         List<String> unmarked = OwnClasses.ALL.stream()
                 .filter(type -> !type.getPackageName().startsWith("io.aion.kanbanpb"))
                 .map(type -> type.getPackage())
@@ -240,6 +243,7 @@ class ArchitectureTest {
         }
     }
 
+    /** Checks a rule against the project's own classes. */
     private static void assertRule(ArchRule rule) {
         rule.check(OwnClasses.ALL);
     }

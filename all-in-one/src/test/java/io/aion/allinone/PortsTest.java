@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/reference/ports.md with the configuration and the controllers. {@code -Daion.update=true} regenerates
- * it.
+ * Compares docs/reference/ports.md with the configuration and the controllers. {@code Generated.part} asserts that the
+ * named section equals the given text; {@code -Daion.update=true} regenerates it. "all-in-one" is the process that runs
+ * all of AION's services together.
  */
 class PortsTest {
 
@@ -111,6 +112,7 @@ class PortsTest {
         table.append("| %s | %d | %d | %s |%n".formatted(process, http, actuator, others));
     }
 
+    /** Returns the port in the YAML block whose first line matches the pattern {@code below}. */
     private static int port(String yaml, String below) {
         Matcher port =
                 Pattern.compile(below + "\\s+address: \\S+\\s+port: (\\d+)").matcher(yaml);

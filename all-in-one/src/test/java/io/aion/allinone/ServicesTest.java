@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the files that cannot read {@code config/services.txt} and so repeat its content. A failure names the file and
- * the missing text.
+ * Checks the files that repeat the content of {@code config/services.txt}, the list of AION's own services with their
+ * images and ports. {@code AionService.all()} reads that list. A failure names the file and the missing text.
  */
 class ServicesTest {
 
@@ -54,6 +54,7 @@ class ServicesTest {
         assertThat(ports).as("ports in config/services.txt").doesNotHaveDuplicates();
     }
 
+    /** Returns a message for each entry of the service that a POM, Kubernetes manifest or document lacks. */
     private static Stream<String> missingEntries(AionService service) {
         String name = service.name();
         String image = service.image();
@@ -62,10 +63,10 @@ class ServicesTest {
         List<String> ports =
                 new ArrayList<>(List.of(port("http", service.httpPort()), port("actuator", service.actuatorPort())));
         List<String> properties = new ArrayList<>();
-        List<String> open = new ArrayList<>();
+        List<String> networkPolicyPorts = new ArrayList<>();
         service.otherPorts().forEach((what, port) -> {
             ports.add(port(what, port));
-            open.add("- port: " + what + "\n");
+            networkPolicyPorts.add("- port: " + what + "\n");
             properties.add("| `aion.%s.%s.port` | `%d` |".formatted(name, what, port));
         });
         return Stream.of(
@@ -93,7 +94,7 @@ class ServicesTest {
                                 manifests + "/service.yaml",
                                 "  name: " + image + "\n",
                                 "{name: http, port: " + service.httpPort() + ", targetPort: http}"),
-                        missingEntries("k8s/base/network-policies.yaml", open.toArray(String[]::new)),
+                        missingEntries("k8s/base/network-policies.yaml", networkPolicyPorts.toArray(String[]::new)),
                         missingEntries("docs/reference/configuration.md", properties.toArray(String[]::new)),
                         missingEntries(
                                 "docs/operating/containers.md",
@@ -107,6 +108,7 @@ class ServicesTest {
         return "{name: " + name + ", containerPort: " + port + "}";
     }
 
+    /** Returns a message for each text that the file does not contain, or one message if the file is missing. */
     private static List<String> missingEntries(String file, String... texts) {
         Path path = PROJECT.resolve(file);
         if (!Files.exists(path)) {

@@ -36,7 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Tests a master and a worker whose service-broker and send-anything run separately, as on Kubernetes. */
+/**
+ * Tests how a master device distributes {@code services.yml} and programs to its workers. Each device runs two separate
+ * services, as on Kubernetes: service-broker applies the file, and send-anything (the "link") connects the devices. A
+ * worker's part is the {@code services.yml} that the master generates for it.
+ */
 @OnRabbitMq
 class WorkersApartTest {
 
@@ -94,6 +98,7 @@ class WorkersApartTest {
         assertProgramIsDistributedToTheWorker(master, worker);
         assertMasterForwardsCallsWithTheCallersRights(masterLink, workerLink);
 
+        // A clone of the worker, with the same name and key.
         Path copy = folder.resolve("copy");
         Files.createDirectories(copy.resolve("devices"));
         for (String file : List.of("token", "devices/key", "devices/trusted", "devices/master")) {
@@ -108,6 +113,7 @@ class WorkersApartTest {
         await(() -> call(workerLink, "GET", "/api/trust", ""), "one has removed the other");
     }
 
+    /** A held worker is pinned to its revision of the file, but must still learn that a device was removed. */
     @Test
     @Tag("more")
     void deviceRemovalReachesAHeldWorkerAndListsUnconfirmedWorkers() throws Exception {
@@ -182,6 +188,7 @@ class WorkersApartTest {
         assertThat(asViewer(master, "GET", file).statusCode()).isEqualTo(403);
     }
 
+    /** Sends a request without the token, which gives read-only access. */
     private HttpResponse<String> asViewer(Service service, String method, String path) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create(service.url() + path))
@@ -230,6 +237,7 @@ class WorkersApartTest {
         Files.move(master.home().resolve("programs"), master.home().resolve("gone"));
         call(master, "PUT", "/api/file?rollback=true", first);
         await(() -> Files.readString(programOutput), "one");
+        // The program is not assigned to press-2 (404). For press-1, the master no longer has its files (409).
         assertThat(pieceStatus(master, "press-2", first)).isEqualTo(404);
         assertThat(pieceStatus(master, "press-1", first)).isEqualTo(409);
     }
@@ -241,6 +249,10 @@ class WorkersApartTest {
         Files.move(file.resolveSibling("damaged"), file, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /**
+     * Returns the HTTP status that a worker gets when it requests one byte of the version of {@code ./tool} in the
+     * given file.
+     */
     private int pieceStatus(Service master, String worker, String file) throws Exception {
         String id = ProgramPins.read(file.getBytes(StandardCharsets.UTF_8)).get("./tool");
         HttpRequest request = HttpRequest.newBuilder(URI.create(master.url() + "/api/programs/" + id + "?bytes=1"))
@@ -255,6 +267,7 @@ class WorkersApartTest {
         return host;
     }
 
+    /** Starts a device's service-broker, which accepts a {@code services.yml} up to the size {@code fileLimit}. */
     private Service broker(String device, TestVirtualHost host, String fileLimit) throws Exception {
         Path config = Files.createDirectories(folder.resolve(device).resolve("config"));
         Files.writeString(config.resolve("services.yml"), "deviceName: " + device + "\nmicroservices: {}\n");
@@ -304,6 +317,7 @@ class WorkersApartTest {
         return new Service(home, "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
     }
 
+    /** Sends a request with the token, asserts status 200, and returns the body. */
     private String call(Service service, String method, String path, String body) throws Exception {
         String token = Files.readString(service.home().resolve("token")).strip();
         HttpRequest request = HttpRequest.newBuilder(URI.create(service.url() + path))
@@ -316,6 +330,7 @@ class WorkersApartTest {
         return answer.body();
     }
 
+    /** Waits until the result of {@code answer} contains the given text. */
     private static void await(Callable<String> answer, String part) {
         Awaitility.await()
                 .dontCatchUncaughtExceptions()

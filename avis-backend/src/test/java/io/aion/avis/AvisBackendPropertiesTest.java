@@ -14,6 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
+/**
+ * Tests the gateway settings of avis-backend, the server of AION's web page, which forwards API calls to AION's other
+ * services.
+ */
 class AvisBackendPropertiesTest {
 
     private static final String PREFIX = "aion.avis-backend";
@@ -25,6 +29,7 @@ class AvisBackendPropertiesTest {
         String deployment = Files.readString(Path.of("../k8s/base/avis-backend/deployment.yaml"));
         for (AionService service : AionService.all()) {
             String name = service.name();
+            // avis-backend needs no address for itself.
             if (!PREFIX.endsWith(name)) {
                 assertThat(addresses)
                         .as("AvisBackendProperties.Gateway")
@@ -41,6 +46,7 @@ class AvisBackendPropertiesTest {
 
     @Test
     void invalidValueIsRejectedWithItsPropertyName() {
+        // A URL without a scheme, a URL with a trailing slash, and a limit of zero calls.
         assertRefused("gateway.status-kanban", "aion-statuskanban:11081");
         assertRefused("gateway.service-broker", "http://broker:11080/");
         assertRefused("gateway.calls", "0");

@@ -36,8 +36,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests access by remote users through a local reverse proxy. avis-backend is configured as in a pod, and a fake server
- * stands in for the other services.
+ * Tests sign-in and authorization for remote users, who reach avis-backend (the server of the web page) through a local
+ * reverse proxy. avis-backend is configured as in a pod, and a fake server stands in for the other services.
+ * {@code assertProblem} checks a response's status and a part of its error message.
  */
 @Timeout(120)
 @Tag("more")
@@ -45,6 +46,7 @@ class ElsewhereTest {
 
     private static final String SESSION = "/api/session";
     private static final String PASSWORD = "correct horse";
+    /** Matches a row of the documented table of endpoints, and captures the method and the path. */
     private static final Pattern CALL = Pattern.compile("\\| [\\w-]+ \\| `([A-Z]+) (/api/\\S*)` \\|");
 
     @TempDir
@@ -85,6 +87,7 @@ class ElsewhereTest {
         Files.deleteIfExists(home.resolve("web/screen-users"));
     }
 
+    /** The legacy open paths are those that needed no token before AION had sign-in, such as {@code /api/services}. */
     @Test
     void withoutUsersRemoteCallersCanReadOnlyTheLegacyOpenPaths() throws Exception {
         assertThat(send(viaProxy("/api/services")).statusCode()).isEqualTo(200);
@@ -127,6 +130,7 @@ class ElsewhereTest {
         addUser("otto", "operator");
         Visitor viewer = signIn("anna", "198.51.100.1");
         Visitor operator = signIn("otto", "198.51.100.1");
+        // The fake server echoes the Authorization header that it gets, or Aion-User for /api/file/diff.
         assertThat(send(viewer.call("GET", "/api/file")).body()).isEqualTo("[null]");
         assertThat(send(viewer.call("GET", "/api/services/50%25%20%E6%97%A5%E6%9C%AC/explain"))
                         .statusCode())
@@ -206,6 +210,7 @@ class ElsewhereTest {
                 Service.HTTP.send(visitor.call("GET", "/api/picks/events").build(), BodyHandlers.ofInputStream());
         try (InputStream events = live.body();
                 InputStream pickEvents = picks.body()) {
+            // The first byte of "data: ...".
             assertThat(events.read()).isEqualTo('d');
             assertThat(status(withToken("DELETE", "/api/users/anna", ""))).isEqualTo(204);
             assertThat(status(visitor.call("GET", "/api/file"))).isEqualTo(401);
@@ -216,6 +221,7 @@ class ElsewhereTest {
         assertProblem(send(viaProxy("/api/services")), 401, "sign-in");
     }
 
+    /** The role "screen" gives access only to the dashboards in {@code services.yml}, not to AION's own page. */
     @Test
     void screenUserCannotSignInAndIsNotStoredInTheFileThatOlderReleasesRead() throws Exception {
         addUser("otto", "operator");
@@ -260,6 +266,7 @@ class ElsewhereTest {
                         "anna, page 198.51.100.5, refused: name or password is wrong",
                         ", page 198.51.100.5, refused: name or password is wrong",
                         "anna, page 198.51.100.6, done");
+        // A password needs at least 10 characters, and the role must exist.
         assertProblem(
                 send(withToken("PUT", "/api/users/anna", "{\"role\":\"viewer\",\"password\":\"short\"}")), 400, "10");
         assertProblem(
@@ -304,6 +311,7 @@ class ElsewhereTest {
         return service.request(path).header("X-Forwarded-Proto", "https").header("Content-Type", "application/json");
     }
 
+    /** Builds a sign-in request from the given client address. */
     private static HttpRequest.Builder credentials(String name, String password, String address) {
         String body = JsonMapper.shared()
                 .createObjectNode()
@@ -346,6 +354,7 @@ class ElsewhereTest {
         return answer.statusCode();
     }
 
+    /** Blocks until the stream ends. If it never does, the test times out. */
     private static boolean ends(InputStream stream) {
         try {
             stream.transferTo(OutputStream.nullOutputStream());

@@ -32,7 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests avis-backend as a separate process that forwards calls to a fake status-kanban. */
+/**
+ * Tests avis-backend, the server of the web page, as a gateway to AION's other services. A fake server stands in for
+ * the service status-kanban, and service-broker is unreachable. {@code assertProblem} checks a response's status and a
+ * part of its error message.
+ */
 @Timeout(60)
 class GatewayTest {
 
@@ -42,26 +46,26 @@ class GatewayTest {
     private static final CountDownLatch FIRST_EVENT_READ = new CountDownLatch(1);
 
     private static ExecutorService threads;
-    private static HttpServer status;
+    private static HttpServer fakeStatusKanban;
     private static int closedPort;
     private static Service service;
 
     @BeforeAll
     static void start() throws IOException {
-        status = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        status.createContext("/api/static/lamp", GatewayTest::echo);
-        status.createContext("/api/board/events", GatewayTest::events);
-        status.createContext("/api/board/broken", GatewayTest::truncatedResponse);
-        status.createContext("/api/board/slow", exchange -> {});
+        fakeStatusKanban = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        fakeStatusKanban.createContext("/api/static/lamp", GatewayTest::echo);
+        fakeStatusKanban.createContext("/api/board/events", GatewayTest::events);
+        fakeStatusKanban.createContext("/api/board/broken", GatewayTest::truncatedResponse);
+        fakeStatusKanban.createContext("/api/board/slow", exchange -> {});
         threads = Executors.newVirtualThreadPerTaskExecutor();
-        status.setExecutor(threads);
-        status.start();
+        fakeStatusKanban.setExecutor(threads);
+        fakeStatusKanban.start();
         closedPort = FreePorts.next();
         service = new Service(
                 AvisBackend.class,
                 home,
                 "--aion.avis-backend.gateway.status-kanban=http://127.0.0.1:"
-                        + status.getAddress().getPort(),
+                        + fakeStatusKanban.getAddress().getPort(),
                 "--aion.avis-backend.gateway.service-broker=http://127.0.0.1:" + closedPort,
                 "--aion.avis-backend.gateway.answer-within=5s");
     }
@@ -69,7 +73,7 @@ class GatewayTest {
     @AfterAll
     static void stop() {
         service.close();
-        status.stop(0);
+        fakeStatusKanban.stop(0);
         threads.shutdownNow();
     }
 
@@ -138,7 +142,7 @@ class GatewayTest {
                 AvisBackend.class,
                 other,
                 "--aion.avis-backend.gateway.status-kanban=http://127.0.0.1:"
-                        + status.getAddress().getPort());
+                        + fakeStatusKanban.getAddress().getPort());
         HttpResponse<InputStream> events =
                 Service.HTTP.send(second.request("/api/board/events").build(), BodyHandlers.ofInputStream());
         long startNanos = System.nanoTime();
@@ -149,6 +153,7 @@ class GatewayTest {
         events.body().close();
     }
 
+    /** Responds with the request's method, URI, Authorization, Content-Length, Origin and body. */
     private static void echo(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -161,6 +166,7 @@ class GatewayTest {
             exchange.getResponseHeaders().set("Content-Security-Policy", "sandbox");
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             if (exchange.getRequestMethod().equals("HEAD")) {
+                // The length of the response to GET, whose name is one letter shorter than HEAD.
                 exchange.getResponseHeaders().set("Content-Length", String.valueOf(answer.length - 1));
                 exchange.sendResponseHeaders(201, -1);
                 return;

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the API through which the page reads stored log lines. */
+/**
+ * Tests the API through which the web page reads stored log lines. Line number N has the time {@code BEGIN} plus N
+ * seconds. {@code assertProblem} checks a response's status and a part of its error message.
+ */
 @Timeout(60)
 @OnMongoDb
 class LogsTest {
@@ -96,6 +99,7 @@ class LogsTest {
         assertThat(line.path("number").intValue()).isEqualTo(1);
         assertThat(line.path("stream").stringValue()).isEmpty();
         assertThat(line.path("level").stringValue()).isEqualTo("error");
+        // "reached" is the time back to which this page has searched.
         assertThat(page.path("reached").stringValue()).isEqualTo("2026-01-31T10:04:49.000Z");
         JsonNode next = get("/api/logs?limit=1&page=" + page.path("next").stringValue());
         assertThat(texts(next)).containsExactly("read Label 288");
@@ -110,6 +114,7 @@ class LogsTest {
             found.addAll(texts(answer));
             page = answer.path("next").asString("");
         } while (!page.isEmpty());
+        // "warning" is the minimum level, so the errors 200, 210, ..., 290 and 20 match.
         assertThat(found).hasSize(11).startsWith("read Label 290").endsWith("read Label 200", "read Label 20");
         JsonNode range = get("/api/logs?service=reader&from=2026-01-31T10:00:05Z&to=2026-01-31T10:00:07Z");
         assertThat(texts(range)).containsExactly("read Label 6", "read Label 5");
@@ -161,6 +166,7 @@ class LogsTest {
         HttpResponse<InputStream> answer = Service.HTTP.send(
                 service.request("/api/logs/events?service=late&level=error").build(), BodyHandlers.ofInputStream());
         try (BufferedReader events = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
+            // The stream of server-sent events opens with an empty comment.
             assertThat(events.readLine()).isEqualTo(":");
             write(List.of(
                     line("late", LineLevel.INFO, 0, "no"), line("late", LineLevel.ERROR, 0, "<b>yes</b>\n\u0007")));
@@ -178,6 +184,7 @@ class LogsTest {
         assertThat(counter.path("service").stringValue()).isEqualTo("counter");
         assertThat(counter.path("lines").intValue()).isEqualTo(30);
         assertThat(counter.path("bytes").intValue()).isPositive();
+        // "newest" is the arrival time, not the timestamp in the line.
         assertThat(Instant.parse(counter.path("newest").stringValue())).isAfter(Instant.parse("2026-02-01T00:00:00Z"));
     }
 

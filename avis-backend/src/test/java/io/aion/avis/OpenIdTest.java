@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests sign-in with OpenID Connect, through a reverse proxy that strips a path prefix. */
+/**
+ * Tests sign-in to the web page with OpenID Connect, through a reverse proxy that strips a path prefix.
+ * {@code SmallProvider} is a fake identity provider with one user, and {@code annaIsIn} sets her groups.
+ */
 @Timeout(120)
 class OpenIdTest {
 
@@ -64,8 +67,10 @@ class OpenIdTest {
                     .isEqualTo("viewer");
 
             provider.annaIsIn("somebody-else");
+            // Anna is in no group that has a role.
             assertRefused(signIn(service, true));
             provider.annaIsIn("maintenance");
+            // Her group has a role, but another browser completes the sign-in.
             assertRefused(signIn(service, false));
         }
     }

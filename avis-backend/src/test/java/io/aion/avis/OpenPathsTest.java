@@ -29,7 +29,11 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Tests all-in-one behind a reverse proxy. There, other services' calls that need no token share the page's port. */
+/**
+ * Tests who may call the open paths, which need no token, when they share the web page's port (as in the all-in-one
+ * process). {@code /api/static/} holds static kanban (retained messages), which programs on other machines use.
+ * {@code /api/output/} serves the output of microservices, and is open only on the machine itself.
+ */
 class OpenPathsTest {
 
     private static final String PEER = "Test-Peer";
@@ -93,13 +97,13 @@ class OpenPathsTest {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 Service service =
                         new Service(BesideOthers.class, home, "--aion.mongodb.url=" + store.url() + "/open")) {
-            HttpRequest.Builder print = service.post("/api/output/lines", "{}");
-            List<HttpRequest.Builder> kanban = List.of(
+            HttpRequest.Builder outputCall = service.post("/api/output/lines", "{}");
+            List<HttpRequest.Builder> staticKanbanCalls = List.of(
                     service.request("/api/static/lamp"),
                     service.post("/api/static/lamp", "{}"),
                     service.request("/api/static/lamp").DELETE());
-            assertProblem(send(viaProxy(print)), 401, "sign-in");
-            for (HttpRequest.Builder call : kanban) {
+            assertProblem(send(viaProxy(outputCall)), 401, "sign-in");
+            for (HttpRequest.Builder call : staticKanbanCalls) {
                 assertThat(send(viaProxy(call)).statusCode())
                         .as("until there is a user")
                         .isEqualTo(200);
@@ -110,7 +114,7 @@ class OpenPathsTest {
                                     .header("Content-Type", "application/json"))
                             .statusCode())
                     .isEqualTo(200);
-            for (HttpRequest.Builder call : kanban) {
+            for (HttpRequest.Builder call : staticKanbanCalls) {
                 assertProblem(send(viaProxy(call)), 401, "sign-in");
                 assertThat(send(withToken(viaProxy(call), service)).statusCode())
                         .isEqualTo(200);
@@ -120,8 +124,8 @@ class OpenPathsTest {
                         .isEqualTo(200);
                 assertProblem(send(viaProxy(fromOtherMachine(call))), 401, "sign-in");
             }
-            assertProblem(send(fromOtherMachine(print)), 401, "sign-in");
-            assertThat(send(print).statusCode()).as("on the machine itself").isEqualTo(200);
+            assertProblem(send(fromOtherMachine(outputCall)), 401, "sign-in");
+            assertThat(send(outputCall).statusCode()).as("on the machine itself").isEqualTo(200);
             assertProblem(
                     send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }

@@ -34,7 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests what a browser receives from RabbitMQ's log stream, before and after a restart of AION. */
+/**
+ * Tests what a dashboard in a browser receives over its WebSocket from RabbitMQ's log of kanban (messages), before and
+ * after a restart of AION. The dashboard shows a chart of the press's pressure (item 0) and an input for its speed
+ * (item 1). JSON literals use single quotes for double quotes.
+ */
 @OnRabbitMq
 class PageFeedTest {
 
@@ -64,6 +68,7 @@ class PageFeedTest {
                 Browser browser = new Browser(SUBSCRIPTION_START + "'position':0}");
                 browser.awaitOne(
                         "state", state -> state.at("/state/problem").asString().isEmpty());
+                // The name ends in an unpaired surrogate, which must arrive unchanged.
                 publishKanban(channel, "{'bar':240,'name':'Kim \\ud83d'}");
                 JsonNode kanban = browser.awaitOne("kanban", _ -> true);
                 assertThat(kanban.at("/kanban/metadata/name").asString()).isEqualTo("Kim \ud83d");
@@ -73,7 +78,7 @@ class PageFeedTest {
                         browser.awaitOne("show", one -> isShown(one, "240")).path("show");
                 assertThat(show.at("/items/1/max").asString()).isEqualTo("1500");
                 String typed = "{\"revision\":" + show.path("revision") + ",\"value\":\"1501\"}";
-                assertProblem(send(to("/aion/show/1").POST(BodyPublishers.ofString(typed))), 400, "between 0 and 1500");
+                assertProblem(send(requestTo("/aion/show/1").POST(BodyPublishers.ofString(typed))), 400, "between 0 and 1500");
             }
             publishKanban(channel, "{'bar':90}");
             publishKanban(channel, "{'bar':120}");
@@ -88,8 +93,9 @@ class PageFeedTest {
                 reloaded.awaitOne("show", one -> isShown(one, "120"));
                 assertThat(reloaded.messages)
                         .noneMatch(one -> one.path("type").asString().equals("kanban"));
+                // The span is seven days, in milliseconds.
                 JsonNode curve = JsonMapper.shared()
-                        .readTree(send(to("/aion/history/press?field=bar&span=604800000"))
+                        .readTree(send(requestTo("/aion/history/press?field=bar&span=604800000"))
                                 .body());
                 assertThat(curve.findValues("max"))
                         .extracting(JsonNode::asDouble)
@@ -101,11 +107,12 @@ class PageFeedTest {
         }
     }
 
+    /** Returns whether the first item of the dashboard has the given latest value. */
     private static boolean isShown(JsonNode message, String value) {
         return message.at("/show/items/0/latest/json").asString("").equals(value);
     }
 
-    private HttpRequest.Builder to(String path) {
+    private HttpRequest.Builder requestTo(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(LIMIT);
     }
@@ -125,6 +132,10 @@ class PageFeedTest {
         private final List<JsonNode> messages = new CopyOnWriteArrayList<>();
         private final StringBuilder frame = new StringBuilder();
 
+        /**
+         * Connects and subscribes. The subscription asks for the kanban after a stream "position", or only for the
+         * "latest" ones.
+         */
         Browser(String wanted) {
             URI address = URI.create("ws://127.0.0.1:" + port + "/aion/socket");
             await().atMost(LIMIT)

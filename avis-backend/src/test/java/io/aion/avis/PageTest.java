@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests how the web page is served. A small test page replaces the one in the jar. */
+/**
+ * Tests how avis-backend serves AION's web page. A small test page replaces the one in the jar. {@code assertProblem}
+ * checks a response's status and a part of its error message.
+ */
 class PageTest {
 
     private static final String SCRIPT = "/assets/app-0a1b2c3d.js";

@@ -39,7 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the API through which the page reads and changes picks (important log lines). */
+/**
+ * Tests the API through which the web page reads and changes picks (important log lines). Similar lines of a
+ * microservice form a group, with {@code <*>} for the words that vary, and a group has one pick. Each test logs under
+ * its own microservice name.
+ */
 @Timeout(60)
 @OnMongoDb
 class PicksTest {
@@ -63,6 +67,7 @@ class PicksTest {
         store.close();
     }
 
+    /** Stores log lines for the instance {@code number} of the microservice {@code name}. */
     private static void write(String name, int number, String... texts) throws Exception {
         List<LogLine> lines = Arrays.stream(texts)
                 .map(text -> new LogLine(
@@ -76,6 +81,7 @@ class PicksTest {
         service.bean(LogWriter.class).write(lines).get(30, TimeUnit.SECONDS);
     }
 
+    /** Returns a microservice's picks. {@code query} is the query string of the request. */
     private static List<JsonNode> picks(String name, String query) throws Exception {
         HttpResponse<String> answer = service.get("/api/picks" + query);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -89,6 +95,7 @@ class PicksTest {
                 .toList();
     }
 
+    /** Waits until the microservice has exactly one pick, and returns it. */
     private static JsonNode pick(String name) throws Exception {
         await().until(() -> picks(name, "").size() == 1);
         return picks(name, "").getFirst();
@@ -102,6 +109,7 @@ class PicksTest {
         return Service.send(request);
     }
 
+    /** Sends a request and asserts that it succeeds with status 204. */
     private static void change(String method, String path, String body) throws Exception {
         HttpResponse<String> answer = send(method, path, body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
@@ -121,6 +129,7 @@ class PicksTest {
         assertThat(pick.path("reason").path("code").stringValue()).isEqualTo("error");
         assertThat(pick.path("pattern").stringValue()).isEqualTo("no such file: <*>");
         assertThat(pick.path("text").stringValue()).isEqualTo("no such file: other.onnx");
+        // A histogram with 60 bins.
         assertThat(pick.path("counts")).hasSize(60);
         JsonNode line = pick.path("context").get(pick.path("context").size() - 1);
         assertThat(line.path("marked").booleanValue()).isTrue();
@@ -128,6 +137,7 @@ class PicksTest {
                 .contains("ERROR no such file: other.onnx");
         JsonNode page =
                 JsonMapper.shared().readTree(service.get("/api/picks?from=15m").body());
+        // "lines" counts the lines of all tests, and "other" those that were not picked.
         assertThat(page.path("lines").intValue()).isGreaterThanOrEqualTo(6);
         assertThat(page.path("lines").intValue() - page.path("other").intValue())
                 .isGreaterThanOrEqualTo(2);
@@ -197,6 +207,7 @@ class PicksTest {
         write("oven", 1, "ERROR door 1 is open", "ERROR door 2 is open");
         await().until(() ->
                 picks("oven", "").size() == 1 && pick("oven").path("count").intValue() == 2);
+        // Splits by the word at index 1, the number of the door. The original pick remains beside the two new ones.
         change("POST", "/api/picks/groups/" + pick("oven").path("group").stringValue() + "/split", "{\"position\":1}");
         write("oven", 1, "ERROR door 1 is open", "ERROR door 2 is open");
         await().until(() -> picks("oven", "").size() == 3);
@@ -215,6 +226,7 @@ class PicksTest {
     void erasingLogLinesAlsoErasesTheirPicks() throws Exception {
         write("gate", 1, "ERROR lost", "anna came in", "ERROR no badge", "ERROR unknown face of anna");
         await().until(() -> picks("gate", "").size() == 3);
+        // Erases the lines that mention "anna" and precede the cutoff time. "gone" counts them.
         ErasureCriteria wanted = new ErasureCriteria(
                 Person.of("key", "anna", List.of()), null, Instant.now().plusSeconds(1), List.of(), false);
         HttpResponse<String> answer =
@@ -245,6 +257,7 @@ class PicksTest {
                         "fast", 1, StandardStream.ANY, LineLevel.INFO, ahead, "{\"m\":\"no:\\nJ\\u00fcrgen\"}")))
                 .get();
         Person person = Person.of("key", "Jürgen", List.of());
+        // The cutoff is first before, and then after, the arrival of the line.
         for (int seconds : new int[] {-60, 1}) {
             ErasureCriteria request =
                     new ErasureCriteria(person, null, Instant.now().plusSeconds(seconds), List.of(), false);

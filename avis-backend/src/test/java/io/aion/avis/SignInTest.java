@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests sign-in codes: the token creates a code, and the page exchanges the code for the token. */
+/**
+ * Tests one-time sign-in codes: a caller with the API token creates a code, and the web page exchanges the code for the
+ * token. {@code assertProblem} checks a response's status and a part of its error message.
+ */
 class SignInTest {
 
     private static final String CODES = "/api/page/codes";
@@ -26,7 +29,7 @@ class SignInTest {
         try (Service service = new Service(Composed.class, home, "--aion.avis-backend.sign-in.tries-a-minute=3")) {
             assertProblem(send(service.post(CODES, "")), 401, "AION_HOME/token");
             assertProblem(send(service.post(CODES, "").header("Authorization", "Bearer wrong")), 401, "token");
-            String code = code(service);
+            String code = createCode(service);
             HttpResponse<String> signedIn = send(service.post(SIGN_IN, "{\"code\":\"" + code + "\"}"));
             assertThat(signedIn.statusCode()).as(signedIn.body()).isEqualTo(200);
             assertThat(header(signedIn, "Cache-Control")).isEqualTo("no-store");
@@ -48,11 +51,12 @@ class SignInTest {
         assertThat(send(crossOrigin).statusCode()).isEqualTo(403);
         assertProblem(send(service.post(SIGN_IN, "{}")), 403, "this sign-in code");
         assertProblem(send(service.post(SIGN_IN, "{\"code\":\"x\"}")), 403, "this sign-in code");
-        String validCode = code(service);
+        // Three wrong codes, including the reused one, have reached the limit. Even a valid code is now refused.
+        String validCode = createCode(service);
         assertProblem(send(service.post(SIGN_IN, "{\"code\":\"" + validCode + "\"}")), 429, "in a minute");
     }
 
-    private static String code(Service service) throws Exception {
+    private static String createCode(Service service) throws Exception {
         HttpResponse<String> response =
                 send(service.post(CODES, "").header("Authorization", "Bearer " + service.token()));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);

@@ -35,7 +35,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what the server of a user-defined page serves, and to whom. UserPagesTest in system-tests covers kanban. */
+/**
+ * Tests what the server of a user-defined web page serves, and to whom; UserPagesTest in system-tests covers its
+ * messages. Each page in {@code writeServices} has its own port: "kiosk" is open, and "staff", "office" and "admin"
+ * need the roles viewer, screen (the default) and operator. {@code assertProblem} checks a response's status and a part
+ * of its error message.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserPageServingTest {
 
@@ -62,10 +67,10 @@ class UserPageServingTest {
                 new Service(Composed.class, home, "--aion.rabbitmq.url=amqp://127.0.0.1:" + FreePorts.next() + "/none");
         await().atMost(LIMIT)
                 .ignoreExceptions()
-                .until(() -> send(to(kiosk, "/")).statusCode() == 200
-                        && send(to(staff, "/")).statusCode() == 200
-                        && send(to(admin, "/")).statusCode() == 200
-                        && send(to(office, "/")).statusCode() == 200);
+                .until(() -> send(requestTo(kiosk, "/")).statusCode() == 200
+                        && send(requestTo(staff, "/")).statusCode() == 200
+                        && send(requestTo(admin, "/")).statusCode() == 200
+                        && send(requestTo(office, "/")).statusCode() == 200);
     }
 
     @AfterAll
@@ -75,34 +80,34 @@ class UserPageServingTest {
 
     @Test
     void servesItsFolderAndNothingElse() throws Exception {
-        HttpResponse<String> index = send(to(kiosk, "/"));
+        HttpResponse<String> index = send(requestTo(kiosk, "/"));
         assertThat(index.body()).isEqualTo("<h1>Desk</h1>");
         assertThat(header(index, "Content-Type")).startsWith("text/html");
-        assertThat(send(to(kiosk, "/").header("If-None-Match", header(index, "ETag")))
+        assertThat(send(requestTo(kiosk, "/").header("If-None-Match", header(index, "ETag")))
                         .statusCode())
                 .isEqualTo(304);
-        assertThat(header(send(to(kiosk, "/sub/app.mjs")), "Content-Type")).contains("javascript");
-        assertThat(header(send(to(kiosk, "/sub")), "Location")).endsWith("/sub/");
-        assertThat(send(to(kiosk, "/aion/page.js")).body())
+        assertThat(header(send(requestTo(kiosk, "/sub/app.mjs")), "Content-Type")).contains("javascript");
+        assertThat(header(send(requestTo(kiosk, "/sub")), "Location")).endsWith("/sub/");
+        assertThat(send(requestTo(kiosk, "/aion/page.js")).body())
                 .contains("globalThis.aion = {")
                 .doesNotContain("\nexport ");
         for (String path :
                 List.of("/.env", "/out.txt", "/sub/", "/api/file", "/../services.yml", "/%2e%2e/services.yml")) {
-            assertThat(send(to(kiosk, path)).statusCode()).as(path).isIn(400, 404);
+            assertThat(send(requestTo(kiosk, path)).statusCode()).as(path).isIn(400, 404);
         }
     }
 
     @Test
     void servesRedirectsRouteFallbacksAndContentTypes() throws Exception {
-        assertThat(header(send(to(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
+        assertThat(header(send(requestTo(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
         String navigation = "text/html,*/*;q=0.8";
         for (String route : List.of("/orders/17", "/orders/", "/people/kim.sato")) {
-            assertThat(send(to(kiosk, route).header("Accept", navigation)).body())
+            assertThat(send(requestTo(kiosk, route).header("Accept", navigation)).body())
                     .as(route)
                     .isEqualTo("<h1>Desk</h1>");
         }
         for (String file : List.of("/gone.js", "/gone.html", "/.env", "/aion/other")) {
-            assertThat(send(to(kiosk, file).header("Accept", navigation)).statusCode())
+            assertThat(send(requestTo(kiosk, file).header("Accept", navigation)).statusCode())
                     .as(file)
                     .isEqualTo(404);
         }
@@ -121,30 +126,34 @@ class UserPageServingTest {
                 "onnx application/octet-stream")) {
             String name = "a." + one.split(" ")[0];
             write("config/web/" + name, "x");
-            assertThat(header(send(to(kiosk, "/" + name + "?v=2")), "Content-Type"))
+            assertThat(header(send(requestTo(kiosk, "/" + name + "?v=2")), "Content-Type"))
                     .startsWith(one.split(" ")[1]);
         }
     }
 
+    /**
+     * {@code show} lists the items of a generated dashboard. A "span" is in milliseconds, and may be at most seven
+     * days.
+     */
     @Test
     void showGrantsAccessOnlyToTheFieldsItLists() throws Exception {
-        assertThat(send(to(kiosk, "/aion/history/vault?field=bar&span=60000")).body())
+        assertThat(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=60000")).body())
                 .contains("\"points\":[]");
         assertProblem(
-                send(to(kiosk, "/aion/history/vault?field=code&span=60000")), 403, "no entry {curve: vault.code}");
-        assertProblem(send(to(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
+                send(requestTo(kiosk, "/aion/history/vault?field=code&span=60000")), 403, "no entry {curve: vault.code}");
+        assertProblem(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
         for (String call : List.of("trend/vault?field=code", "trend/vault?field=bar&by=code&thing=1", "tags/desk")) {
-            assertProblem(send(to(kiosk, "/aion/" + call)), 403, "is not allowed to read");
-            assertProblem(send(to(staff, "/aion/" + call)), 401, "sign-in");
+            assertProblem(send(requestTo(kiosk, "/aion/" + call)), 403, "is not allowed to read");
+            assertProblem(send(requestTo(staff, "/aion/" + call)), 401, "sign-in");
         }
-        assertProblem(send(to(staff, "/aion/history/vault?field=bar&span=60000")), 401, "sign-in");
+        assertProblem(send(requestTo(staff, "/aion/history/vault?field=bar&span=60000")), 401, "sign-in");
         assertProblem(send(post(kiosk, "/aion/show/2", "{\"revision\":\"old\",\"value\":\"1\"}")), 400, "has changed");
     }
 
     @Test
     void refusesWhatTheFileDoesNotAllow() throws Exception {
         assertProblem(send(post(kiosk, "/aion/send/vault", "{}")), 403, "'vault' is not in 'sends' of the page kiosk");
-        assertProblem(send(to(kiosk, "/aion/static/keys")), 403, "'keys' is not in 'reads'");
+        assertProblem(send(requestTo(kiosk, "/aion/static/keys")), 403, "'keys' is not in 'reads'");
         assertProblem(send(post(kiosk, "/aion/static/news", "{}")), 403, "'news' is not in 'writes'");
         assertProblem(
                 send(post(kiosk, "/aion/send/desk", "x".repeat(2001))), 413, "'maxSize' of the page kiosk allows 2000");
@@ -160,7 +169,7 @@ class UserPageServingTest {
     @Test
     void crossOriginRequestsAreRefused() throws Exception {
         String origin = "http://127.0.0.1:" + kiosk;
-        assertProblem(send(to(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
+        assertProblem(send(requestTo(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
         assertProblem(send(service.post("/api/static/keys", "{}").header("Origin", origin)), 403, "another origin");
         assertProblem(
                 send(service.request("/api/users")
@@ -187,9 +196,9 @@ class UserPageServingTest {
                                         "{\"role\":\"viewer\",\"password\":\"" + PASSWORD + "\"}")))
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(header(send(to(staff, "/aion/sign-in")), "Content-Security-Policy"))
+        assertThat(header(send(requestTo(staff, "/aion/sign-in")), "Content-Security-Policy"))
                 .startsWith("sandbox allow-forms;");
-        assertProblem(send(to(staff, "/sub/app.mjs").header("Service-Worker", "script")), 403, "service worker");
+        assertProblem(send(requestTo(staff, "/sub/app.mjs").header("Service-Worker", "script")), 403, "service worker");
         assertThat(send(signIn(staff, "wrong")).body()).contains("Name or password is wrong.");
         assertThat(send(signIn(office, PASSWORD)).body()).contains("requires the role");
         assertThat(send(signIn(staff, PASSWORD).header("X-Forwarded-For", "192.0.2.1"))
@@ -201,9 +210,9 @@ class UserPageServingTest {
         assertThat(header(signedIn, "Location")).as("never to another host").startsWith("/#aion-session=");
         String session = header(signedIn, "Location").substring("/#aion-session=".length());
         String bearer = "Bearer " + session;
-        assertProblem(send(to(staff, "/aion/static/keys")), 401, "sign-in");
-        assertProblem(send(to(staff, "/aion/static/keys").header("Authorization", bearer)), 403, "not in 'reads'");
-        assertProblem(send(to(office, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
+        assertProblem(send(requestTo(staff, "/aion/static/keys")), 401, "sign-in");
+        assertProblem(send(requestTo(staff, "/aion/static/keys").header("Authorization", bearer)), 403, "not in 'reads'");
+        assertProblem(send(requestTo(office, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
         assertProblem(
                 send(service.request("/api/users")
                         .header("X-Forwarded-For", "192.0.2.1")
@@ -212,7 +221,7 @@ class UserPageServingTest {
                 "sign-in");
 
         assertThat(send(user("anna").DELETE()).statusCode()).isEqualTo(204);
-        assertProblem(send(to(staff, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
+        assertProblem(send(requestTo(staff, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
     }
 
     @Test
@@ -226,11 +235,12 @@ class UserPageServingTest {
         assertThat(send(user(name).DELETE()).statusCode()).isEqualTo(204);
     }
 
+    /** To shelve is to suppress an alarm for a time. Forget removes a machine and its alarms from a dashboard. */
     @Test
     void screenRoleMayShelveAlarmsButMayNotUseForget() throws Exception {
-        assertThat(send(to(office, "/aion/sign-in")).body()).contains("aionctl web user add NAME --role screen");
+        assertThat(send(requestTo(office, "/aion/sign-in")).body()).contains("aionctl web user add NAME --role screen");
         send(user("anna").PUT(BodyPublishers.ofString("{\"role\":\"screen\",\"password\":\"" + PASSWORD + "\"}")));
-        assertThat(send(to(office, "/aion/sign-in")).body()).doesNotContain("web user add");
+        assertThat(send(requestTo(office, "/aion/sign-in")).body()).doesNotContain("web user add");
         assertThat(send(signIn(admin, PASSWORD)).body()).contains("for operators only", "--role operator");
 
         String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
@@ -318,12 +328,14 @@ class UserPageServingTest {
         Files.move(Files.writeString(home.resolve("new"), text), home.resolve(path), StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** Builds a request that manages a user, with AION's API token. */
     private HttpRequest.Builder user(String name) throws IOException {
         return service.request("/api/users/" + name)
                 .header("Authorization", "Bearer " + service.token())
                 .header("Content-Type", "application/json");
     }
 
+    /** Builds the sign-in form of "anna". It asks for a redirect to another host, which the server must ignore. */
     private static HttpRequest.Builder signIn(int port, String password) {
         return post(port, "/aion/sign-in?back=//other.example", "name=anna&password=" + password)
                 .header("Origin", "null")
@@ -331,10 +343,10 @@ class UserPageServingTest {
     }
 
     private static HttpRequest.Builder post(int port, String path, String body) {
-        return to(port, path).POST(BodyPublishers.ofString(body));
+        return requestTo(port, path).POST(BodyPublishers.ofString(body));
     }
 
-    private static HttpRequest.Builder to(int port, String path) {
+    private static HttpRequest.Builder requestTo(int port, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(LIMIT);
     }

@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Fuzzes the entries of a decrypted backup. In the input, {@code |} separates entry names and contents. */
+/**
+ * Fuzzes the entries of a decrypted backup: malformed input may cause only the exceptions that {@code parse} catches.
+ * In the input, {@code |} separates entry names and contents. An {@code .aof} entry holds Redis commands in the RESP
+ * format.
+ */
 class BackupFuzzTest extends FuzzTarget {
 
     /** Verification only computes paths, so these need not exist. */
@@ -28,6 +32,7 @@ class BackupFuzzTest extends FuzzTarget {
             for (int i = 0; i + 1 < parts.length; i += 2) {
                 restore.verifyEntry(parts[i], stream(parts[i + 1]));
                 if (parts[i].startsWith(Backup.REDIS_PART)) {
+                    // Moves the keys from the namespace "a" to "b".
                     new RedisCommandWriter(OutputStream.nullOutputStream(), "a", "b")
                             .copyCommands(stream(parts[i + 1]));
                 }

@@ -22,11 +22,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Checks that ids which other commands need as arguments are never truncated in a narrow terminal. */
+/**
+ * Checks that aionctl never truncates the ids that other commands need as arguments: the id of a kanban (message) and
+ * of its flow (trace). The last argument of {@code formatLines} is the terminal width.
+ */
 class NarrowTerminalTest {
 
     private static final String FLOW = "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b";
     private static final String ID = "0190a1b2-ffff-8e5f-8a9b-0c1d2e3f4a5b";
+    /** Standard output and standard error are terminals, and the clock is two minutes after the sample kanban. */
     private static final Env ENV = new Env(
             new ByteArrayInputStream(new byte[0]),
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),

@@ -63,6 +63,7 @@ class NamedCommandsTest {
                 }
             }
         }
+        // Guards against a pattern that no longer matches anything.
         assertThat(seen).isGreaterThan(5);
     }
 
@@ -118,6 +119,10 @@ class NamedCommandsTest {
         return words;
     }
 
+    /**
+     * Returns the inline code and the lines of code blocks from the Markdown files in {@code docs} and the project
+     * root.
+     */
     private static List<Code> code() throws IOException {
         List<Code> all = new ArrayList<>();
         try (Stream<Path> docs = Files.walk(PROJECT.resolve("docs"));

@@ -6,6 +6,10 @@ import io.aion.ctl.json.JsonReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests when {@code aionctl top} shows the last output line of an instance that seems to be starting, because it
+ * handles no kanban (messages) yet.
+ */
 class StartingInstancesTest {
 
     private static final String SERVICES = """
@@ -28,9 +32,13 @@ class StartingInstancesTest {
         assertThat(lines(9, 8, 1, "is prepared")).isEmpty();
     }
 
-    private static List<String> lines(int flowed, int waiting, int handled, String output) {
+    /**
+     * Returns the lines that {@code top} shows, given the total number of kanban in the pipeline, the numbers that wait
+     * for and were handled by the instance of "eyes", and its last output.
+     */
+    private static List<String> lines(int totalKanban, int waiting, int handled, String output) {
         String board = """
-                {"totals": {"kanban": %d}, "services": [{"service": "eyes", "number": 1, "waiting": %d, "in": %d, "out": 0}]}""".formatted(flowed, waiting, handled);
+                {"totals": {"kanban": %d}, "services": [{"service": "eyes", "number": 1, "waiting": %d, "in": %d, "out": 0}]}""".formatted(totalKanban, waiting, handled);
         return StartingInstances.lastOutputLines(
                 JsonReader.read(board), JsonReader.read(SERVICES), (service, number) -> output);
     }

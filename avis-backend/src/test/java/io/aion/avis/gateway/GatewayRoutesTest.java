@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+/** Tests the table that tells the web page's gateway (avis-backend) which of AION's services handles an API path. */
 class GatewayRoutesTest {
 
     /**

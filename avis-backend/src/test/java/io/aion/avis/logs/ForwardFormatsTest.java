@@ -29,11 +29,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests compressed chunks, and lines that arrive in pieces. */
+/**
+ * Tests how the server for Fluentd's forward protocol handles compressed chunks, and long lines that arrive in pieces.
+ * A message is a MessagePack array of a tag, its entries, and an optional chunk id that the server acknowledges. The
+ * tag or the container name becomes the service of the stored lines.
+ */
 @Timeout(120)
 class ForwardFormatsTest {
 
+    /** The time of all entries, in epoch seconds. */
     private static final long SECOND = 1_769_853_600;
+    /** The size in bytes at which Docker splits a line. */
     private static final int DOCKER_PIECE = 16 << 10;
     /** The entries "frame 0 read" to "frame 4 read", compressed as a stream by the {@code zstd} program. */
     private static final String FRAME =
@@ -48,6 +54,7 @@ class ForwardFormatsTest {
     static void start() {
         database = EmbeddedStore.open(StoreOptions.inMemory());
         logs = new Logs(database, "formats");
+        // Any free port, at most 16 connections, and no authentication or TLS.
         server = new ForwardServer(
                 new ForwardSettings("127.0.0.1", 0, 16, "", Map.of(), Optional.empty()),
                 logs.writer,
@@ -69,6 +76,7 @@ class ForwardFormatsTest {
                 .toList();
     }
 
+    /** Sends encoded and possibly compressed entries as one binary chunk with the given id. */
     private static void sendPacked(ForwardSender sender, String tag, byte[] packed, String id) throws IOException {
         sender.send(packer -> {
             packer.packArrayHeader(3)
@@ -194,6 +202,7 @@ class ForwardFormatsTest {
     @Test
     void piecesOfCriBecomeOneLine() throws Exception {
         try (ForwardSender sender = new ForwardSender(server.port())) {
+            // Stream, CRI tag and text. The tag P marks a partial line, and F the end of a line.
             for (String piece : List.of("stdout P ab", "stderr F other", "stdout F cd", "stdout F next")) {
                 String[] parts = piece.split(" ");
                 sender.send(packer -> {

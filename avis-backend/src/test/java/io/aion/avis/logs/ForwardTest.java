@@ -42,7 +42,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.msgpack.value.Value;
 
-/** Tests the server for Fluentd's forward protocol over real connections. */
+/**
+ * Tests the server for Fluentd's forward protocol over real connections. A message is a MessagePack array of a tag,
+ * then a time and a {@code record} or a batch of entries, and an optional {@code chunk} id that the server
+ * acknowledges. The tag becomes the service of the stored lines.
+ */
 @Timeout(60)
 class ForwardTest {
 
@@ -68,6 +72,10 @@ class ForwardTest {
         database.close();
     }
 
+    /**
+     * Starts a server for 16 connections. An empty shared key disables authentication, and {@code users} maps names to
+     * passwords.
+     */
     private static ForwardServer serve(Logs to, String key, Map<String, String> users, int port) {
         ForwardServer one = new ForwardServer(
                 new ForwardSettings("127.0.0.1", port, 16, key, users, Optional.empty()), to.writer, Clock.systemUTC());
@@ -108,6 +116,7 @@ class ForwardTest {
             });
             assertThat(sender.acknowledged()).isEqualTo("a");
             sender.send(packer -> {
+                // A heartbeat, and then the modes Forward (b), PackedForward (c) and CompressedPackedForward (d).
                 packer.packNil();
                 packer.packArrayHeader(3).packString("modes").packArrayHeader(1);
                 entry(packer, SECOND, 0, "log", "two\n", "user", "<b>");
@@ -131,6 +140,7 @@ class ForwardTest {
 
     @Test
     void senderThatDisconnectsWithoutReadingAcknowledgementsFreesItsConnectionSlot() throws Exception {
+        // This server allows only one connection.
         try (ForwardServer single = new ForwardServer(
                 new ForwardSettings("127.0.0.1", 0, 1, "", Map.of(), Optional.empty()),
                 logs.writer,
@@ -198,6 +208,7 @@ class ForwardTest {
                 record(packer, "message", "\u0000\u001b[31m\uD800");
                 packer.packArrayHeader(3).packString("bad").packLong(-5).packBoolean(true);
             });
+            // A line of 100 MiB, which the server truncates.
             byte[] piece = "x".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII);
             sender.send(packer -> {
                 packer.packArrayHeader(4).packString("bad").packLong(SECOND).packMapHeader(1);
@@ -208,6 +219,7 @@ class ForwardTest {
                 chunk(packer, "b");
             });
             assertThat(sender.acknowledged()).isEqualTo("b");
+            // A value that is not a message, and a map that announces 16 million entries but has none.
             sender.send(packer -> packer.packString("no message")
                     .packArrayHeader(2)
                     .packString("tag")
@@ -248,6 +260,7 @@ class ForwardTest {
                 chunk(packer, "a");
             });
             assertThat(sender.acknowledged()).isEqualTo("a");
+            // The limit of 1,000 services, plus "others" for all further tags.
             assertThat(own.index.serviceCount()).isEqualTo(1_001);
             assertThat(own.stored())
                     .contains(new LogLine(
@@ -287,6 +300,7 @@ class ForwardTest {
         }
     }
 
+    /** Performs the handshake and returns the PONG message: ["PONG", accepted, reason, host name, digest]. */
     private static List<Value> ping(ForwardServer guarded, String key, String user, String password) throws Exception {
         try (ForwardSender sender = sender(guarded)) {
             List<Value> helo = sender.answer().asArrayValue().list();
@@ -337,6 +351,7 @@ class ForwardTest {
         try (ForwardSender _ = sender(server)) {
             String port = "%04X".formatted(server.port());
             // Looks for an established connection with a keep-alive timer of less than 2 minutes.
+            // Field 1 is the local address, 3 the state, and 5 the timer's type and time in hundredths of a second.
             await().until(() -> connections().stream()
                     .anyMatch(fields -> fields[1].endsWith(":" + port)
                             && fields[3].equals("01")

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class JournalTest {
 
+    /**
+     * Three entries: a kernel error, a line of AION itself that the import skips, and a message given as UTF-8 bytes.
+     */
     private static final String ENTRIES = """
             {"__CURSOR":"s=1","__REALTIME_TIMESTAMP":"1769853600123456","SYSLOG_IDENTIFIER":"kernel","PRIORITY":"3","MESSAGE":"Out of memory"}
             {"__CURSOR":"s=2","__REALTIME_TIMESTAMP":"1769853601000000","SYSLOG_IDENTIFIER":"aion","PRIORITY":"6","MESSAGE":"camera-001: hello"}
@@ -35,6 +38,7 @@ class JournalTest {
     @Test
     void entriesAreStoredAsLinesOnceEvenAfterARestart() throws Exception {
         Path callLog = folder.resolve("said");
+        // The script logs its arguments, and prints the entries unless it is asked for those after the last cursor.
         Path program = Files.writeString(
                 folder.resolve("journalctl"),
                 "echo \"$@\" >>" + callLog + "\ncase \"$*\" in *--after-cursor=s=3*) ;; *) cat <<'END'\n" + ENTRIES

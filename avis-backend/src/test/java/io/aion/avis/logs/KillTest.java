@@ -31,6 +31,7 @@ class KillTest {
     /** The long test run kills ten times. */
     private static final int KILLS = Integer.getInteger("aion.kills", 1) > 1 ? 10 : 1;
 
+    /** The number of lines in a chunk. */
     private static final int LINES = 50;
 
     @TempDir
@@ -75,7 +76,10 @@ class KillTest {
         throw new IOException("it did not start");
     }
 
-    /** Sends chunks, staying three ahead of the acknowledgements, and then kills the process. */
+    /**
+     * Sends chunks in Fluentd's forward protocol, staying three ahead of the acknowledgements, and then kills the
+     * process. The text of each line is "ROUND.CHUNK.LINE".
+     */
     private static void sendUntilKilled(
             ForwardSender sender, Process process, int round, int chunks, Set<String> acknowledged) throws Exception {
         for (int chunk = 0; chunk < chunks + 3; chunk++) {

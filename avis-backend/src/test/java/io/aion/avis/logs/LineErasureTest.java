@@ -18,6 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/**
+ * Tests the erasure of stored log lines that mention a person, here the id 4711. Lines are stored in blocks per
+ * service. An erased line becomes a placeholder, and a fully erased block is deleted.
+ */
 @Timeout(60)
 @OnMongoDb
 class LineErasureTest {
@@ -26,6 +30,7 @@ class LineErasureTest {
         return new LogLine(service, 1, StandardStream.ANY, LineLevel.NONE, at, text);
     }
 
+    /** Returns each stored line as "SERVICE TEXT", sorted. */
     private static List<String> texts(Logs logs) {
         List<String> texts = new ArrayList<>();
         logs.index
@@ -47,6 +52,7 @@ class LineErasureTest {
                         .write(List.of(
                                 line("door", 1, "seen 4711"), line("door", 2, "open"), line("camera", 3, "4711 again")))
                         .get(30, TimeUnit.SECONDS);
+                // The last argument selects a dry run, which only counts the matches.
                 assertThat(erasure.erase(block -> true, line -> line.text().contains("4711"), true))
                         .isEqualTo(2);
                 Thread writer =
@@ -60,6 +66,7 @@ class LineErasureTest {
             }
             try (Logs again = new Logs(url, Clock.systemUTC())) {
                 again.writer.indexLoaded().get(30, TimeUnit.SECONDS);
+                // The two original lines of "door", and the 500 that were written concurrently.
                 assertThat(texts(again))
                         .hasSize(502)
                         .contains("door " + LineErasure.PLACEHOLDER, "door open", "door more 0", "door more 499")

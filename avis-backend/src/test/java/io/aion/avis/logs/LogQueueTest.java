@@ -22,7 +22,10 @@ import java.util.Date;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests the import of log messages from RabbitMQ, in the format that Fluentd publishes for the original Avis. */
+/**
+ * Tests the import of log messages from RabbitMQ, in the format that Fluentd publishes for Avis, the web page of the
+ * original AION. The 0 in an expected {@code LogLine} means that it has no instance number.
+ */
 @OnRabbitMq
 @Timeout(60)
 class LogQueueTest {
@@ -110,6 +113,8 @@ class LogQueueTest {
             queue.start();
             awaitConsumer(host);
             long begin = System.currentTimeMillis();
+            // Milliseconds are converted, microseconds give way to the arrival time, and an impossible "time" field to
+            // the AMQP timestamp.
             publish(channel, new Date(SENT.toEpochMilli() * 1_000), "{\"message\": \"milliseconds\"}");
             publish(channel, new Date(SENT.toEpochMilli() * 1_000_000), "{\"message\": \"microseconds\"}");
             publish(channel, Date.from(SENT), "{\"time\": \"+999999999-12-31T00:00:00Z\", \"message\": \"never\"}");

@@ -20,6 +20,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Tests {@code LogWriter.runBetweenWrites}, which runs a task on the thread that stores log lines. */
 class LogWriterTest {
 
     @Test
@@ -45,6 +46,7 @@ class LogWriterTest {
             }
             runs.acquire();
 
+            // Each run of the first task adds a permit, so a repeated run would leave one.
             CompletableFuture<Integer> furtherRuns = new CompletableFuture<>();
             writer.runBetweenWrites(() -> furtherRuns.complete(runs.availablePermits()));
             assertThat(furtherRuns.get()).isZero();

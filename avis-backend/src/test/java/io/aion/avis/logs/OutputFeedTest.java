@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the import of microservice output from a fake service broker. */
+/**
+ * Tests the import of microservice output from a fake service broker, the service that runs the microservices. Each
+ * request names, under "reached", the position up to which each instance's output is already stored.
+ */
 @Timeout(60)
 class OutputFeedTest {
 
@@ -79,6 +82,10 @@ class OutputFeedTest {
         return feed;
     }
 
+    /**
+     * Responds with two lines of one instance that end at the position "a-17", unless the request already has a
+     * position for it.
+     */
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);

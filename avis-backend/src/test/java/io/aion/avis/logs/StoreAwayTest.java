@@ -18,6 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the writer of log lines while its database is unreachable. {@code logs.stored()} returns the lines that live
+ * viewers have received, whether or not the database has them.
+ */
 @Timeout(60)
 class StoreAwayTest {
 

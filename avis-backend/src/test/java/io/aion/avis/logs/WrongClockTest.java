@@ -16,6 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that the retention of log lines, here one day, does not trust a sudden jump of the system clock. Each start
+ * logs under a new service name, so the names show whose lines remain.
+ */
 @Timeout(60)
 class WrongClockTest {
 
@@ -28,6 +32,7 @@ class WrongClockTest {
             assertThat(servicesAfterStart(store, ahead, "jumped")).containsExactlyInAnyOrder("before", "jumped");
             assertThat(servicesAfterStart(store, ahead, "restarted"))
                     .containsExactlyInAnyOrder("before", "jumped", "restarted");
+            // The new time is trusted once it has lasted for hours. By the following start, the old line has expired.
             Clock hoursLater = Clock.offset(ahead, Duration.ofHours(7));
             assertThat(servicesAfterStart(store, hoursLater, "stood")).contains("stood");
             assertThat(servicesAfterStart(store, hoursLater, "believed")).doesNotContain("before");

@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests how crashes that a fake service broker reports become picks (important log lines). */
+/**
+ * Tests how the crashes that a fake service broker (the supervisor of the microservices) reports become picks, that is,
+ * important log lines. {@code scene} holds the log store and the picker; {@code scene.say} logs lines as the
+ * microservice "reader".
+ */
 @Timeout(60)
 class CrashPollerTest {
 
@@ -27,14 +31,14 @@ class CrashPollerTest {
     private EmbeddedStore store;
     private Scene scene;
     private CrashPoller poller;
-    private volatile String answer = "[]";
+    private volatile String brokerResponse = "[]";
 
     @BeforeEach
     void start() throws IOException {
         broker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         broker.createContext("/api/services", exchange -> {
             try (exchange) {
-                byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+                byte[] body = brokerResponse.getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }
@@ -53,6 +57,7 @@ class CrashPollerTest {
         broker.stop(0);
     }
 
+    /** Returns a copy of instance 1 that exited with code 3 at the given time. */
     private static String crashedInstance(int copy, Instant at) {
         return "{\"number\":1,\"copy\":" + copy + ",\"state\":\"backing-off\",\"lastExit\":{\"code\":3,\"at\":\"" + at
                 + "\",\"how\":\"exited 3\",\"failed\":true}}";
@@ -62,10 +67,11 @@ class CrashPollerTest {
     void lastErrorBeforeACrashIsPickedAsItsCause() throws Exception {
         scene.say("loading labels.onnx", "ERROR no such file: labels.onnx", "closing");
         await().until(() -> !scene.picks().isEmpty());
-        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now()) + "]}]";
+        brokerResponse = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now()) + "]}]";
         poller.poll();
         poller.poll();
         assertThat(scene.views()).singleElement().satisfies(view -> {
+            // "before-end" marks the last error before a crash. The second poll must not count the crash again.
             assertThat(view.reason().code()).isEqualTo("before-end");
             assertThat(view.reason().values()).containsEntry("times", 1).containsEntry("code", 3);
             assertThat(view.count()).isEqualTo(1);
@@ -82,7 +88,7 @@ class CrashPollerTest {
         scene.say("ERROR no such file: labels.onnx");
         await().until(() -> !scene.picks().isEmpty());
         Instant now = Instant.now();
-        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, now) + ","
+        brokerResponse = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, now) + ","
                 + crashedInstance(2, now.plusSeconds(120)) + "]}]";
         poller.poll();
         poller.poll();
@@ -93,7 +99,7 @@ class CrashPollerTest {
 
     @Test
     void serviceCountsAsStoppedUnlessAnInstanceIsRunning() throws Exception {
-        answer = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now())
+        brokerResponse = "[{\"name\":\"reader\",\"instances\":[" + crashedInstance(1, Instant.now())
                 + "]},{\"name\":\"camera\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}]";
         poller.poll();
         assertThat(scene.picker.isStopped("camera")).isFalse();

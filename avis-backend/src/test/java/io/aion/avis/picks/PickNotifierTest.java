@@ -33,7 +33,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests notifications about picks (important log lines). One HTTP server acts as all webhooks and microservices. */
+/**
+ * Tests notifications about picks (important log lines), with one HTTP server that acts as all webhooks and
+ * microservices. {@code scene} holds the log store and the picker; {@code scene.say} logs lines as the microservice
+ * "reader", and {@code scene.picks} returns each pick as "COUNT TEXT".
+ */
 @Timeout(60)
 class PickNotifierTest {
 
@@ -63,7 +67,8 @@ class PickNotifierTest {
         notifier = notifier(Duration.ofSeconds(30), Duration.ofDays(1));
     }
 
-    private PickNotifier notifier(Duration within, Duration longest) {
+    /** Creates a notifier that retries after 10 ms, and then every 20 ms. */
+    private PickNotifier notifier(Duration attemptTimeout, Duration giveUpAfter) {
         return new PickNotifier(
                 scene.picker,
                 new AionHome(home),
@@ -71,7 +76,7 @@ class PickNotifierTest {
                 JsonMapper.shared(),
                 Clock.systemUTC(),
                 new PickNotifier.NotificationRetries(
-                        within, List.of(Duration.ofMillis(10), Duration.ofMillis(20)), longest));
+                        attemptTimeout, List.of(Duration.ofMillis(10), Duration.ofMillis(20)), giveUpAfter));
     }
 
     @AfterEach
@@ -88,6 +93,7 @@ class PickNotifierTest {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
+    /** Records the request as "PATH AUTHORIZATION BODY". The path selects how the webhook behaves. */
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -115,7 +121,7 @@ class PickNotifierTest {
         return requests.stream().filter(one -> one.startsWith(path + " ")).toList();
     }
 
-    private void rules(String rules) {
+    private void setPickRules(String rules) {
         scene.picker.setRules(PickRulesFile.parse(("rules:\n" + rules).getBytes(StandardCharsets.UTF_8))
                 .rules()
                 .orElseThrow());
@@ -130,7 +136,7 @@ class PickNotifierTest {
 
     @Test
     void webhookAndMicroserviceAreEachNotifiedOnce() throws Exception {
-        rules("  - {name: a, pattern: no camera, webhook: '" + address()
+        setPickRules("  - {name: a, pattern: no camera, webhook: '" + address()
                 + "/${secret:hook}', token: '${secret:hook}', service: alarm}\n");
         scene.say("no camera");
         sendUntilCalled("/api/services/alarm/1/kanban", 1);
@@ -146,7 +152,7 @@ class PickNotifierTest {
         scene.say("no camera");
         await().until(() -> scene.picks().equals(List.of("2 no camera")));
         notifier.sendDue();
-        rules("  - {name: b, pattern: no labels, webhook: '" + address() + "/other'}\n");
+        setPickRules("  - {name: b, pattern: no labels, webhook: '" + address() + "/other'}\n");
         scene.say("no labels");
         sendUntilCalled("/other", 1);
         assertThat(requests).hasSize(3);
@@ -161,7 +167,7 @@ class PickNotifierTest {
     /** The webhook is unavailable for many retries. The rule's microservice must still be notified only once. */
     @Test
     void unavailableWebhookIsNotifiedLater() throws Exception {
-        rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n"
+        setPickRules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n"
                 + "  - {name: b, pattern: no labels, webhook: '" + address() + "/well'}\n");
         scene.say("no camera");
         await().until(() -> {
@@ -186,7 +192,7 @@ class PickNotifierTest {
     /** While its webhook is unavailable, a rule still starts its microservice for each occurrence. */
     @Test
     void recurrenceIsSentToTheReachableRecipient() throws Exception {
-        rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n");
+        setPickRules("  - {name: a, pattern: no camera, webhook: '" + address() + "/away', service: alarm}\n");
         scene.say("no camera");
         sendUntilCalled("/api/services/alarm/1/kanban", 1);
         String id = scene.views().getFirst().id();
@@ -201,7 +207,7 @@ class PickNotifierTest {
     /** A line that a rule picks while the previous notification is in flight gets its own notification. */
     @Test
     void pickDuringANotificationIsNotifiedAfterwards() throws Exception {
-        rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n");
+        setPickRules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n");
         scene.say("no camera");
         sendUntilCalled("/hangs", 1);
         String id = scene.views().getFirst().id();
@@ -217,13 +223,14 @@ class PickNotifierTest {
     /** Webhooks that hang or fail do not delay the others, and retries are limited. */
     @Test
     void notifierGivesUpOnAWebhookThatNeverSucceeds() throws Exception {
-        rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n"
+        setPickRules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n"
                 + "  - {name: b, pattern: no labels, webhook: '" + address() + "/broken'}\n"
                 + "  - {name: c, pattern: no power, webhook: '" + address() + "/moved'}\n"
                 + "  - {name: d, pattern: no light, webhook: '" + address() + "/well'}\n"
                 + "  - {name: e, pattern: no door, webhook: '" + address() + "/refused'}\n");
         scene.say("no camera", "no labels", "no power", "no light", "no door", "waiting");
         sendUntilCalled("/refused", 1);
+        // /hangs, /broken and /moved remain. /well has succeeded, and a 404 is not retried.
         await().until(() -> pending().size() == 3);
 
         // Shortens the limits only now. On a busy machine, working webhooks could exceed them and be called twice.

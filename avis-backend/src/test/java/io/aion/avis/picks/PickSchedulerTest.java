@@ -30,7 +30,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the scheduler one round at a time. One HTTP server acts as the service broker and as a webhook. */
+/**
+ * Tests the periodic tasks for picks (important log lines) one round at a time, with one HTTP server as the service
+ * broker and as a webhook. Round 0 runs all tasks; the next rounds skip the slow polls. {@code scene} holds the log
+ * store and the picker; {@code scene.say} logs lines as the microservice "reader".
+ */
 @Timeout(60)
 class PickSchedulerTest {
 
@@ -139,6 +143,10 @@ class PickSchedulerTest {
         }
     }
 
+    /**
+     * A trouble is a health alert. Each list below is the result of one poll, and each expected pick is "COUNT REASON
+     * DETAIL".
+     */
     @Test
     void eachHealthAlertIsPickedOnceUnlessItIsOldOrBrief() throws Exception {
         DeviceTrouble outage = PipelineTrouble.OUTAGE.createAlert("press", "no PLC");
@@ -161,6 +169,8 @@ class PickSchedulerTest {
                 scheduler.runRound(0);
             }
 
+            // The outage occurs twice. Not picked are the roll-out from 2001, the Redis alert that lasts for only one
+            // poll, and the alert about another device.
             assertThat(scene.views())
                     .extracting(pick -> pick.count() + " " + pick.reason().code() + " "
                             + pick.reason()

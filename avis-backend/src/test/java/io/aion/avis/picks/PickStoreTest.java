@@ -15,6 +15,9 @@ import org.bson.Document;
 import org.bson.types.Binary;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that picks (important log lines) can be loaded from the gzipped JSON of an earlier release, and stored again.
+ */
 class PickStoreTest {
 
     /** The stored format from before several rules could notify about one pick, and before silences were stored. */
@@ -45,6 +48,8 @@ class PickStoreTest {
                     .insert(new Document("_id", "reader").append("data", new Binary(packed.toByteArray())), "picks");
             PickStore store = new PickStore(logs);
             assertThat(store.load()).singleElement().satisfies(service -> {
+                // The old format lacks "quiet" (silence timers) and "ruledBy", so both are empty. "handOn" names the
+                // rule whose notification is pending.
                 assertThat(service.quiet()).isEmpty();
                 assertThat(service.groups().groups().getFirst().pick())
                         .satisfies(pick -> assertThat(pick.handOn()).isEqualTo("door"))

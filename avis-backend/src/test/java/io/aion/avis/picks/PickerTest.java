@@ -28,6 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that the picker, which selects important log lines (picks), counts each line once despite restarts and
+ * overload. A {@code Scene} holds the log store and the picker; {@code say} logs lines, and {@code picks} returns each
+ * pick as "COUNT TEXT".
+ */
 @Timeout(120)
 class PickerTest {
 
@@ -128,6 +133,7 @@ class PickerTest {
             assertThat(found)
                     .as("picked, memory and time, as %s", String.join(" ", found))
                     .hasSize(3);
+            // One error in each of the ten parts.
             assertThat(found[0]).isEqualTo("10");
             assertThat(Double.parseDouble(found[1])).as("growth of memory").isLessThan(1.2);
             assertThat(Double.parseDouble(found[2]))
@@ -171,9 +177,9 @@ class PickerTest {
                     found.stream().mapToInt(PickView::count).sum() + " " + growth(memory) + " " + growth(time));
         }
 
-        private static StoredLine line(long place, String text, boolean error) {
+        private static StoredLine line(long sequence, String text, boolean error) {
             LineLevel level = error ? LineLevel.ERROR : LineLevel.NONE;
-            return new StoredLine(place, 1, new LogLine("s" + place % 10, 1, StandardStream.ANY, level, place, text));
+            return new StoredLine(sequence, 1, new LogLine("s" + sequence % 10, 1, StandardStream.ANY, level, sequence, text));
         }
 
         private static String randomText(Random random) {

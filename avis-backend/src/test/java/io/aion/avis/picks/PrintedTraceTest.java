@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A microservice's output comes from the service broker, which merges standard output and standard error. */
+/**
+ * Tests that a stack trace becomes one pick (important log line) although ordinary lines interrupt it. That happens
+ * because the service broker, faked here, merges standard output and standard error. {@code scene.say} logs a line, and
+ * {@code scene.picks} returns each pick as "COUNT TEXT".
+ */
 @Timeout(60)
 class PrintedTraceTest {
 
@@ -36,6 +40,7 @@ class PrintedTraceTest {
         HttpServer broker = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         broker.createContext("/api/output/lines", exchange -> {
             try (exchange) {
+                // A request without read positions ("reached") is the first, and gets the whole output.
                 boolean first = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)
                         .equals("{\"reached\":{}}");
                 exchange.sendResponseHeaders(200, 0);

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the log lines, picks and curves that a release stored in {@code testing/system-tests/stored}. They expire, so
- * the tests fix the clock at the time of that release.
+ * Checks that the current code reads the log lines, picks (important log lines) and curves (time series) that a release
+ * stored in {@code testing/system-tests/stored}. They come from a microservice named "gauge". They expire, so the tests
+ * fix the clock at the time of that release.
  */
 class ReleasedStateTest {
 
@@ -55,6 +56,7 @@ class ReleasedStateTest {
         SeriesStore series = new SeriesStore(unpacked.resolve("state/home/avis/pages/curves"), releaseClock);
         series.recordOnly(Set.of(bar));
 
+        // The last hour, in milliseconds.
         assertThat(series.curve(bar, "3600000").points()).isNotEmpty().isEqualTo(curve.points());
     }
 

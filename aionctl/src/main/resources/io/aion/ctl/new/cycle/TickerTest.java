@@ -19,7 +19,8 @@ class TickerTest {
     }
 
     @Test
-    void aLateCycleStillRunsAndThoseThatAreOverAreSkipped() {
+    void aLateCycleStillRunsAndMissedCyclesAreSkipped() {
+        // The arguments are the last cycle, the elapsed time and the cycle length. Cycle 4 lasts from 40 to 49.
         assertEquals(4, Ticker.next(3, 35, 10));
         assertEquals(4, Ticker.next(3, 49, 10));
         assertEquals(7, Ticker.next(3, 72, 10));

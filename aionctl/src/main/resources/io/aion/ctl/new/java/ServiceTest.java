@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
+/** Passes messages (kanban) to the microservice and checks its outputs. A load above 0.8 is an alert. */
 @SpringBootTest
 class {{Camel}}ServiceTest {
 
@@ -23,12 +24,12 @@ class {{Camel}}ServiceTest {
     }
 
     @Test
-    void anyOtherIsNone() {
+    void aLoadAtTheLimitIsNotAnAlert() {
         assertThat(aion.hand(Map.of("load", 0.8)).outputs().get(0).connectionKey()).isEqualTo("default");
     }
 
     @Test
-    void withoutALoadItGoesToDead() {
+    void aKanbanWithoutALoadGoesToTheDeadLetterQueue() {
         assertThat(aion.hand(Map.of()).givenUp()).contains("load");
     }
 }

@@ -25,9 +25,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests how a recording, a time range of logged messages (kanban), is written to and read from CSV. Each row is one
+ * kanban: "at" is its time, "service" its sender, and unknown columns are its metadata.
+ */
 @SuppressWarnings("NullAway.Init") // set by JUnit
 class CsvRecordingTest {
 
+    /** Strings that are easily mistaken for numbers, formulas, CSV syntax or column names. */
     private static final List<String> TEXTS = List.of(
             "",
             "'",
@@ -73,11 +78,11 @@ class CsvRecordingTest {
     @Test
     void everyValueSurvivesARoundTrip() {
         Seeds.once(random -> {
-            List<Json> entries = Stream.generate(() -> ENTRY.with("metadata", object(random, 2)))
+            List<Json> entries = Stream.generate(() -> ENTRY.with("metadata", randomObject(random, 2)))
                     .limit(60)
                     .toList();
 
-            assertThat(read(table(entries)))
+            assertThat(read(writeCsv(entries)))
                     .isEqualTo(entries.stream().map(RecordingEntries::toKanban).toList());
         });
     }
@@ -87,7 +92,7 @@ class CsvRecordingTest {
         Json metadata =
                 JsonReader.read("{\"=a\": \"=1+1\", \"part\": \"007\", \"bar\": {\"min\": -2.5}, \"note\": \"ok\"}");
 
-        List<String> rows = Files.readAllLines(table(List.of(ENTRY.with("metadata", metadata))));
+        List<String> rows = Files.readAllLines(writeCsv(List.of(ENTRY.with("metadata", metadata))));
 
         assertThat(rows.getFirst()).contains("id,'=a,part,bar.min,note,toService");
         assertThat(rows.getLast()).contains("i,'=1+1,'007,-2.5,ok,to-bar");
@@ -138,6 +143,7 @@ class CsvRecordingTest {
     @Test
     void invalidTableIsRejectedWithItsLineNumber() {
         String row = "\n2026-03-01T00:00:00Z,press,";
+        // Pairs of an invalid CSV text and a pattern for its error, which starts with the line number.
         Map.of(
                         "time;service\n",
                         ":1: .*no header row has the columns",
@@ -162,7 +168,7 @@ class CsvRecordingTest {
                         .hasMessageFindingMatch(fault));
     }
 
-    private Path table(List<Json> entries) {
+    private Path writeCsv(List<Json> entries) {
         Path table = folder.resolve("day.csv");
         try {
             Path lines = Files.write(
@@ -181,20 +187,20 @@ class CsvRecordingTest {
         return kanban;
     }
 
-    private static Json object(Random random, int depth) {
+    private static Json randomObject(Random random, int depth) {
         Json object = new Json.Obj(Map.of());
         for (int i = random.nextInt(4); i > 0; i--) {
-            object = object.with(TEXTS.get(random.nextInt(TEXTS.size())), value(random, depth));
+            object = object.with(TEXTS.get(random.nextInt(TEXTS.size())), randomValue(random, depth));
         }
         return object;
     }
 
-    private static Json value(Random random, int depth) {
+    private static Json randomValue(Random random, int depth) {
         return switch (random.nextInt(depth == 0 ? 2 : 4)) {
             case 0 -> Json.of(TEXTS.get(random.nextInt(TEXTS.size())));
             case 1 -> JsonReader.read(NON_TEXT_VALUES.get(random.nextInt(NON_TEXT_VALUES.size())));
-            case 2 -> object(random, depth - 1);
-            default -> new Json.Arr(List.of(value(random, depth - 1), value(random, depth - 1)));
+            case 2 -> randomObject(random, depth - 1);
+            default -> new Json.Arr(List.of(randomValue(random, depth - 1), randomValue(random, depth - 1)));
         };
     }
 }

@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the buffered line reader for recordings, which keeps the line breaks. */
 class TextLineReaderTest {
 
     @Test
     void aLineBreakMayFallOnTheEndOfTheBuffer(@TempDir Path folder) throws IOException {
+        // Lines of three characters cross the end of the 65,536-character buffer at every possible offset.
         int count = 100_000;
         for (String line : List.of("ab\r", "a\r\n", "ab\n")) {
             try (TextLineReader lines =

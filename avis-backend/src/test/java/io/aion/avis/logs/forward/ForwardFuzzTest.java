@@ -16,7 +16,11 @@ import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
 import tools.jackson.core.JacksonException;
 
-/** Fuzzes the forward protocol, and the JSON records of the log queue and the journal. */
+/**
+ * Fuzzes the parsers of incoming log records: Fluentd's forward protocol (MessagePack), and the JSON records of the log
+ * queue and the journal. Malformed input may cause only the exceptions that {@code parse} catches. In the hex examples,
+ * 9N starts an array of N elements, 8N a map of N entries, and a174 is the tag "t".
+ */
 class ForwardFuzzTest extends FuzzTarget {
 
     @Override
@@ -68,6 +72,7 @@ class ForwardFuzzTest extends FuzzTarget {
                         .getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Wraps encoded entries in a PackedForward message. */
     private static byte[] packed(byte[] entries) throws IOException {
         MessageBufferPacker packer = MessagePack.newDefaultBufferPacker();
         packer.packArrayHeader(3)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the severity of a log line is detected from its text. */
 class LevelDetectorTest {
 
     @Test
@@ -19,6 +20,7 @@ class LevelDetectorTest {
                 Map.entry("Exception in thread \"main\" java.lang.Error", LineLevel.ERROR),
                 Map.entry("time=2026-01-31T10:20:30Z level=warn msg=\"an ERROR was there\"", LineLevel.WARNING),
                 Map.entry("{\"level\":\"error\",\"msg\":\"x\"}", LineLevel.ERROR),
+                // In pino, level 30 is info.
                 Map.entry("{\"level\":30,\"time\":1769854830123,\"msg\":\"x\"}", LineLevel.INFO),
                 Map.entry("2026/01/31 10:20:30 [error] 12#12: *1 open() failed", LineLevel.ERROR),
                 Map.entry("E0131 10:20:30.123456       1 main.go:7] x", LineLevel.ERROR),

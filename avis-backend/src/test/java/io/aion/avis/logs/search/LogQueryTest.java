@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the text search in log lines. */
 class LogQueryTest {
 
     private static boolean finds(String wanted, String printed) {
@@ -20,6 +21,7 @@ class LogQueryTest {
     void searchIgnoresColourCodesAndUnicodeNormalization() {
         assertThat(finds("error: no port", "\u001B[31merror\u001B[39m: no port"))
                 .isTrue();
+        // U+00FC is the composed form of "u" followed by the combining diaeresis U+0308.
         assertThat(finds("Pr\u00FCfung", "read Pru\u0308fung.jpg")).isTrue();
         assertThat(finds("Pru\u0308fung", "read Pr\u00FCfung.jpg")).isTrue();
         assertThat(finds("Prufung", "read Pru\u0308fung.jpg")).isFalse();

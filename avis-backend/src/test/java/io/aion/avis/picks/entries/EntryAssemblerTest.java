@@ -15,17 +15,23 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how log lines are combined into logical entries, so that a multi-line stack trace becomes one entry. An entry
+ * has a main line, which gives its message, and a few lines of context.
+ */
 class EntryAssemblerTest {
 
     private final List<LogicalEntry> entries = new ArrayList<>();
     private long sequence;
 
+    /** Creates the next line of the instance {@code number}, with the timestamp 0. */
     private StoredLine line(int number, StandardStream output, String text) {
         return new StoredLine(
                 ++sequence, 1, new LogLine("reader", number, output, LevelDetector.detect(text), 0, text));
     }
 
-    private static List<String> trace(String name) throws IOException {
+    /** Returns the lines of the resource {@code NAME.txt}. */
+    private static List<String> sampleTrace(String name) throws IOException {
         try (InputStream in = Objects.requireNonNull(EntryAssemblerTest.class.getResourceAsStream(name + ".txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
@@ -37,7 +43,11 @@ class EntryAssemblerTest {
                 .toList();
     }
 
-    private void read(List<String> lines) {
+    /**
+     * Assembles the lines into {@code entries}. The empty string passed to {@code add} means that no user rule matches
+     * the line.
+     */
+    private void assemble(List<String> lines) {
         EntryAssembler assembler = new EntryAssembler(entries::add);
         lines.forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
         assembler.flush();
@@ -68,25 +78,26 @@ class EntryAssemblerTest {
         assertOneTraceEntry("rust-backtrace", "assertion `left == right` failed: wrong weight");
         entries.clear();
         String formatBeforeRust173 = "thread 'main' panicked at 'no weight', src/main.rs:2:5";
-        read(List.of(formatBeforeRust173, trace("rust-panic").getLast()));
+        assemble(List.of(formatBeforeRust173, sampleTrace("rust-panic").getLast()));
         assertThat(messages()).containsExactly(formatBeforeRust173);
         assertThat(entries).allMatch(LogicalEntry::isTrace);
     }
 
     @Test
     void aColouredStackTraceIsOneEntry() throws IOException {
-        read(trace("node-cause").stream()
+        assemble(sampleTrace("node-cause").stream()
                 .map(text -> "\u001B[90m" + text + "\u001B[39m")
                 .toList());
         assertThat(messages()).containsExactly("TypeError: Cannot read properties of undefined (reading 'x')");
     }
 
+    /** Puts a sample trace between two ordinary lines, and asserts that it becomes one entry with the given message. */
     private void assertOneTraceEntry(String name, String expectedMessage) throws IOException {
-        List<String> lines = new ArrayList<>(trace(name));
+        List<String> lines = new ArrayList<>(sampleTrace(name));
         lines.addFirst("loading labels");
         lines.add("bye");
         entries.clear();
-        read(lines);
+        assemble(lines);
         assertThat(messages()).containsExactly("loading labels", expectedMessage, "bye");
         LogicalEntry trace = entries.get(1);
         assertThat(trace.isTrace()).isTrue();
@@ -100,12 +111,13 @@ class EntryAssemblerTest {
     @Test
     void interleavedStreamsKeepTheirTracesApart() throws IOException {
         List<List<String>> traces =
-                List.of(trace("java-caused"), trace("python-chained"), trace("go-panic"), trace("node-cause"));
+                List.of(sampleTrace("java-caused"), sampleTrace("python-chained"), sampleTrace("go-panic"), sampleTrace("node-cause"));
         StreamAssemblers outputs = new StreamAssemblers(entries::add);
         for (int i = 0; i < 40; i++) {
             for (int from = 0; from < traces.size(); from++) {
                 if (i < traces.get(from).size()) {
                     StandardStream output = from % 2 == 0 ? StandardStream.OUT : StandardStream.ERR;
+                    // No matching rule, at time 0, with at most four open streams.
                     outputs.add(line(1 + from / 2, output, traces.get(from).get(i)), "", 0, 4);
                 }
             }
@@ -117,7 +129,7 @@ class EntryAssemblerTest {
     /** AION stores both streams of a microservice in one file, so ordinary lines can interrupt a trace. */
     @Test
     void ordinaryLinesWithinATraceAreSeparateEntries() throws IOException {
-        read(List.of(
+        assemble(List.of(
                 "frame 1 read",
                 "Exception in thread \"main\" java.lang.RuntimeException: the reader can't start",
                 "frame 2 read",
@@ -154,16 +166,17 @@ class EntryAssemblerTest {
         assertOneErrorWhenInterleaved("node-cause", "TypeError: Cannot read properties of undefined (reading 'x')");
     }
 
+    /** Mixes ordinary lines into a sample trace, and asserts that it still becomes one error. */
     private void assertOneErrorWhenInterleaved(String name, String expectedMessage) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (String text : trace(name)) {
+        for (String text : sampleTrace(name)) {
             lines.add(text);
             if (lines.size() > 1) {
                 lines.add("frame " + lines.size() + " read");
             }
         }
         entries.clear();
-        read(lines);
+        assemble(lines);
         entries.removeIf(entry -> !entry.isError());
         assertThat(messages()).containsExactly(expectedMessage);
         assertThat(entries.getFirst().context())
@@ -179,6 +192,7 @@ class EntryAssemblerTest {
         assembler.add(line(1, StandardStream.ANY, "frame 1 read"), "");
         assertThat(assembler.firstPendingSequence()).isEqualTo(1);
         assertThat(entries).isEmpty();
+        // The lines of a trace may be at most 1,000 ms apart.
         LogLine late = new LogLine("reader", 1, StandardStream.ANY, LineLevel.NONE, 1_001, "frame 2 read");
         assembler.add(new StoredLine(4, 1, late), "");
         assertThat(messages()).containsExactly("java.io.IOException: no camera", "frame 1 read");
@@ -187,12 +201,13 @@ class EntryAssemblerTest {
             assembler.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
             assembler.add(line(1, StandardStream.ANY, "frame read"), "");
         }
+        // At most 100 entries may wait behind an incomplete trace.
         assertThat(entries).hasSizeGreaterThan(1_900);
     }
 
     @Test
     void linesWithoutATraceStayApart() {
-        read(List.of(
+        assemble(List.of(
                 "ERROR no camera",
                 "ERROR no labels",
                 "reading:",
@@ -208,12 +223,13 @@ class EntryAssemblerTest {
 
     @Test
     void restOfATraceAfterAPauseCreatesNoSecondEntry() throws IOException {
-        List<String> lines = trace("java-caused");
+        List<String> lines = sampleTrace("java-caused");
         EntryAssembler assembler = new EntryAssembler(entries::add);
         for (int i = 0; i < lines.size(); i++) {
             assembler.add(line(1, StandardStream.ERR, lines.get(i)), "");
             if (i == 5) {
                 assertThat(assembler.firstPendingSequence()).isEqualTo(1);
+                // false means a short pause in the output.
                 assembler.onPause(false);
                 assertThat(assembler.firstPendingSequence()).isZero();
             }
@@ -225,7 +241,7 @@ class EntryAssemblerTest {
     /** A microservice's output mixes its own streams with those of its child processes. */
     @Test
     void lineOfAnotherProcessWithinAPythonTraceIsNotTheException() {
-        read(List.of(
+        assemble(List.of(
                 "Traceback (most recent call last):",
                 "  File \"/app/app.py\", line 9, in <module>",
                 "camera: frame 1",
@@ -244,7 +260,7 @@ class EntryAssemblerTest {
 
     @Test
     void errorAfterAPythonTraceIsASeparateEntry() {
-        read(List.of(
+        assemble(List.of(
                 "Traceback (most recent call last):",
                 "  File \"/app/app.py\", line 3, in <module>",
                 "socket.timeout: timed out",
@@ -264,7 +280,7 @@ class EntryAssemblerTest {
                 lines.addAll(between);
                 lines.add("Error: disk full");
                 entries.clear();
-                read(lines);
+                assemble(lines);
                 assertThat(messages())
                         .startsWith(exception)
                         .endsWith("disk full")
@@ -276,7 +292,7 @@ class EntryAssemblerTest {
     /** Node.js prints an error's code after its name. */
     @Test
     void consecutiveNodeErrorsAreSeparateEntries() {
-        read(List.of(
+        assemble(List.of(
                 "can't send: Error [ERR_STREAM_DESTROYED]: closed",
                 "    at send (/app/send.js:3:9)",
                 "can't ask: AggregateError [ECONNREFUSED]:",
@@ -294,7 +310,7 @@ class EntryAssemblerTest {
         EntryAssembler assembler = new EntryAssembler(entries::add);
         assembler.add(line(1, StandardStream.ERR, "WARNING:root:camera slow"), "");
         assembler.onPause(false);
-        List<String> lines = trace("python-logged");
+        List<String> lines = sampleTrace("python-logged");
         lines.subList(1, lines.size()).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
         assembler.flush();
         assertThat(messages())
@@ -306,7 +322,7 @@ class EntryAssemblerTest {
     @Test
     void incompleteTraceSurvivesAShortPauseButNotALongOne() throws IOException {
         EntryAssembler assembler = new EntryAssembler(entries::add);
-        trace("python-logged").subList(0, 4).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
+        sampleTrace("python-logged").subList(0, 4).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
         assembler.onPause(false);
         assertThat(entries).isEmpty();
         assembler.onPause(true);

@@ -8,6 +8,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the counters for recurring log messages. {@code CountHistory.add} takes a count and a time, and
+ * {@code histogram} takes a start, an end and a number of bins. {@code BurstCounter} compares the current five-minute
+ * window with the peak of the earlier ones.
+ */
 class CountHistoryTest {
 
     private static final long NOW = Instant.parse("2026-01-31T10:00:00Z").toEpochMilli();
@@ -35,11 +40,13 @@ class CountHistoryTest {
                 sum += more;
             }
             history = new CountHistory(history.encode(), history.lastEventTime());
+            // The encoding has two numbers per time bucket, and older buckets are wider.
             assertThat(history.encode()).hasSizeLessThan(800);
             assertThat(Arrays.stream(history.histogram(NOW - 31 * DAY, NOW + 1, 60))
                             .sum())
                     .isEqualTo(sum);
             history.add(1, NOW + 40 * DAY);
+            // Only the new bucket remains.
             assertThat(history.encode()).hasSize(2);
         });
     }
@@ -62,10 +69,12 @@ class CountHistoryTest {
                 counter = counter.increment(NOW + window * 5 * MINUTE);
             }
         }
+        // The argument is the minimum count for a burst, and a result of 0 means no burst.
         assertThat(counter.burstFactor(1)).isZero();
         for (int i = 0; i < 60; i++) {
             counter = counter.increment(NOW + 40 * MINUTE);
         }
+        // 60 events, against an earlier peak of 10.
         assertThat(counter.burstFactor(30)).isEqualTo(6);
         assertThat(counter.burstFactor(100)).isZero();
     }

@@ -6,6 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how similar log messages are clustered into groups, whose pattern has {@code <*>} for the words that vary.
+ * Users can merge groups, or split one by the word at an index; either pins the group against eviction. A pick is a
+ * group's entry in the list of important log lines.
+ */
 class MessageGroupsTest {
 
     private static final int MAX_GROUPS = 50;
@@ -14,14 +19,14 @@ class MessageGroupsTest {
     private final LineTokenizer tokenizer = new LineTokenizer();
     private long now;
 
-    private MessageGroup of(String text) {
+    private MessageGroup groupOf(String text) {
         return groups.classify(tokenizer.tokenize(text), ++now, true, MAX_GROUPS);
     }
 
     private void assertPattern(String pattern, String... texts) {
-        MessageGroup first = of(texts[0]);
+        MessageGroup first = groupOf(texts[0]);
         for (String text : texts) {
-            assertThat(of(text)).as(text).isSameAs(first);
+            assertThat(groupOf(text)).as(text).isSameAs(first);
         }
         assertThat(first.pattern()).isEqualTo(pattern);
     }
@@ -42,33 +47,35 @@ class MessageGroupsTest {
 
     @Test
     void differentTextsAreSeparateGroups() {
-        assertThat(of("connection refused")).isNotSameAs(of("connection reset"));
-        assertThat(of("no label")).isNotSameAs(of("no label at all"));
-        assertThat(of("")).isSameAs(of(" "));
+        assertThat(groupOf("connection refused")).isNotSameAs(groupOf("connection reset"));
+        assertThat(groupOf("no label")).isNotSameAs(groupOf("no label at all"));
+        assertThat(groupOf("")).isSameAs(groupOf(" "));
     }
 
     @Test
     void splitGroupAssignsTextsToSeparateParts() {
-        MessageGroup both = of("no such file: labels.onnx");
-        assertThat(of("no such file: other.onnx")).isSameAs(both);
+        MessageGroup both = groupOf("no such file: labels.onnx");
+        assertThat(groupOf("no such file: other.onnx")).isSameAs(both);
+        // Word 3, counted from 0, is the file name.
         groups.split(both, 3);
-        MessageGroup labels = of("no such file: labels.onnx");
+        MessageGroup labels = groupOf("no such file: labels.onnx");
         assertThat(labels.pattern()).isEqualTo("no such file: labels.onnx");
-        assertThat(of("no such file: other.onnx")).isNotIn(both, labels);
+        assertThat(groupOf("no such file: other.onnx")).isNotIn(both, labels);
         restart();
-        assertThat(of("no such file: labels.onnx").id()).isEqualTo(labels.id());
+        assertThat(groupOf("no such file: labels.onnx").id()).isEqualTo(labels.id());
     }
 
     @Test
     void undoingASplitMergesAllNestedPartsAndTheirPicks() {
-        MessageGroup both = of("no such file: labels.onnx on disk 1");
-        assertThat(of("no such file: other.onnx on disk 2")).isSameAs(both);
+        MessageGroup both = groupOf("no such file: labels.onnx on disk 1");
+        assertThat(groupOf("no such file: other.onnx on disk 2")).isSameAs(both);
         pick(both, 1, 1);
         groups.split(both, 3);
-        MessageGroup labels = of("no such file: labels.onnx on disk 1");
+        MessageGroup labels = groupOf("no such file: labels.onnx on disk 1");
         pick(labels, 2, 2);
+        // Word 6 is the number of the disk.
         groups.split(labels, 6);
-        MessageGroup second = of("no such file: labels.onnx on disk 2");
+        MessageGroup second = groupOf("no such file: labels.onnx on disk 2");
         assertThat(second.pattern()).isEqualTo("no such file: labels.onnx on disk 2");
         pick(second, 3, 3);
         assertThat(groups.splitParent(second)).contains(labels);
@@ -77,28 +84,29 @@ class MessageGroupsTest {
         both = groups.get(both.id()).orElseThrow();
         groups.unsplit(both);
         assertThat(groups.all()).containsExactly(both);
-        assertThat(of("no such file: labels.onnx on disk 2")).isSameAs(both);
+        assertThat(groupOf("no such file: labels.onnx on disk 2")).isSameAs(both);
         assertThat(both.pick()).isNotNull().extracting(Pick::numbers).isEqualTo(List.of(1, 2, 3));
+        // One bin that covers all three picks.
         assertThat(both.pickHistory().histogram(0, 10, 1)).containsExactly(3);
         assertThat(groups.splitParent(both)).isEmpty();
         assertThat(groups.pinnedCount()).isZero();
     }
 
-    private static void pick(MessageGroup group, int number, long now) {
+    private static void pick(MessageGroup group, int instanceNumber, long now) {
         PickReason reason = new PickReason(PickReason.ReasonCode.ERROR, Map.of());
         group.pick(
-                new Pick(PickSeverity.ERROR, reason, List.of(number), now, now, "", List.of(), "", Map.of(), Map.of()));
+                new Pick(PickSeverity.ERROR, reason, List.of(instanceNumber), now, now, "", List.of(), "", Map.of(), Map.of()));
     }
 
     @Test
     void manualMergeSurvivesARestart() {
-        MessageGroup refused = of("connection refused");
-        MessageGroup reset = of("connection reset");
+        MessageGroup refused = groupOf("connection refused");
+        MessageGroup reset = groupOf("connection reset");
         groups.merge(List.of(refused, reset));
         restart();
-        assertThat(of("connection reset").displayId()).isEqualTo(refused.id());
+        assertThat(groupOf("connection reset").displayId()).isEqualTo(refused.id());
         groups.unmerge(refused.id());
-        assertThat(of("connection reset").displayId()).isEqualTo(reset.id());
+        assertThat(groupOf("connection reset").displayId()).isEqualTo(reset.id());
         assertThat(groups.pinnedCount())
                 .as("nobody has changed anything any more")
                 .isZero();
@@ -110,14 +118,16 @@ class MessageGroupsTest {
 
     @Test
     void aFloodOfDifferentTextsKeepsTheLimit() {
-        MessageGroup kept = of("connection refused");
-        groups.merge(List.of(kept, of("connection reset")));
+        MessageGroup kept = groupOf("connection refused");
+        groups.merge(List.of(kept, groupOf("connection reset")));
+        // Spells each number with letters, because digits would count as a variable part.
         for (int i = 0; i < 1_000; i++) {
-            of("a" + Integer.toString(i, 2).replace('0', 'x').replace('1', 'y') + " has come");
+            groupOf("a" + Integer.toString(i, 2).replace('0', 'x').replace('1', 'y') + " has come");
         }
         assertThat(groups.all()).hasSizeLessThanOrEqualTo(MAX_GROUPS);
         assertThat(groups.toStored().overflowed()).isTrue();
-        assertThat(of("connection refused")).isSameAs(kept);
-        assertThat(of("something else").isNovel()).isFalse();
+        assertThat(groupOf("connection refused")).isSameAs(kept);
+        // After an eviction, an unknown message may have been seen before, so it does not count as new.
+        assertThat(groupOf("something else").isNovel()).isFalse();
     }
 }

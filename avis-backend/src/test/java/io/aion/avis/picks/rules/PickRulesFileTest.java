@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the parser of {@code avis-rules.yml}, whose rules select important log lines (picks). A fault is an error or
+ * warning in that file.
+ */
 class PickRulesFileTest {
 
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
@@ -22,6 +26,7 @@ class PickRulesFileTest {
         return PickRulesFile.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Returns whether a rule with the given YAML fields matches a log line with this level and text. */
     private static boolean ruleMatches(String rule, LineLevel level, String text) {
         PickRulesFile.ParseResult parsed = parse("rules:\n  - {name: a, " + rule + "}");
         assertThat(parsed.faults()).isEmpty();
@@ -94,6 +99,7 @@ class PickRulesFileTest {
                 .extracting(Fault::line)
                 .containsExactly(2, 4, 5, 6, 9, 11, 14, 15, 18, 20, 21, 23, 24, 27);
         assertThat(parsed.faults()).extracting(Fault::hint).doesNotContain("");
+        // Error messages must not reveal the credentials in a webhook URL.
         assertThat(parsed.faults().toString()).doesNotContain("me:secret", "a8Xk29sLq0PzR71mVb4c");
     }
 
