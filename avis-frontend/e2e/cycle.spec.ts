@@ -2,8 +2,13 @@ import { expect, test, type Page } from "@playwright/test";
 import { board, cycle, line, service, trouble } from "../src/testing/samples";
 import { accessible, answerWith, box, inEveryLook } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the page about a microservice's cycles, against a stubbed API. A cycle is the period, here 1 ms, within which
+// the service must handle each message. `board` is the live status, with one `line` per instance, and a `trouble` is a
+// health alert. `inEveryLook` runs a test in each colour scheme, language and width.
 
+const headline = (page: Page) => page.getByRole("status").first();
+
+/** Instance 2 was late in 540 of 60,000 cycles, mostly because it competed with ffmpeg (`rival`) for a CPU core. */
 const LATE = cycle({
   number: 2,
   onTime: 99.1,
@@ -32,13 +37,13 @@ test("links from the status line to the worst instance's late cycles and their c
   await stubCycles(page);
   await page.goto("./");
   await expect(box(page, "control")).toContainText("99.1 % on time");
-  await answer(page).getByRole("link", { name: "control is on time in 99.1 % of its cycles." }).click();
+  await headline(page).getByRole("link", { name: "control is on time in 99.1 % of its cycles." }).click();
   await expect(page.getByRole("heading", { name: /The longest delay: 12 ms/ })).toContainText("No free core");
   await expect(page.getByRole("row")).toHaveText([/No free core.*ffmpeg.*405.*75 %/, /Garbage collection.*135.*25 %/]);
   await expect(page.getByRole("region", { name: "control" })).toContainText("Give it a core of its own");
 
   await page.getByRole("combobox", { name: "control" }).selectOption("1");
-  await expect(answer(page)).toContainText("control is on time in 100 % of its cycles.");
+  await expect(headline(page)).toContainText("control is on time in 100 % of its cycles.");
   await expect(page.getByRole("row")).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(page).toHaveURL(/#service\/control$/);

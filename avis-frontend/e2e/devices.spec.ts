@@ -2,13 +2,17 @@ import { expect, test, type Page } from "@playwright/test";
 import { accessible, inEveryLook, picture, signIn } from "./aion";
 import { address, SecondDevice } from "./second";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the page on which a user pairs other devices, sets the microservices to which they may send kanban (messages),
+// and watches the transfers. `picture` takes a screenshot for the docs. `inEveryLook` runs a test in each colour
+// scheme, language and width.
+
+const headline = (page: Page) => page.getByRole("status").first();
 const device = (page: Page, name: string) => page.locator(".peers > li").filter({ has: page.getByRole("heading", { name, exact: true }) });
 
 test("explains how to add a device when there is none", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Device" }).click();
-  await expect(answer(page)).toContainText("No other device has joined.");
+  await expect(headline(page)).toContainText("No other device has joined.");
   await expect(page.getByText("aionctl device invite")).toBeVisible();
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
 });
@@ -50,6 +54,10 @@ test("invites a device, changes its permissions, and removes it", async ({ page 
   }
 });
 
+/**
+ * Creates a sample transfer of 1.1 GB that varies with its index. `done` is in bytes, `rate` in bytes per second, and
+ * `left` in seconds.
+ */
 const transfer = (at: number) => ({
   kanban: `kanban-${at}`,
   flow: `flow-${at}`,
@@ -76,6 +84,7 @@ async function stubDevices(page: Page, traffic: ({ device: string } & typeof idl
   await page.route("**/api/trust", (route) => route.fulfill({ json: trusted }));
 }
 
+/** The state "crossing" means that transfers are in progress. */
 const SAMPLE_DEVICES = [
   { ...idle, device: "edge-2", state: "crossing", queued: 3, rate: 24_000_000, transfers: [0, 3, 4].map(transfer) },
   { ...idle, device: "head-office", state: "waiting", queued: 1_204, why: "head-office has not been connected since 09:12" },
@@ -86,17 +95,17 @@ test("shows transfers, and pauses and cancels them", async ({ page }) => {
   await signIn(page);
   await stubDevices(page, SAMPLE_DEVICES);
   await page.goto("./#devices");
-  await expect(answer(page)).toContainText("1,204 kanban wait for head-office. The other devices are healthy.");
+  await expect(headline(page)).toContainText("1,204 kanban wait for head-office. The other devices are healthy.");
   const edge = device(page, "edge-2");
   await expect(edge.getByRole("progressbar")).toHaveCount(3);
   await expect(edge).toContainText("100 MB of 1.1 GB");
   await picture(page, "devices");
-  const asked = (method: string) => page.waitForRequest((request) => request.method() === method);
-  const [paused] = await Promise.all([asked("PUT"), edge.getByRole("button", { name: "Pause" }).click()]);
+  const nextRequest = (method: string) => page.waitForRequest((request) => request.method() === method);
+  const [paused] = await Promise.all([nextRequest("PUT"), edge.getByRole("button", { name: "Pause" }).click()]);
   expect([new URL(paused.url()).pathname, paused.postData()]).toEqual(["/api/transfers/edge-2", '{"paused":true}']);
   await edge.getByRole("button", { name: "Cancel" }).first().click();
   await expect(edge).toContainText("Move this kanban to the dead-letter queue?");
-  const [cancelled] = await Promise.all([asked("DELETE"), edge.getByRole("button", { name: "Cancel" }).first().click()]);
+  const [cancelled] = await Promise.all([nextRequest("DELETE"), edge.getByRole("button", { name: "Cancel" }).first().click()]);
   expect(new URL(cancelled.url()).pathname).toBe("/api/transfers/edge-2/kanban-0");
 });
 
@@ -118,7 +127,7 @@ test("says when the status of other devices is unavailable", async ({ page }) =>
   const away = { status: 503, json: { detail: "send-anything does not answer" } };
   await page.route(/\/api\/(trust|transfers)/, (route) => route.fulfill(away));
   await page.goto("./#devices");
-  await expect(answer(page)).toContainText("The status of the other devices is unavailable.");
+  await expect(headline(page)).toContainText("The status of the other devices is unavailable.");
   await expect(page.getByText("send-anything does not answer")).toBeVisible();
 });
 

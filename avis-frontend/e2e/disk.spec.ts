@@ -4,10 +4,15 @@ import { expect, test, type Page } from "@playwright/test";
 import { trouble } from "../src/testing/samples";
 import { accessible, inEveryLook, picture, signIn } from "./aion";
 
+// Tests the disk page against a running AION. The service data-sweeper deletes old files by rules, and a sweep is one
+// of its passes. `picture` takes a screenshot for the docs. `inEveryLook` runs a test in each colour scheme, language
+// and width.
+
 const home = process.env.AION_HOME ?? "";
-const answer = (page: Page) => page.getByRole("status").first();
+const headline = (page: Page) => page.getByRole("status").first();
 const section = (page: Page, name: string) => page.getByRole("region", { name });
 
+// Creates two files of 5 kB, and a rule that matches them but runs too rarely to delete them by itself.
 test.beforeAll(() => {
   const folder = join(home, "Data/disk-test_1");
   mkdirSync(folder, { recursive: true });
@@ -19,7 +24,7 @@ test("shows how full the disk is, and which files are kept", async ({ page }) =>
   await page.goto("./");
   await page.getByRole("link", { name: "Device" }).click();
   await page.getByRole("link", { name: "Disk" }).click();
-  await expect(answer(page)).toContainText(/The disk is \d+ % full\.|The disk stays \d+ % full\.|The disk will be full in/);
+  await expect(headline(page)).toContainText(/The disk is \d+ % full\.|The disk stays \d+ % full\.|The disk will be full in/);
   await expect(page.getByText(/^[\d.]+ [GT]B of [\d.]+ [GT]B$/)).toBeVisible();
   await expect(section(page, "What stays, and why")).toContainText("No rule matches it");
   // A viewer cannot change anything.
@@ -47,11 +52,11 @@ test("deletes the files that match the rules after confirmation", async ({ page 
   // The sweeper deletes no file that is less than a minute old.
   test.setTimeout(240_000);
   await signIn(page);
-  const goes = section(page, "What a sweep would delete now");
+  const deletionPlan = section(page, "What a sweep would delete now");
   await expect(async () => {
     await page.goto("about:blank");
     await page.goto("./#disk");
-    await expect(goes).toContainText("Older than the rule allows", { timeout: 5_000 });
+    await expect(deletionPlan).toContainText("Older than the rule allows", { timeout: 5_000 });
   }).toPass({ timeout: 180_000 });
   await picture(page, "disk");
   // The confirmation must show current figures, even if the page has been open for hours.
@@ -60,15 +65,15 @@ test("deletes the files that match the rules after confirmation", async ({ page 
     const plan = (await answer.json()) as { files: { files: number }[] };
     await route.fulfill({ json: { ...plan, files: plan.files.map((line) => ({ ...line, files: 7 })) } });
   });
-  await goes.getByRole("button", { name: "Delete now" }).click();
-  await expect(goes).toContainText("Delete 7 files");
+  await deletionPlan.getByRole("button", { name: "Delete now" }).click();
+  await expect(deletionPlan).toContainText("Delete 7 files");
   await page.unroute("**/api/sweeps/plan");
-  await goes.getByRole("button", { name: "Cancel" }).click();
-  await goes.getByRole("button", { name: "Delete now" }).click();
-  await expect(goes).toContainText(/Delete 2 files, 10 kB\?/);
-  await goes.getByRole("button", { name: "Cancel" }).click();
-  await goes.getByRole("button", { name: "Delete now" }).click();
-  await goes.getByRole("button", { name: "Delete now" }).click();
+  await deletionPlan.getByRole("button", { name: "Cancel" }).click();
+  await deletionPlan.getByRole("button", { name: "Delete now" }).click();
+  await expect(deletionPlan).toContainText(/Delete 2 files, 10 kB\?/);
+  await deletionPlan.getByRole("button", { name: "Cancel" }).click();
+  await deletionPlan.getByRole("button", { name: "Delete now" }).click();
+  await deletionPlan.getByRole("button", { name: "Delete now" }).click();
   await expect(page.getByText("Deleted 2 files, 10 kB.")).toBeVisible();
   await expect(section(page, "Recently deleted")).toContainText("by hand");
 });
@@ -78,13 +83,13 @@ test("refreshes the deletion plan, and shows its time", async ({ page }) => {
   await page.route(/\/api\/board/, (route) => route.abort());
   await page.clock.install();
   await page.goto("./#disk");
-  const goes = section(page, "What a sweep would delete now");
-  await expect(goes).toContainText(/This list is as of \d\d:\d\d:\d\d\./);
-  const before = await goes.getByText("This list is as of").textContent();
+  const deletionPlan = section(page, "What a sweep would delete now");
+  await expect(deletionPlan).toContainText(/This list is as of \d\d:\d\d:\d\d\./);
+  const before = await deletionPlan.getByText("This list is as of").textContent();
   const asked = page.waitForRequest("**/api/sweeps/plan");
   await page.clock.fastForward("11:00");
   await asked;
-  await expect(goes.getByText("This list is as of")).not.toHaveText(before ?? "");
+  await expect(deletionPlan.getByText("This list is as of")).not.toHaveText(before ?? "");
 });
 
 test("warns on the pipeline page before the disk is full", async ({ page }) => {
@@ -92,19 +97,19 @@ test("warns on the pipeline page before the disk is full", async ({ page }) => {
   await page.route("**/api/sweeps/disk", (route) => route.fulfill({ json: { fullPercent: 80, enoughPercent: 70, disks: [disk] } }));
   await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble("disk-fills", "", { figures: { hours: 5.2 } })] } }));
   await page.goto("./");
-  await expect(answer(page)).toContainText("The disk will be full in 5 h.");
+  await expect(headline(page)).toContainText("The disk will be full in 5 h.");
   await page.goto("./#disk");
-  await expect(answer(page)).toContainText("The disk will be full in 5 h. The disk is 75 % full.");
+  await expect(headline(page)).toContainText("The disk will be full in 5 h. The disk is 75 % full.");
 });
 
 test("says when the sweeper is not responding, and since when there are no updates", async ({ page }) => {
   await page.route("**/api/sweeps**", (route) => route.fulfill({ status: 503, json: { detail: "data-sweeper does not answer" } }));
   await page.goto("./#disk");
-  await expect(answer(page)).toContainText("The data-sweeper is not responding.");
+  await expect(headline(page)).toContainText("The data-sweeper is not responding.");
   await page.unroute("**/api/sweeps**");
-  await expect(answer(page)).toContainText("full");
+  await expect(headline(page)).toContainText("full");
   await page.route("**/api/sweeps/disk", (route) => route.abort());
-  await expect(answer(page)).toContainText(/No updates since \d\d:\d\d:\d\d/);
+  await expect(headline(page)).toContainText(/No updates since \d\d:\d\d:\d\d/);
 });
 
 inEveryLook("is accessible", async (page) => {

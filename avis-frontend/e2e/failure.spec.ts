@@ -1,6 +1,9 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, answerWith, box, inEveryLook } from "./aion";
 
+// Tests how the web UI shows dead letters and their stack traces. A kanban is a message, and `box` locates a service in
+// the pipeline graph. `inEveryLook` runs a test in each colour scheme, language and width.
+
 const TRACE = "java.lang.IllegalStateException: <b>no stock</b>\n\tat shop.Stock.reserve(Stock.java:31)";
 
 /** Stubs an idle pipeline whose `stock` has two dead letters. Only the second has a stack trace in the log. */

@@ -3,7 +3,11 @@ import { join } from "node:path";
 import { expect, test, type APIRequestContext, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, picture, signIn, token } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the web editor for services.yml, the pipeline's configuration, against a running AION. Each test starts with
+// e2e/services.yml. `box` locates a service in the pipeline graph, and `picture` takes a screenshot for the docs.
+// `inEveryLook` runs a test in each colour scheme, language and width.
+
+const headline = (page: Page) => page.getByRole("status").first();
 const field = (page: Page) => page.getByRole("textbox", { name: "services.yml" });
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const changed = (page: Page, service: string) => page.locator(".changes > li").filter({ has: page.getByRole("heading", { name: service }) });
@@ -32,7 +36,7 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
   await page.goto("./#service/recorder");
   await page.getByRole("link", { name: /line \d+/i }).focus();
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("This file is in effect.");
+  await expect(headline(page)).toContainText("This file is in effect.");
   await expect(field(page)).toBeFocused();
 
   await page.keyboard.press("End");
@@ -45,7 +49,7 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
   await page.keyboard.press("Enter");
   await page.keyboard.type("none");
   await page.keyboard.press("Escape");
-  await expect(answer(page)).toContainText("The text has an error.");
+  await expect(headline(page)).toContainText("The text has an error.");
   await expect(page.locator(".cm-line.error")).toContainText("scale: none");
   await expect(button(page, "Apply")).toBeDisabled();
   await page.getByRole("button", { name: /^Line \d+: / }).focus();
@@ -55,13 +59,13 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
   await page.keyboard.press("End");
   for (let i = 0; i < 4; i++) await page.keyboard.press("Backspace");
   await page.keyboard.type("2");
-  await expect(answer(page)).toContainText("1 change. Not applied yet.");
+  await expect(headline(page)).toContainText("1 change. Not applied yet.");
   await expect(changed(page, "recorder")).toContainText("scale: 1 → 2");
   await expect(page.getByRole("region", { name: "The pipeline after the change" })).toContainText("recorder~changed");
   // The draft survives a visit to another page.
   await page.getByRole("link", { name: "Pipeline", exact: true }).click();
   await page.goBack();
-  await expect(answer(page)).toContainText("1 change.");
+  await expect(headline(page)).toContainText("1 change.");
   await accessible(page);
 
   await field(page).focus();
@@ -79,7 +83,7 @@ test("shows a difference as a graph", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file/alert-report");
   await typeAfterLine(page, "alert-report:", "\n  withoutKanban: no");
-  await expect(answer(page)).toContainText("Only the text differs.");
+  await expect(headline(page)).toContainText("Only the text differs.");
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(original.replaceAll("alert-report", "text-message").replace("deviceName:", "debug: no\ndeviceName:"));
   const graph = page.getByRole("region", { name: "The pipeline after the change" });
@@ -90,7 +94,7 @@ test("shows a difference as a graph", async ({ page }) => {
   await field(page).press("Control+Home");
   await picture(page, "file");
   await button(page, "Discard my changes").click();
-  await expect(answer(page)).toContainText("This file is in effect.");
+  await expect(headline(page)).toContainText("This file is in effect.");
 });
 
 test("does not overwrite a concurrent change, and compares both texts", async ({ page, request }) => {
@@ -149,12 +153,12 @@ test("rolls back", async ({ page, request }) => {
   await put(request, original.replace("interval: 600000", "interval: 700000"));
   await page.goto("./#file");
   await page.locator(".revisions a").nth(1).click();
-  await expect(answer(page)).toContainText("The file of");
+  await expect(headline(page)).toContainText("The file of");
   await expect(changed(page, "disk-report")).toContainText("interval: 700000 → 600000");
   await accessible(page);
   await button(page, "Roll back to this file").click();
   await button(page, "Roll back").click();
-  await expect(answer(page)).toContainText("This file is in effect.");
+  await expect(headline(page)).toContainText("This file is in effect.");
   expect(readFileSync(onDevice, "utf8")).toBe(original);
 });
 
@@ -169,12 +173,12 @@ test("hides secrets and buttons from a viewer", async ({ page, request }) => {
 test("opens the file on the device even if it has errors", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file");
-  await expect(answer(page)).toContainText("This file is in effect.");
+  await expect(headline(page)).toContainText("This file is in effect.");
   writeFileSync(onDevice, original.replace("startup: yes", "start-up: yes"));
-  await expect(answer(page)).toContainText("The file on the device has errors. The last valid file stays in effect.");
+  await expect(headline(page)).toContainText("The file on the device has errors. The last valid file stays in effect.");
   await expect(page.getByRole("button", { name: /^Line \d+: .*startup/ })).toBeVisible();
   await page.context().setOffline(true);
-  await expect(answer(page)).toContainText(/AION is not responding|No updates since/);
+  await expect(headline(page)).toContainText(/AION is not responding|No updates since/);
 });
 
 inEveryLook("is accessible", async (page) => {

@@ -2,6 +2,10 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "@playwright/test";
 import { box, send, signIn, token } from "./aion";
 
+// Tests details of mouse, keyboard and display behaviour across the web UI, against a running AION with the pipeline in
+// e2e/services.yml. A kanban is a message, and a pick is a log line that AION has selected as important. `send` takes a
+// service, an instance number and the metadata, and returns the id of the flow (trace).
+
 test("a click on the text of the rules editor places the cursor", async ({ page }) => {
   await signIn(page);
   await page.goto("./#logs/rules");
@@ -71,12 +75,13 @@ test("saves what a search finds as a file", async ({ page }) => {
   expect(kanban.map(({ at }) => at)).toEqual(kanban.map(({ at }) => at).sort());
 });
 
-test.describe("on a wall", () => {
+test.describe("on a wall screen", () => {
   test.use({ viewport: { width: 3840, height: 2160 }, contextOptions: { screen: { width: 3840, height: 2160 } } });
 
   test("the page fills the screen, and shows the whole pipeline", async ({ page }) => {
     await page.goto("./");
     await expect(box(page, "disk-report")).toBeInViewport({ ratio: 0.99 });
+    // The layout for 1280 px is zoomed three times, and the heading is normally 36 px high.
     expect((await page.getByRole("heading", { level: 1 }).boundingBox())?.height).toBeCloseTo(3 * 36, 0);
     expect(await page.locator("#page").boundingBox()).toMatchObject({ width: 3840, height: 2160 });
   });

@@ -1,7 +1,12 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, inEveryLook, picture, send, signIn, token } from "./aion";
 
-/** Sends a kanban to the camera and waits for its flow to end. */
+// Tests searching, viewing and sending kanban (messages) in the web UI, against a running AION with the pipeline in
+// e2e/services.yml. A flow is a kanban and all that result from it, like a trace. For each kanban, the camera outputs
+// frame.png (688 px wide), boxes.svg and the name of a missing file. `inEveryLook` runs a test in each colour scheme,
+// language and width, and sets `pictured` for the docs' screenshot.
+
+/** Sends a kanban to the camera, and waits for the flow's three hops: the request, the camera and the recorder. */
 async function takePicture(metadata: Record<string, unknown>): Promise<string> {
   const flow = await send("camera", 1, metadata);
   await expect
@@ -11,26 +16,26 @@ async function takePicture(metadata: Record<string, unknown>): Promise<string> {
 }
 
 const rows = (page: Page) => page.getByRole("list", { name: "Kanban" }).getByRole("listitem");
-const answer = (page: Page) => page.getByRole("status").first();
+const headline = (page: Page) => page.getByRole("status").first();
 
 test("finds the picture of a bottle, by mouse", async ({ page }) => {
   const bottle = `Nr. ${Date.now()}`;
   await takePicture({ bottle });
   await page.goto("./");
   await page.getByRole("link", { name: "Kanban", exact: true }).click();
-  await expect(answer(page)).toContainText(/The newest kanban left .+ at \d\d:\d\d:\d\d/);
+  await expect(headline(page)).toContainText(/The newest kanban left .+ at \d\d:\d\d:\d\d/);
   await page.getByLabel("Text or id").fill(bottle.toLowerCase());
   await page.getByRole("button", { name: "Search" }).click();
   await page.getByLabel("Service").selectOption("camera");
   await expect(rows(page)).toHaveCount(1);
-  await expect(answer(page)).toContainText("1 kanban found");
+  await expect(headline(page)).toContainText("1 kanban found");
   // The URL contains the search, so that it can be shared.
   expect(page.url()).toMatch(/#kanban\?text=nr\.\+\d+&service=camera$/);
   await page.reload();
   await expect(rows(page)).toHaveCount(1);
 
   await rows(page).first().getByRole("link").click();
-  await expect(answer(page)).toContainText(/The flow finished in .+\./);
+  await expect(headline(page)).toContainText(/The flow finished in .+\./);
   const panel = page.getByRole("region", { name: "Kanban of camera" });
   const shot = panel.getByRole("img", { name: "frame.png" });
   await expect.poll(() => shot.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(688);
@@ -86,20 +91,20 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await metadata.press("Escape");
   await expect(metadata).toHaveValue(/<b>text/);
   await metadata.press("Control+Enter");
-  await expect(answer(page)).toContainText("The flow finished in", { timeout: 40_000 });
+  await expect(headline(page)).toContainText("The flow finished in", { timeout: 40_000 });
   await expect(page.getByRole("region", { name: "Kanban of camera" })).toContainText("<b>text</b>");
   // Searching for the id opens the flow again.
   const id = /flow\/([\w-]+)/.exec(page.url())?.[1] ?? "";
   await page.goto("./#kanban");
   await page.getByLabel("Text or id").fill(id);
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("The flow finished in");
+  await expect(headline(page)).toContainText("The flow finished in");
 });
 
 test("leads from the pipeline to the flow", async ({ page }) => {
   await page.goto("./#edge/host-sensor/load-watch");
   await page.getByRole("region", { name: "host-sensor → load-watch" }).getByRole("link", { name: "Show its flow" }).click();
-  await expect(answer(page)).toContainText(/The flow finished|on its way/);
+  await expect(headline(page)).toContainText(/The flow finished|on its way/);
 });
 
 test("shows the newest picture of a microservice and of its outgoing edge", async ({ page }) => {
@@ -116,9 +121,9 @@ test("shows the newest picture of a microservice and of its outgoing edge", asyn
 test("updates the status line but keeps the list still until the user refreshes it", async ({ page }) => {
   await page.goto("./#kanban");
   await expect(page.getByText(/^as of \d\d:\d\d:\d\d$/)).toBeVisible();
-  const [said, listed] = [await answer(page).textContent(), await rows(page).first().textContent()];
-  await expect(answer(page)).toContainText("The newest kanban left");
-  await expect(answer(page)).not.toHaveText(said ?? "");
+  const [headlineBefore, listed] = [await headline(page).textContent(), await rows(page).first().textContent()];
+  await expect(headline(page)).toContainText("The newest kanban left");
+  await expect(headline(page)).not.toHaveText(headlineBefore ?? "");
   expect(await rows(page).first().textContent()).toBe(listed);
   await page.getByRole("button", { name: "Newest" }).click();
   await expect(rows(page).first()).not.toHaveText(listed ?? "");
@@ -126,14 +131,14 @@ test("updates the status line but keeps the list still until the user refreshes 
 
 test("explains an empty result, an unknown flow, an invalid time and an unreachable log", async ({ page }) => {
   await page.goto("./#kanban?service=nobody");
-  await expect(answer(page)).toContainText("No such kanban found.");
+  await expect(headline(page)).toContainText("No such kanban found.");
   await page.goto("./#flow/unknown");
-  await expect(answer(page)).toContainText("The log has no such flow.");
+  await expect(headline(page)).toContainText("The log has no such flow.");
   await page.goto("./#kanban?from=yesterday");
   await expect(page.getByRole("alert")).toContainText("from must be a time");
   await page.route("**/api/kanban**", (route) => route.abort());
   await page.goto("./#kanban?text=a");
-  await expect(answer(page)).toContainText("The log can't be searched.");
+  await expect(headline(page)).toContainText("The log can't be searched.");
   await page.unroute("**/api/kanban**");
   await page.getByRole("button", { name: "Try again" }).click();
   await expect(rows(page).first()).toBeVisible();

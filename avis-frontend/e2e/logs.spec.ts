@@ -1,9 +1,13 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, picture, send } from "./aion";
 
+// Tests the log viewer against a running AION with the pipeline in e2e/services.yml. There, label-reader repeatedly
+// logs "loading" and "no such file", and exits. `box` locates a service in the pipeline graph. `inEveryLook` runs a
+// test in each colour scheme, language and width, and sets `pictured` for the docs' screenshot.
+
 const log = (page: Page) => page.getByRole("region", { name: "Logs" });
 const lines = (page: Page) => log(page).getByRole("listitem");
-const answer = (page: Page) => page.getByRole("status").first();
+const headline = (page: Page) => page.getByRole("status").first();
 
 /** Makes the camera log a line that names the bottle. */
 const write = (bottle: string) => send("camera", 1, { bottle });
@@ -15,18 +19,18 @@ test("links from a microservice to its log, finds a line and shows its context",
   await expect(lines(page).last()).toContainText("label-reader");
   await page.getByLabel("Text").fill("NO SUCH");
   await page.getByRole("button", { name: "Search" }).click();
-  await expect(answer(page)).toContainText(/\d+ lines? found/);
+  await expect(headline(page)).toContainText(/\d+ lines? found/);
   await expect(lines(page).filter({ hasText: "loading" })).toHaveCount(0);
   await expect(lines(page).last().locator("mark")).toHaveText("no such");
   // The URL contains the search, so that it can be shared.
   expect(page.url()).toMatch(/#logs\?text=NO\+SUCH&service=label-reader$/);
   await page.reload();
   await lines(page).last().getByRole("link").click();
-  await expect(answer(page)).toContainText("Log of label-reader around");
+  await expect(headline(page)).toContainText("Log of label-reader around");
   await expect(log(page).locator("[aria-current]")).toContainText("no such file");
   await expect(lines(page).filter({ hasText: "loading" }).first()).toBeVisible();
   await page.getByRole("link", { name: "Back to the search" }).click();
-  await expect(answer(page)).toContainText("found");
+  await expect(headline(page)).toContainText("found");
 });
 
 test("works with only the keyboard", async ({ page }) => {
@@ -35,15 +39,15 @@ test("works with only the keyboard", async ({ page }) => {
   await page.keyboard.press("/");
   await page.keyboard.type("no such file");
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("found");
+  await expect(headline(page)).toContainText("found");
   await log(page).focus();
   await page.keyboard.press("ArrowUp");
   await expect(lines(page).last().getByRole("link")).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("Log of label-reader around");
+  await expect(headline(page)).toContainText("Log of label-reader around");
   await expect(log(page).locator("[aria-current] > a")).toBeFocused();
   await page.keyboard.press("Escape");
-  await expect(answer(page)).toContainText("found");
+  await expect(headline(page)).toContainText("found");
 });
 
 test("shows new lines immediately as plain text, and keeps the scroll position", async ({ page }) => {
@@ -72,14 +76,14 @@ test("shows new lines immediately as plain text, and keeps the scroll position",
 
 test("explains an empty result, an invalid time, an expired line and unreachable logs", async ({ page }) => {
   await page.goto("./#logs?text=nobody%20writes%20this");
-  await expect(answer(page)).toContainText("No such line found.");
+  await expect(headline(page)).toContainText("No such line found.");
   await page.goto("./#logs?from=yesterday");
   await expect(page.getByRole("alert")).toContainText("from must be a time");
   await page.goto("./#logs/unknown");
-  await expect(answer(page)).toContainText("This line is no longer stored.");
+  await expect(headline(page)).toContainText("This line is no longer stored.");
   await page.route("**/api/logs**", (route) => route.abort());
   await page.goto("./#logs?service=camera");
-  await expect(answer(page)).toContainText("The logs can't be read.");
+  await expect(headline(page)).toContainText("The logs can't be read.");
   await page.unroute("**/api/logs**");
   await expect(lines(page).first()).toBeVisible();
 });

@@ -3,6 +3,10 @@ import type { AddressInfo } from "node:net";
 import { expect, test } from "@playwright/test";
 import { accessible, box, picture, send, signIn } from "./aion";
 
+// Tests the web UI's main page against a running AION. Its pipeline, e2e/services.yml, has 8 services: label-reader
+// keeps exiting, and label-check fails on each kanban (message). An edge is a route between two services. `box` locates
+// a service in the graph, `send` sends a kanban to an instance, and `picture` takes a screenshot for the docs.
+
 test("shows the overall health and the live pipeline", async ({ page }) => {
   await page.goto("./");
   await expect(page.getByRole("status").first()).toContainText("label-reader is down");
@@ -96,9 +100,9 @@ test("says since when there have been no updates", async ({ page }) => {
 
 test("keeps the output still while the user has scrolled up", async ({ page }) => {
   let printed = 0;
-  let reads = false;
+  let isPrinting = false;
   await page.route("**/log?lines=100", (route) => {
-    if (reads) printed += 10;
+    if (isPrinting) printed += 10;
     return route.fulfill({ contentType: "text/plain", body: Array.from({ length: 100 }, (_, index) => `line ${printed + index}.`).join("\n") });
   });
   await page.goto("./#service/recorder");
@@ -111,7 +115,7 @@ test("keeps the output still while the user has scrolled up", async ({ page }) =
         text.scrollTop = 100;
       }),
   );
-  reads = true;
+  isPrinting = true;
   const read = await output.textContent();
   // By the third response, the second has been rendered.
   for (let i = 0; i < 3; i++) await page.waitForResponse(/log\?lines=100/);

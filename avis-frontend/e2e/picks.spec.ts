@@ -1,26 +1,31 @@
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import { accessible, inEveryLook, picture, send, signIn, token } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the list of picks: log lines that AION selects as important, grouped by pattern. It uses a running AION with
+// the pipeline in e2e/services.yml, where label-reader keeps exiting with an error, and the camera logs the `bottle` of
+// each message sent to it. `picture` takes a screenshot for the docs. `inEveryLook` runs a test in each colour scheme,
+// language and width.
+
+const headline = (page: Page) => page.getByRole("status").first();
 const pick = (page: Page, text: string) => page.locator("li.pick").filter({ hasText: text });
-const failing = (page: Page) => pick(page, "no such file: /models/labels.onnx");
+const crashPick = (page: Page) => pick(page, "no such file: /models/labels.onnx");
 test("opens with the important lines and their reasons, and links to their context", async ({ page }) => {
   await page.goto("./");
   await page.getByRole("link", { name: "Logs" }).click();
-  await expect(failing(page)).toContainText("The last line before the service exited");
-  await expect(answer(page)).toContainText(/\d+ things? to read out of [\d,]+ lines? since/);
+  await expect(crashPick(page)).toContainText("The last line before the service exited");
+  await expect(headline(page)).toContainText(/\d+ things? to read out of [\d,]+ lines? since/);
   const left = (one: Locator) => one.evaluate((element) => Math.round(element.getBoundingClientRect().left));
-  expect(await left(page.getByText("Message", { exact: true }))).toBe(await left(failing(page).getByRole("heading")));
+  expect(await left(page.getByText("Message", { exact: true }))).toBe(await left(crashPick(page).getByRole("heading")));
   // A viewer can open a pick, but cannot change anything.
-  await failing(page).getByRole("link", { name: "label-reader" }).click();
-  await expect(failing(page)).toContainText("Exit code");
+  await crashPick(page).getByRole("link", { name: "label-reader" }).click();
+  await expect(crashPick(page)).toContainText("Exit code");
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
-  await failing(page).getByRole("link", { name: /\d\d:\d\d:\d\d/ }).last().click();
-  await expect(answer(page)).toContainText("Log of label-reader around");
+  await crashPick(page).getByRole("link", { name: /\d\d:\d\d:\d\d/ }).last().click();
+  await expect(headline(page)).toContainText("Log of label-reader around");
   await page.getByRole("link", { name: "Back to the important lines" }).click();
-  await expect(failing(page)).toContainText("Exit code");
-  await failing(page).getByRole("link", { name: "All lines like this" }).click();
-  await expect(answer(page)).toContainText("found");
+  await expect(crashPick(page)).toContainText("Exit code");
+  await crashPick(page).getByRole("link", { name: "All lines like this" }).click();
+  await expect(headline(page)).toContainText("found");
   await page.goto("./#logs");
   await page.getByRole("link", { name: "Show all" }).click();
   await expect(page.getByRole("search", { name: "Logs" })).toBeVisible();
@@ -28,17 +33,17 @@ test("opens with the important lines and their reasons, and links to their conte
 
 test("works with only the keyboard", async ({ page }) => {
   await page.goto("./#logs");
-  await failing(page).getByRole("link").focus();
+  await crashPick(page).getByRole("link").focus();
   await page.keyboard.press("Enter");
-  await expect(failing(page)).toContainText("Exit code");
+  await expect(crashPick(page)).toContainText("Exit code");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  await expect(answer(page)).toContainText("Log of label-reader around");
+  await expect(headline(page)).toContainText("Log of label-reader around");
   await page.keyboard.press("Escape");
-  await expect(failing(page).getByRole("link").first()).toBeFocused();
+  await expect(crashPick(page).getByRole("link").first()).toBeFocused();
   await page.keyboard.press("Escape");
-  await expect(failing(page)).not.toContainText("Exit code");
-  await expect(failing(page).getByRole("link")).toBeFocused();
+  await expect(crashPick(page)).not.toContainText("Exit code");
+  await expect(crashPick(page).getByRole("link")).toBeFocused();
   await page.keyboard.press("/");
   await expect(page.getByLabel("Text")).toBeFocused();
 });
@@ -49,23 +54,23 @@ test("mutes a pick, lists it as muted, and unmutes it", async ({ page }) => {
   const mute = async () => {
     await page.getByRole("button", { name: "for an hour" }).click();
     await expect(pick(page, "label-reader: muted for an hour.")).toBeVisible();
-    await expect(failing(page)).toHaveCount(0);
+    await expect(crashPick(page)).toHaveCount(0);
   };
-  await failing(page).getByRole("link", { name: "label-reader" }).click();
+  await crashPick(page).getByRole("link", { name: "label-reader" }).click();
   await mute();
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect(failing(page)).toContainText("Exit code");
+  await expect(crashPick(page)).toContainText("Exit code");
   await mute();
   await page.reload();
   await expect(page.getByRole("link", { name: "Muted" })).toBeVisible();
-  await expect(failing(page)).toHaveCount(0);
+  await expect(crashPick(page)).toHaveCount(0);
   await page.getByRole("link", { name: "Muted" }).click();
-  await expect(answer(page)).toContainText("1 entry is muted.");
-  await expect(failing(page)).toContainText(/Muted until \w+ \d+ \d\d:\d\d\./);
+  await expect(headline(page)).toContainText("1 entry is muted.");
+  await expect(crashPick(page)).toContainText(/Muted until \w+ \d+ \d\d:\d\d\./);
   await accessible(page);
-  await failing(page).getByRole("button", { name: "Unmute" }).click();
+  await crashPick(page).getByRole("button", { name: "Unmute" }).click();
   await page.getByRole("link", { name: "Show it" }).click();
-  await expect(failing(page)).toContainText("Exit code");
+  await expect(crashPick(page)).toContainText("Exit code");
 });
 
 test("validates, tries and saves a rule, whose picks appear immediately and can be marked as read", async ({ page }) => {
@@ -75,7 +80,7 @@ test("validates, tries and saves a rule, whose picks appear immediately and can 
   await signIn(page);
   // The camera starts only when its first kanban arrives.
   await page.goto(`./#logs?text=${lens}`);
-  await expect(answer(page)).toContainText(/\d+ lines? found/, { timeout: 90_000 });
+  await expect(headline(page)).toContainText(/\d+ lines? found/, { timeout: 90_000 });
   await page.goto("./#logs/rules");
   const text = page.getByLabel("Rules", { exact: true });
   const rule = (key: string) => `rules:\n  - name: lens\n    pattern: ${lens}\n    ${key}: The lens needs cleaning\n`;
@@ -94,7 +99,7 @@ test("validates, tries and saves a rule, whose picks appear immediately and can 
 
   await page.getByRole("link", { name: "Back to the important lines" }).click();
   const dirty = pick(page, "The lens needs cleaning");
-  await expect(failing(page)).toBeVisible();
+  await expect(crashPick(page)).toBeVisible();
   await send("camera", 1, { bottle: lens });
   await expect(dirty).toBeVisible();
   await dirty.getByRole("link").click();
@@ -154,21 +159,21 @@ test("merges and splits groups, labels them, and undoes both", async ({ page }) 
 test("says when the logs can't be read, and since when there have been no updates", async ({ page }) => {
   await page.route("**/api/picks**", (route) => route.abort());
   await page.goto("./#logs");
-  await expect(answer(page)).toContainText("The logs can't be read.");
+  await expect(headline(page)).toContainText("The logs can't be read.");
   await page.unroute("**/api/picks**");
-  await expect(failing(page)).toBeVisible();
+  await expect(crashPick(page)).toBeVisible();
   await page.route("**/api/**", (route) => route.abort());
   await page.context().setOffline(true);
-  await expect(answer(page)).toContainText(/No updates since \d\d:\d\d:\d\d/, { timeout: 60_000 });
-  await expect(failing(page)).toBeVisible();
+  await expect(headline(page)).toContainText(/No updates since \d\d:\d\d:\d\d/, { timeout: 60_000 });
+  await expect(crashPick(page)).toBeVisible();
 });
 
 inEveryLook("is accessible", async (page) => {
   await signIn(page);
   await page.goto("./#logs");
-  await expect(failing(page)).toBeVisible();
+  await expect(crashPick(page)).toBeVisible();
   await accessible(page);
-  await failing(page).getByRole("link").click();
+  await crashPick(page).getByRole("link").click();
   await page.locator("summary").click();
   await accessible(page);
   await page.goto("./#logs/rules");

@@ -2,7 +2,12 @@ import { expect, test, type Page } from "@playwright/test";
 import { board, evidence, plant, rollout } from "../src/testing/samples";
 import { accessible, answerWith, inEveryLook, signIn } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the page for a roll-out, the staged deployment of a change to 60 devices (1, then 6, then 53), against a
+// stubbed API. `rollout` takes the overall state and the steps' states. `evidence` takes a metric and its values now,
+// before the change, and on the other devices. "givenUp" is the share of kanban (messages) that were dead-lettered.
+// `inEveryLook` runs a test in each colour scheme, language and width.
+
+const headline = (page: Page) => page.getByRole("status").first();
 
 const UNCHANGED_METRICS = [evidence("rate", 10, 10, 9.9), evidence("time", 61, 83, 84), evidence("restarts", 0, 0, 0.02), evidence("errors", 0, 0, null)];
 const RUNNING = rollout("running", ["passed", "running"], { secondsLeft: 360, evidence: [evidence("givenUp", 0, 0, 0), ...UNCHANGED_METRICS], away: ["shop-03"] });
@@ -15,7 +20,8 @@ const STOPPED = rollout("stopped", ["stopped"], {
   givenUp: { "press-01": 41 },
 });
 
-async function master(page: Page, state = RUNNING) {
+/** Stubs the API of the device that manages the others, and returns the responses, which a test may change. */
+async function stubMaster(page: Page, state = RUNNING) {
   const answers: Record<string, unknown> = {
     rollout: state,
     workers: plant(),
@@ -31,10 +37,10 @@ async function master(page: Page, state = RUNNING) {
 }
 
 test("shows the progress and metrics of a roll-out, without buttons for a viewer", async ({ page }) => {
-  await master(page);
+  await stubMaster(page);
   await page.goto("./#fleet");
   await page.locator("main").getByRole("link", { name: "The change has reached 7 of 60 devices." }).click();
-  await expect(answer(page)).toContainText("This step takes at least 6 min more.");
+  await expect(headline(page)).toContainText("This step takes at least 6 min more.");
   await expect(page.locator(".steps > li")).toHaveText([/One device.*passed.*press-01/, /A tenth.*6 devices.*being evaluated/, /All.*53 devices.*not started/]);
   await expect(page.getByRole("row", { name: /Time for a kanban/ }).getByRole("cell")).toHaveText(["61 ms", "83 ms", "84 ms"]);
   const panel = page.getByRole("region", { name: "What changes" });
@@ -46,7 +52,7 @@ test("shows the progress and metrics of a roll-out, without buttons for a viewer
 
 test("pauses, resumes, and rolls back after confirmation", async ({ page }) => {
   await signIn(page);
-  const answers = await master(page);
+  const answers = await stubMaster(page);
   const after: Record<string, string> = { pause: "paused", resume: "running", undo: "undone" };
   await page.route("**/api/rollout/*", (route) => {
     answers.rollout = { ...RUNNING, state: after[route.request().url().split("/").at(-1) ?? ""] };
@@ -54,24 +60,24 @@ test("pauses, resumes, and rolls back after confirmation", async ({ page }) => {
   });
   await page.goto("./#rollout");
   await page.getByRole("button", { name: "Pause" }).click();
-  await expect(answer(page)).toContainText("The roll-out is paused at 7 of 60 devices.");
+  await expect(headline(page)).toContainText("The roll-out is paused at 7 of 60 devices.");
   await page.getByRole("button", { name: "Resume" }).click();
-  await expect(answer(page)).toContainText("The change has reached");
+  await expect(headline(page)).toContainText("The change has reached");
   await page.getByRole("button", { name: "Roll back" }).click();
   await expect(page.getByText("Return all devices to the earlier file?")).toBeVisible();
   await page.getByRole("button", { name: "Roll back" }).click();
-  await expect(answer(page)).toContainText("An operator rolled the change back. 53 devices never received the change.");
+  await expect(headline(page)).toContainText("An operator rolled the change back. 53 devices never received the change.");
 });
 
 test("promotes an untested change after confirmation", async ({ page }) => {
   await signIn(page);
-  const answers = await master(page, rollout("running", ["running"], { untried: true, held: ["press-04"] }));
+  const answers = await stubMaster(page, rollout("running", ["running"], { untried: true, held: ["press-04"] }));
   await page.route("**/api/rollout/promote", (route) => {
     answers.rollout = rollout("done", ["skipped", "skipped", "skipped"]);
     return route.fulfill({ json: answers.rollout });
   });
   await page.goto("./#rollout");
-  await expect(answer(page)).toContainText("No kanban has tested the change.");
+  await expect(headline(page)).toContainText("No kanban has tested the change.");
   await expect(page.getByText("press-04: each keeps its current revision")).toBeVisible();
   await page.getByRole("button", { name: "Promote to all" }).click();
   await expect(page.getByText("Give all devices a change that no kanban has tested?")).toBeVisible();
@@ -80,9 +86,9 @@ test("promotes an untested change after confirmation", async ({ page }) => {
 });
 
 test("says why a roll-out stopped, marks only the worse metric, and links to the dead letters", async ({ page }) => {
-  await master(page, STOPPED);
+  await stubMaster(page, STOPPED);
   await page.goto("./#rollout");
-  await expect(answer(page)).toContainText("The change made kanban fail, and was rolled back. 59 devices never received the change.");
+  await expect(headline(page)).toContainText("The change made kanban fail, and was rolled back. 59 devices never received the change.");
   await expect(page.getByRole("row", { name: /worse/ }).getByRole("cell")).toHaveText(["10 %", "0 %", "0.01 %"]);
   const panel = page.getByRole("region", { name: "Why it stopped" });
   await expect(panel).toContainText("got 640 x 640, want 320");
@@ -92,7 +98,7 @@ test("says why a roll-out stopped, marks only the worse metric, and links to the
 
 inEveryLook("is accessible", async (page) => {
   await signIn(page);
-  await master(page, STOPPED);
+  await stubMaster(page, STOPPED);
   await page.goto("./#rollout");
   await expect(page.getByText("die-8.onnx")).toBeVisible();
   await accessible(page);

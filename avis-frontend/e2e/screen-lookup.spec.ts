@@ -2,10 +2,19 @@ import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, inEveryLook, send, token } from "./aion";
 
+// Tests the database lookups, picture buttons and text inputs of a screen (a dashboard generated from services.yml),
+// against a running AION. `send` takes a service, an instance number and a message's metadata. The camera of
+// e2e/services.yml answers each message with a picture. `inEveryLook` runs a test in each colour scheme, language and
+// width.
+
 const port = Number(process.env.PAGE_PORT) + 1;
 const screen = `http://127.0.0.1:${port}/`;
 const api = (method: string, path: string, body: string | null = null) => fetch(`${process.env.AION_URL}/api/${path}`, { method, body, headers: { Authorization: `Bearer ${token()}` } });
 
+/**
+ * Appended to services.yml. `pressed` and `tested` store a part's force (`kn`) and faults, and `find` looks them up.
+ * `teach` echoes an order or a picture's verdict, but fails for bottle 2001.
+ */
 const LINE = `
   pressed:
     readyMade: {sql: {url: "sqlite:parts.db", table: parts, key: [serial], columns: {serial: "{serial}", kn: "{kn}", at: "{at}"}}}
@@ -113,7 +122,7 @@ test("an input with `text` keeps leading zeros", async ({ page }) => {
   await expect(page.locator(".values")).toContainText("004711");
 });
 
-inEveryLook("a picture and a table look right", async (page) => {
+inEveryLook("a picture and a table are accessible", async (page) => {
   await page.goto(screen);
   await scan(page, "001002");
   await expect(page.getByRole("table")).toBeVisible();

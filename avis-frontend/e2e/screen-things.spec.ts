@@ -1,6 +1,10 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, send, signIn, token } from "./aion";
 
+// Tests screens (dashboards generated from services.yml) that have one tile or row per "thing", such as a tank, against
+// a running AION. "Seen" acknowledges an alarm, "Shelve" suppresses it for a time, and "Forget" removes a thing.
+// `inEveryLook` runs a test in each colour scheme, language and width.
+
 // The screens use three ports. The Actuator listens on the next one.
 const port = Number(process.env.PAGE_PORT) + 2;
 const [tiles, rows, many] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 1}/`, `http://127.0.0.1:${port + 2}/`];
@@ -33,9 +37,11 @@ pages:
     access: open
     show: [{rows: meter, show: [{curve: meters.watts}, {value: meters.amps, decimals: 1}, {value: meters.amps, decimals: 2}, {value: meters.amps}]}]
 `;
-const ODD = "<b>北 & #1</b>";
+/** A tank id that needs escaping in HTML and in URLs. */
+const ODD_ID = "<b>北 & #1</b>";
 
 let original = "";
+/** Reports a tank's level. A level below 10 raises an alarm. */
 const measure = (id: string | number, level: number | string) => send("tanks", 1, { tank: { id }, level });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const thing = (page: Page, name: string) => page.locator(".thing", { has: page.getByRole("link", { name, exact: true }) });
@@ -54,7 +60,7 @@ test.beforeAll(async () => {
   await api("PUT", "users/yard-operator", JSON.stringify({ role: "operator", password: PASSWORD }), "application/json");
   await expect(async () => {
     await fetch(many);
-    await Promise.all([measure(2, 50), measure(10, 70), measure(ODD, 90)]);
+    await Promise.all([measure(2, 50), measure(10, 70), measure(ODD_ID, 90)]);
   }).toPass();
 });
 
@@ -62,8 +68,8 @@ test.afterAll(() => Promise.all([api("PUT", "file", original), api("DELETE", "us
 
 test("a tile opens with its own curve, and its control sends the tile's id", async ({ page }) => {
   await page.goto(tiles);
-  await expect(page.getByRole("heading", { level: 2 })).toHaveText([ODD, "2", "10"]);
-  await thing(page, ODD).click();
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText([ODD_ID, "2", "10"]);
+  await thing(page, ODD_ID).click();
   await expect(page.getByRole("img", { name: "Level: between 90 and 90" })).toBeVisible();
   await page.getByRole("link", { name: "Yard" }).click();
   await thing(page, "10").click();
@@ -74,6 +80,7 @@ test("a tile opens with its own curve, and its control sends the tile's id", asy
   await page.goBack();
   await expect(thing(page, "2").getByRole("definition")).toHaveText("–");
 
+  // An unknown tank is rejected, and a page without sign-in may neither forget nor shelve.
   const data = (await sent).postDataJSON() as object;
   expect((await page.request.post(`${tiles}aion/show/0`, { data: { ...data, thing: "11" } })).status()).toBe(404);
   for (const call of ["forget/0", "shelve"]) expect((await page.request.post(`${tiles}aion/${call}`, { data })).status()).toBe(403);
@@ -108,7 +115,7 @@ test("one button marks all alarms of a screen as seen, including a cleared one",
 test("an operator shelves an alarm and forgets a thing, on a screen and on AION's page", async ({ page, context }) => {
   await measure("spare", 0);
   await enterOffice(page);
-  await expect(page.getByRole("rowheader")).toHaveText(["spare", ODD, "2", "10"]);
+  await expect(page.getByRole("rowheader")).toHaveText(["spare", ODD_ID, "2", "10"]);
   await page.getByRole("link", { name: "spare", exact: true }).click();
   await page.getByRole("button", { name: "Shelve" }).click();
   await page.getByLabel("Reason").pressSequentially("Cleaning\n");
@@ -125,7 +132,7 @@ test("an operator shelves an alarm and forgets a thing, on a screen and on AION'
 
   await page.getByRole("button", { name: "Forget" }).click();
   await page.getByRole("button", { name: "Forget" }).click();
-  await expect(page.getByRole("rowheader")).toHaveText([ODD, "2", "10"]);
+  await expect(page.getByRole("rowheader")).toHaveText([ODD_ID, "2", "10"]);
 
   await own.getByRole("link", { name: "Alarms" }).click();
   await measure("sold", 50);
@@ -167,7 +174,7 @@ test("does not say 'No alarm' while the rule fails on all its input", async ({ p
   for (const { id } of dead.filter(({ service }) => service === "low")) await api("DELETE", `dead/${id}`);
 });
 
-inEveryLook("tiles and rows look right", async (page) => {
+inEveryLook("tiles and rows are accessible", async (page) => {
   await measure(2, 5);
   if (page.url() !== tiles) await enterOffice(page);
   else await page.goto(rows);

@@ -2,6 +2,11 @@ import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, send, token } from "./aion";
 
+// Tests trend charts and the alarm history on screens (dashboards generated from services.yml) and in AION's own UI,
+// against a running AION. A tag is one named value of a PLC, and "seen" means acknowledged. e2e/limits.csv gives the
+// tags current1 to current20 a low limit of 5 and a high limit of 75. The tests run in order and build on each other's
+// readings.
+
 const port = Number(process.env.PAGE_PORT) + 2;
 const [plant, plain] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 1}/`];
 const api = (method: string, path: string, body: string | null = null, type = "text/plain") =>
@@ -29,10 +34,14 @@ pages:
 `;
 
 let original = "";
-const read = (name: string, all: number, others = {}, facts = {}) =>
+/**
+ * Sends a PLC's reading: `all` for each of its 20 currents, overridden by `others`. `facts` extend the field `machine`.
+ */
+const report = (name: string, all: number, others = {}, facts = {}) =>
   send("plcs", 1, { ...Object.fromEntries(Array.from({ length: 20 }, (_, place) => [`current${place + 1}`, all])), ...others, machine: { name, partial: false, ...facts } });
 const inTokyo = (at: number) => new Date(at + 9 * 3_600_000).toISOString().slice(0, 16);
-const chart = (page: Page, name: string) => expect(page.getByRole("img", { name })).toBeVisible();
+/** Asserts that a chart with this accessible name is visible. */
+const expectChart = (page: Page, name: string) => expect(page.getByRole("img", { name })).toBeVisible();
 
 test.describe.configure({ mode: "serial" });
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -43,10 +52,10 @@ test.beforeAll(async () => {
   expect(applied.status, await applied.text()).toBe(200);
   await expect(async () => {
     await fetch(plain);
-    await read("plc-02", 10);
+    await report("plc-02", 10);
   }).toPass();
-  await read("plc-01", 40);
-  await read("plc-01", 41, { current17: 90.5 });
+  await report("plc-01", 40);
+  await report("plc-01", 41, { current17: 90.5 });
 });
 
 test.afterAll(() => api("PUT", "file", original));
@@ -69,16 +78,16 @@ test("one tap leads from an alarm to its trend, which a user can extend, downloa
   await expect(page.locator(".in-alarm")).toHaveText(/^90.5 A/);
   await expect(page.locator(".raised")).toContainText("Measured 90.5.");
   await page.locator(".thing").getByRole("link", { name: "current17 is above 75" }).click();
-  await chart(page, "current17: between 40 and 90.5");
+  await expectChart(page, "current17: between 40 and 90.5");
   await page.getByRole("button", { name: "Seen" }).click();
   await expect(page.getByText("Seen at").first()).toBeVisible();
-  await read("plc-01", 42, { current3: null });
+  await report("plc-01", 42, { current3: null });
   await page.getByLabel("Add a tag").selectOption("current2");
   await expect(page.locator(".past-alarms a", { hasText: "current17" })).toHaveText(/ [\d:]+ to [\d:]+\. Seen at [\d:]+\. Measured 90\.5 A\.$/);
   await expect(page.locator(".limit")).toHaveText(["H 75", "L 5"]);
   await page.getByRole("button", { name: "Zoom in" }).click();
   await page.reload();
-  await chart(page, "current2: between 40 and 42");
+  await expectChart(page, "current2: between 40 and 42");
   await accessible(page);
 
   const download = page.waitForEvent("download");
@@ -88,18 +97,18 @@ test("one tap leads from an alarm to its trend, which a user can extend, downloa
   expect(rows[1]).toContain("+09:00,");
 
   await page.locator(".pointing").dragTo(page.locator(".pointing"), { sourcePosition: { x: 20, y: 50 }, targetPosition: { x: 200, y: 50 } });
-  await chart(page, "current17: No values in this time range.");
+  await expectChart(page, "current17: No values in this time range.");
   await expect(page.locator("main")).toContainText("History, in Asia/Tokyo");
   await expect(page.locator("main")).not.toContainText("live,");
   await page.goBack();
-  await chart(page, "current17: between 40 and 90.5");
+  await expectChart(page, "current17: between 40 and 90.5");
 });
 
 test("a zoomed trend follows the present in the plant's time, on a tablet with a wrong clock", async ({ page }) => {
   await page.clock.setSystemTime(Date.now() - 5 * 3_600_000);
-  await read("plc-03", 20);
+  await report("plc-03", 20);
   await page.goto(`${plant}#trend?service=plcs&thing=plc-03&field=current1`);
-  await chart(page, "current1: between 20 and 20");
+  await expectChart(page, "current1: between 20 and 20");
   await page.locator(".pointing").hover();
   await page.mouse.wheel(0, -300);
   await expect(page).toHaveURL(/span=900000/);
@@ -108,18 +117,19 @@ test("a zoomed trend follows the present in the plant's time, on a tablet with a
     await touch.send("Input.dispatchTouchEvent", { type, touchPoints: places.map((x, id) => ({ x, y: 450, id })) });
   }
   await expect(page).toHaveURL(/span=300000/);
-  await read("plc-03", 30);
-  await chart(page, "current1: between 20 and 30");
+  await report("plc-03", 30);
+  await expectChart(page, "current1: between 20 and 30");
   await expect(async () => expect(await page.locator(".trend h2").first().innerText()).toContain(`live, ${inTokyo(Date.now()).slice(11)}`)).toPass();
 });
 
 test("last night's shift, delivered late, is one tap from the alarm history", async ({ page }) => {
   test.slow();
+  // An 8-hour shift from 22:00 Tokyo time, with a gap after 3 hours and a peak of 94.9 A around minute 318.
   const start = Math.floor(Date.now() / 86_400_000 - 1) * 86_400_000 + 13 * 3_600_000;
   for (let minute = 0; minute < 480; minute += 3) {
     const peak = Math.exp(-(((minute - 318) / 20) ** 2));
     const values = { current17: Math.round(420 + 60 * Math.sin(minute / 40) + 480 * peak) / 10, flow: 3 - 2.4 * peak + Math.sin(minute / 9) / 10, pump: peak < 0.3, mode: minute < 90 ? "setup" : "automatic" };
-    if (minute < 180 || minute > 210) await read("plc-07", 20, values, { history: true, time: new Date(start + minute * 60_000).toISOString() });
+    if (minute < 180 || minute > 210) await report("plc-07", 20, values, { history: true, time: new Date(start + minute * 60_000).toISOString() });
   }
   await page.goto(`${plant}#alarms=`);
   await page.getByLabel("Filter").fill("plc-07");
@@ -128,7 +138,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await accessible(page);
   await expect(page.locator(".past-alarms")).toContainText(/H 75 · Measured [\d.]+ A/);
   await page.locator(".past-alarms a").click();
-  await chart(page, "and 94.9");
+  await expectChart(page, "and 94.9");
   await page.getByRole("button", { name: "Seen" }).click();
   await page.locator(".range").click();
   await page.getByLabel("From").fill(inTokyo(start));
@@ -136,7 +146,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await page.getByRole("button", { name: "Show" }).click();
   await expect(page.getByRole("button", { name: "8 h" })).toHaveAttribute("aria-pressed", "true");
   for (const tag of ["flow", "pump", "mode"]) await page.getByLabel("Add a tag").selectOption(tag);
-  await chart(page, "pump: on, off; mode: setup, automatic");
+  await expectChart(page, "pump: on, off; mode: setup, automatic");
   // 90 minutes of setup, and 354 of automatic outside the gap. The last reading lasts until the end of the range.
   await expect(page.locator(".shares").last()).toHaveText(/automatic 79\.7 %\s+setup 20\.3 %/);
   await expect(page.locator(".lane").last().locator(".state")).toHaveCount(2);
@@ -157,8 +167,9 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
 });
 
 test("the legend has the current value of a bit and of a list's element", async ({ page }) => {
-  await read("plc-03", 30, { faults: 8, zones: [4, 5] });
-  await read("plc-03", 30, {}, { partial: true });
+  // Only bit 3 of `faults` is set.
+  await report("plc-03", 30, { faults: 8, zones: [4, 5] });
+  await report("plc-03", 30, {}, { partial: true });
   await page.goto(`${plant}#trend?service=plcs&thing=plc-03&field=faults.3&second=faults bit 2&third=zones[1]&fourth=faults9`);
   await expect(page.locator(".trend td:first-of-type")).toHaveText([/^on/, /^off/, /^5/, /^–/]);
 });
@@ -173,8 +184,9 @@ test("quick clicks keep one request in flight, and only the last range is loaded
   expect(held).toHaveLength(1);
   const next = page.waitForRequest(/aion\/trend/);
   await held[0]?.();
+  // The 7-day range has steps of 6 minutes.
   expect((await next).url()).toContain("step=360000");
-  await chart(page, "and 96");
+  await expectChart(page, "and 96");
 });
 
 test("a machine's page lists its tags, and each opens its trend", async ({ page }) => {
@@ -186,20 +198,20 @@ test("a machine's page lists its tags, and each opens its trend", async ({ page 
   await expect(page.locator(".tags .thing")).toHaveText(/^current1742 A low 5, high 75/);
   await accessible(page);
   await page.locator(".tags .thing").click();
-  await chart(page, "current17: between 40 and 90.5");
+  await expectChart(page, "current17: between 40 and 90.5");
   await accessible(page);
 });
 
 test("AION's page draws one machine, filters alarms, and audits which one was seen", async ({ page }) => {
-  await read("plc-02", 10, { current17: 1, current18: 2 });
+  await report("plc-02", 10, { current17: 1, current18: 2 });
   await page.goto("./#alarms");
   await page.getByLabel("Filter").fill("plc-02 current17");
   await page.getByRole("main").getByRole("link", { name: "is below 5" }).click();
-  await chart(page, "current17: between 1 and 10");
+  await expectChart(page, "current17: between 1 and 10");
   await accessible(page);
   await page.goto("./#service/plcs");
   await page.getByTitle("Curve of current17").click();
-  await chart(page, "current17: between 1 and 10");
+  await expectChart(page, "current17: between 1 and 10");
   await page.goto("./#service/limits");
   await expect(page.locator(".panel .alarm-line", { hasText: "current18" })).toContainText("Measured 2.");
   await expect(page.getByRole("link", { name: "Screen: Plant", exact: true })).toHaveAttribute("href", plant);
@@ -219,7 +231,7 @@ test("AION's page draws one machine, filters alarms, and audits which one was se
 test("on a tablet, the whole chart is in view, with its raised alarm beside it", async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await page.goto(`${plant}#trend?service=plcs&by=machine.name&thing=plc-02&field=current18&second=current1`);
-  await chart(page, "current18: between 2 and 10");
+  await expectChart(page, "current18: between 2 and 10");
   for (const part of [".trend .curve", ".trend table", ".beside .alarm-line button"]) await expect(page.locator(part).first()).toBeInViewport({ ratio: 1 });
 });
 
@@ -278,7 +290,8 @@ test("a screen sounds an unseen alarm, and says so while the browser blocks soun
 
 test("500 alarms leave 8 PLCs in view, and are all marked as seen even if the tab closes", async ({ page }) => {
   test.slow();
-  for (let plc = 1; plc <= 25; plc++) await read(`plc-${String(plc).padStart(2, "0")}`, 99);
+  // 25 PLCs with 20 tags each, all above the high limit.
+  for (let plc = 1; plc <= 25; plc++) await report(`plc-${String(plc).padStart(2, "0")}`, 99);
   await page.goto(plant);
   await expect(page.getByText("+19 more")).toHaveCount(25);
   await expect(page.locator(".thing").first()).toContainText("current6 is above 75");

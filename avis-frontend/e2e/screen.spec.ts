@@ -1,6 +1,10 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, inEveryLook, send, token } from "./aion";
 
+// Tests a screen (a dashboard generated from services.yml) with its curves (time-series charts), alarms and controls,
+// against a running AION. "AION's page" is the administration UI, and "seen" means acknowledged. `inEveryLook` runs a
+// test in each colour scheme, language and width.
+
 const url = process.env.AION_URL ?? "";
 const port = Number(process.env.PAGE_PORT) + 1;
 const screen = `http://127.0.0.1:${port}/`;
@@ -40,9 +44,10 @@ pages:
 `;
 
 let original = "";
+/** Sends a reading of the press. A pressure above 180 bar raises the alarm. */
 const measure = (bar: number, order = "4711-020") => send("press", 1, { bar, oil: 60.3, order, password: "not shown" });
 
-/** Sends historical values from `first` to `last` minutes ago. */
+/** Sends historical pressures of 142 to 162 bar, from `first` to `last` minutes ago, `every` minutes apart. */
 async function replay(first: number, last: number, every: number) {
   const past = Array.from({ length: (first - last) / every }, (_, step) => ({
     bar: 150 + 8 * Math.sin(step / 40) + 4 * (step % 2),
@@ -115,6 +120,7 @@ test("a control says whether its write arrived, without a mouse", async ({ page 
   await page.getByRole("textbox", { name: "Speed" }).fill("９００");
   await page.keyboard.press("Enter");
   await expect(speed).toHaveText(/^Written at \d\d:\d\d:\d\d$/);
+  // `drive` doubles the speed of 900. It fails on the button's message, which has no speed.
   await expect(page.getByRole("definition").last()).toContainText("1,800");
   for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await expect(lamp).toHaveText(/^Refused at .*speed/);
@@ -152,7 +158,7 @@ test("an alarm becomes the headline of the screen and of AION's page, and all sc
   await expect(headline(other)).toHaveText("No alarm.");
 });
 
-inEveryLook("the screen looks right", async (page) => {
+inEveryLook("the screen is accessible", async (page) => {
   if (page.url() !== screen) await page.goto(screen);
   await expect(async () => {
     await measure(190.2);

@@ -1,6 +1,9 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, token } from "./aion";
 
+// Tests password sign-in to the web UI against a running AION. A kanban is a message, and only an operator may
+// send one.
+
 const url = process.env.AION_URL ?? "http://127.0.0.1:11080";
 const PASSWORD = "correct horse";
 

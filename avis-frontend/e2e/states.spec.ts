@@ -1,7 +1,10 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, signIn } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the states that all pages of the web UI share: empty, loading, disconnected, and showing untrusted text. A
+// kanban is a message.
+
+const headline = (page: Page) => page.getByRole("status").first();
 
 /** Each page that has its own status text, with the text that it shows when it is empty. */
 const PAGES = {
@@ -74,11 +77,11 @@ test("each page shows that it is loading, and reports when AION does not respond
     await page.route("**/api/**", () => {});
     await page.goto("about:blank");
     await page.goto(`./${address}`);
-    await expect(answer(page)).toContainText(/^(Connecting|Searching|Loading|Checking)/);
+    await expect(headline(page)).toContainText(/^(Connecting|Searching|Loading|Checking)/);
     await page.unrouteAll();
     await page.route("**/api/**", (route) => route.abort());
     await page.reload();
-    await expect(answer(page)).toContainText("AION is not responding.");
+    await expect(headline(page)).toContainText("AION is not responding.");
     await expect(page.locator("main")).toContainText(/No response from|Send a kanban/);
     await page.unrouteAll();
   }
@@ -94,10 +97,10 @@ test("each page says since when there have been no updates", async ({ browser })
         const context = await browser.newContext();
         const page = await context.newPage();
         await Promise.all([page.waitForResponse(/api\/services$/), page.waitForResponse(/api\/board/), page.goto(`./${address}`)]);
-        await expect(answer(page), address).not.toContainText(/^(Connecting|Searching|Loading|Checking|AION is not responding)/);
+        await expect(headline(page), address).not.toContainText(/^(Connecting|Searching|Loading|Checking|AION is not responding)/);
         await page.route("**/api/**", (route) => route.abort());
         await context.setOffline(true);
-        await expect(answer(page), address).toContainText(/No (updates|new lines) since \d\d:\d\d:\d\d/, { timeout: 60_000 });
+        await expect(headline(page), address).toContainText(/No (updates|new lines) since \d\d:\d\d:\d\d/, { timeout: 60_000 });
         await context.close();
       }),
     );
@@ -124,7 +127,7 @@ test("each page shows HTML in untrusted text as plain text", async ({ page }) =>
   for (const address of Object.keys(PAGES)) {
     await page.goto("about:blank");
     await page.goto(`./${address}`);
-    await expect(answer(page)).not.toContainText(/^(Connecting|Searching|Loading|Checking)/);
+    await expect(headline(page)).not.toContainText(/^(Connecting|Searching|Loading|Checking)/);
     if (["#", "#kanban", "#logs", "#logs/all"].includes(address)) await expect(page.locator("main").getByText("<b>bold</b>").first()).toBeAttached();
     await expect(page.locator('#page img[src="x"], #page b:text-is("bold")')).toHaveCount(0);
     expect(await page.title()).not.toBe("hurt");

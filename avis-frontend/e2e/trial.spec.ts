@@ -3,7 +3,10 @@ import { readFileSync } from "node:fs";
 import { expect, test, type APIRequestContext, type Page } from "@playwright/test";
 import { accessible, picture, send, signIn, token } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the editor's "Try" button against a running AION. It starts a dry run ("trial"), which runs a changed
+// services.yml on logged kanban (messages) without applying it. A service "finishes" a kanban when it outputs one.
+
+const headline = (page: Page) => page.getByRole("status").first();
 const field = (page: Page) => page.getByRole("textbox", { name: "services.yml" });
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const row = (page: Page, service: string) => page.getByRole("row").filter({ has: page.getByRole("rowheader", { name: service }) });
@@ -18,9 +21,13 @@ microservices:
     nextService: {default: [{name: foreman}]}
   foreman: {always: yes, command: [sleep, "600"]}
 `;
+/**
+ * In hundredths of a bar. The alarm is raised once with a limit of 180, twice with 173, and three times with 170. Each
+ * alarm outputs two kanban: raised and cleared.
+ */
 const READINGS = [10_000, 17_500, 10_000, null, 19_000, 10_000, 17_200, 10_000];
 
-async function put(request: APIRequestContext, file: string) {
+async function applyFile(request: APIRequestContext, file: string) {
   const answered = await request.put("./api/file", { headers: { Authorization: `Bearer ${token()}`, "Content-Type": "application/yaml" }, data: file });
   expect(answered.status(), await answered.text()).toBe(200);
 }
@@ -45,7 +52,7 @@ test.describe.configure({ timeout: 180_000 });
 const LONG_TIMEOUT = { timeout: 120_000 };
 
 test.beforeAll(async ({ request }) => {
-  await put(request, FILE);
+  await applyFile(request, FILE);
   const json = async (path: string) => (await (await request.get(path)).json()) as Record<string, unknown>;
   await expect.poll(async () => (await json("./api/topology")).inPlace, LONG_TIMEOUT).toBe(true);
   for (const raw of READINGS) await send("to-bar", 1, { raw, note: "<b>=1+1</b>" });
@@ -54,11 +61,11 @@ test.beforeAll(async ({ request }) => {
   const sent = Date.now();
   await expect.poll(async () => Date.parse(String((await json("./api/kanban/lag")).storedUntil)), LONG_TIMEOUT).toBeGreaterThan(sent + 3_000);
 });
-test.afterAll(async ({ request }) => put(request, readFileSync("e2e/services.yml", "utf8")));
+test.afterAll(async ({ request }) => applyFile(request, readFileSync("e2e/services.yml", "utf8")));
 
 test("reports kanban that would fail first, and returns to the editor", async ({ page }) => {
   await tryFile(page, FILE.replace("where: raw != null, ", "").replace("180", "170"));
-  await expect(answer(page)).toContainText("With this change, to-bar would have failed on 1 kanban. Nothing is applied.", LONG_TIMEOUT);
+  await expect(headline(page)).toContainText("With this change, to-bar would have failed on 1 kanban. Nothing is applied.", LONG_TIMEOUT);
   await expect(row(page, "too-high")).toContainText("2 more raised");
   await expect(row(page, "foreman")).toContainText("6 kanban instead of 2");
   await expect(button(page, "Apply anyway")).toBeVisible();
@@ -98,10 +105,10 @@ test("offers no dry run to a viewer", async ({ page, request }) => {
 
 test("applies a change after its dry run", async ({ page, request }) => {
   await tryFile(page, FILE.replace("180", "173"));
-  await expect(answer(page)).toContainText("too-high would have finished 4 kanban instead of 2.", LONG_TIMEOUT);
+  await expect(headline(page)).toContainText("too-high would have finished 4 kanban instead of 2.", LONG_TIMEOUT);
   expect(await (await request.get("./api/file")).text()).toContain("bar > 180");
 
   await button(page, "Apply").click();
-  await expect(answer(page)).toContainText("This file is in effect.");
+  await expect(headline(page)).toContainText("This file is in effect.");
   expect(await (await request.get("./api/file")).text()).toContain("bar > 173");
 });

@@ -2,7 +2,10 @@ import { expect, test, type Page } from "@playwright/test";
 import { trouble } from "../src/testing/samples";
 import { accessible, box, signIn } from "./aion";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests how the web UI reports health alerts ("troubles") and resends dead letters ("parked"), against a stubbed API. A
+// kanban is a message, and `box` locates a service in the pipeline graph.
+
+const headline = (page: Page) => page.getByRole("status").first();
 
 /** The state that the stubbed API reports. Tests modify it while the page is open. */
 interface StubState {
@@ -14,6 +17,7 @@ interface StubState {
   stuck: boolean;
 }
 
+/** Stubs a chain of four services, of which only `label-reader` can be unhealthy, and returns the mutable state. */
 async function stubPipeline(page: Page, of: Partial<StubState> = {}): Promise<StubState> {
   const stub: StubState = { state: "running", waiting: 0, totals: { lost: 0, dead: 0, unrouted: 0 }, stuck: false, ...of };
   const began = Date.now();
@@ -50,26 +54,26 @@ async function stubPipeline(page: Page, of: Partial<StubState> = {}): Promise<St
 test("the headline keeps its size and the graph its position when an alert starts", async ({ page }) => {
   test.slow();
   const stub = await stubPipeline(page);
-  const places = () => box(page, "camera").evaluate((element) => element.getBoundingClientRect().top);
+  const graphTop = () => box(page, "camera").evaluate((element) => element.getBoundingClientRect().top);
   for (const width of [1280, 1440, 1600, 1920]) {
     Object.assign(stub, { state: "running", waiting: 0 });
     await page.setViewportSize({ width, height: 800 });
     await page.goto("about:blank");
     await page.goto("./");
-    await expect(answer(page)).toContainText("Everything is healthy.");
-    const before = await places();
+    await expect(headline(page)).toContainText("Everything is healthy.");
+    const before = await graphTop();
     Object.assign(stub, { state: "backing-off", waiting: 1_920 });
-    await expect(answer(page)).toHaveText("label-reader is down, 1,920 kanban waiting. Everything else is healthy.", { timeout: 40_000 });
-    expect(await places()).toBe(before);
+    await expect(headline(page)).toHaveText("label-reader is down, 1,920 kanban waiting. Everything else is healthy.", { timeout: 40_000 });
+    expect(await graphTop()).toBe(before);
     await expect(page.getByRole("heading", { level: 1 })).toHaveCSS("font-size", "28px");
-    expect(await answer(page).evaluate((text) => text.scrollWidth <= text.clientWidth)).toBe(true);
+    expect(await headline(page).evaluate((text) => text.scrollWidth <= text.clientWidth)).toBe(true);
   }
 });
 
 test("says that kanban are lost, and what to do", async ({ page }) => {
   await stubPipeline(page, { totals: { lost: 3, dead: 0, unrouted: 0 } });
   await page.goto("./");
-  await expect(answer(page)).toHaveText("3 kanban are lost. See what to do.");
+  await expect(headline(page)).toHaveText("3 kanban are lost. See what to do.");
   await page.getByRole("link", { name: "See what to do." }).click();
   await expect(page.getByRole("region", { name: "Lost" })).toContainText("resend its kanban");
   await accessible(page);
@@ -78,16 +82,16 @@ test("says that kanban are lost, and what to do", async ({ page }) => {
 test("does not report a healthy state while the queue lengths are unknown", async ({ page }) => {
   await stubPipeline(page, { totals: { lost: 0, dead: null, unrouted: null } });
   await page.goto("./#service/label-reader");
-  await expect(answer(page)).toHaveText("RabbitMQ is not responding. The queue lengths are unknown.");
+  await expect(headline(page)).toHaveText("RabbitMQ is not responding. The queue lengths are unknown.");
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("Waitingnot known");
 });
 
 test("names a microservice that runs and handles nothing", async ({ page }) => {
   await stubPipeline(page, { waiting: 4, stuck: true });
   await page.goto("./");
-  await expect(answer(page)).toHaveText("label-reader is stuck, 4 kanban waiting. Everything else is healthy.");
+  await expect(headline(page)).toHaveText("label-reader is stuck, 4 kanban waiting. Everything else is healthy.");
   await expect(page.getByText("4 waiting", { exact: true })).toBeVisible();
-  await answer(page).getByRole("link").click();
+  await headline(page).getByRole("link").click();
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("handles nothing");
   await expect(page.getByRole("link", { name: "Show the kanban being handled" })).toHaveAttribute("href", "#flow/k");
   await accessible(page);
@@ -116,7 +120,7 @@ test("offers Try now only to an operator, and restarts only the instance that is
   await accessible(page);
 });
 
-const dead = (service: string, count: number) =>
+const deadLetters = (service: string, count: number) =>
   Array.from({ length: count }, (_, index) => {
     const id = `${service}-${index}`;
     return { id, queue: "dead", reason: "it was full", from: "", service, number: 1, at: null, bytes: 9, trail: { id, flow: id }, kanban: null, text: "" };
@@ -124,7 +128,7 @@ const dead = (service: string, count: number) =>
 
 test("resends all dead letters of a microservice after confirmation", async ({ page }) => {
   test.slow();
-  let parked = [...dead("uploader", 300), ...dead("recorder", 2)];
+  let parked = [...deadLetters("uploader", 300), ...deadLetters("recorder", 2)];
   await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
   await page.route("**/api/dead/*/resend", (route) => {
     const id = new URL(route.request().url()).pathname.split("/").at(-2);
@@ -134,6 +138,7 @@ test("resends all dead letters of a microservice after confirmation", async ({ p
   });
   await page.goto("./#parked");
   const list = page.getByRole("region", { name: "Dead" });
+  // The list shows 100 of the 302.
   await expect(list.getByText("And 202 more.")).toBeVisible();
   // A viewer has no button to resend.
   await expect(list.getByRole("button")).toHaveCount(0);
@@ -155,8 +160,9 @@ test("resends all dead letters of a microservice after confirmation", async ({ p
 });
 
 test("stops resending when the user cancels, and shows the error that stopped it", async ({ page }) => {
-  let parked = [...dead("uploader", 5), ...dead("recorder", 2)];
+  let parked = [...deadLetters("uploader", 5), ...deadLetters("recorder", 2)];
   let answered = Promise.resolve();
+  // The fifth resend fails.
   let left = 4;
   await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
   await page.route("**/api/dead/*/resend", async (route) => {

@@ -6,6 +6,11 @@ import type { DeviceHealth } from "../src/api/health";
 import { token } from "./aion";
 import { address, base, SecondDevice } from "./second";
 
+// Provokes health alerts ("troubles") on a second AION, a worker that the first one manages. Then checks that the API,
+// the command line, the Actuator, the web pages and the master all report the same text. An alert's `cure` is its
+// suggested fix.
+
+/** `on-call` receives each alert as a message. The other services and the page `wall` are set up to fail. */
 const SERVICES = `
 deviceName: hall
 trouble: {to: on-call}
@@ -52,6 +57,7 @@ test("ten kinds of health alert have the same text everywhere", async ({ page, c
     for (const service of ["sleeper", "limit", "double"]) {
       await expect(async () => expect(await request.post(`${url}/api/services/${service}/1/kanban`, { headers, data: { metadata: { bar: "text" } } })).toBeOK()).toPass();
     }
+    // Each file in this folder becomes an alert.
     mkdirSync(join(home, "notices"), { recursive: true });
     for (const notice of ["backup-failed", "restarted.redis", "fan"]) writeFileSync(join(home, "notices", notice), 'it says "no"');
     writeFileSync(join(home, "config/services.yml"), "microservices: [");

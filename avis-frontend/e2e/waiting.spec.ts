@@ -1,8 +1,12 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, picture, send, signIn, token } from "./aion";
 
+// Tests the pages about queued kanban (messages) and the last 24 hours, against a running AION. A flow is a message's
+// trace, and "set aside" moves kanban to the dead-letter queue. `picture` takes a screenshot for the docs.
+// `inEveryLook` runs a test in each colour scheme, language and width.
+
 const url = process.env.AION_URL ?? "";
-const answer = (page: Page) => page.getByRole("status").first();
+const headline = (page: Page) => page.getByRole("status").first();
 const authorized = () => ({ Authorization: `Bearer ${token()}` });
 const apply = (body: string, headers = {}) => fetch(`${url}/api/file`, { method: "PUT", body, headers: { ...authorized(), ...headers } });
 
@@ -52,7 +56,7 @@ test("explains a slow microservice and lists its queued kanban, using only the k
   await expect(panel).toContainText(/maxInstances: \d+/);
   await send("inspector", 1, { note: "sent by hand" });
   await panel.getByRole("link", { name: "Show waiting kanban" }).press("Enter");
-  await expect(answer(page)).toHaveText(/^\d+ kanban wait for inspector\. The oldest has waited \d+ s\.$/);
+  await expect(headline(page)).toHaveText(/^\d+ kanban wait for inspector\. The oldest has waited \d+ s\.$/);
   const rows = page.getByRole("region", { name: "Waiting" }).getByRole("listitem");
   await expect(rows.first()).toContainText(/bottle \d+.*being handled/);
   await expect(rows.filter({ hasText: "sent by hand" })).toHaveCount(1);
@@ -63,7 +67,7 @@ test("explains a slow microservice and lists its queued kanban, using only the k
   await expect(page).toHaveURL(/#flow\//);
 });
 
-inEveryLook("the queue and the last day keep nobody out", async (page) => {
+inEveryLook("the queue and the last day are accessible", async (page) => {
   await signIn(page);
   await page.goto("./#queue/inspector");
   await expect(page.locator(".in-queue summary").nth(5)).toBeAttached();
@@ -75,6 +79,8 @@ inEveryLook("the queue and the last day keep nobody out", async (page) => {
 });
 
 test("shows a chosen period of the last day, using only the keyboard", async ({ page }) => {
+  // 288 periods of 5 minutes from 14:00. label-reader is down from period 156 to 160 (03:20), and its queue grows by
+  // 1,020 in each. `watched` is whether AION was running, and `handled` and `finished` are input and output rates.
   const day = (value: (period: number) => number) => Array.from({ length: 288 }, (_, period) => value(period));
   const shift = (period: number) => (period > 96 && period < 190 ? 3.4 : 6) + Math.sin(period * 7) / 6;
   const down = (period: number) => period > 155 && period < 161;

@@ -4,7 +4,10 @@ import { expect, test, type Page } from "@playwright/test";
 import { box, send, signIn, token } from "./aion";
 import { address, SecondDevice } from "./second";
 
-const answer = (page: Page) => page.getByRole("status").first();
+// Tests the web UI of a master device with a real worker: a second AION that gets its configuration from the master. A
+// kanban is a message, a flow is its trace, and a roll-out is the staged deployment of a change to the workers.
+
+const headline = (page: Page) => page.getByRole("status").first();
 
 const original = readFileSync("e2e/services.yml", "utf8");
 /** The camera also sends its pictures to a microservice on the worker, which fails on each. */
@@ -62,7 +65,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await expect(page.locator(".steps")).toContainText("packing-line");
     await page.getByRole("button", { name: "Roll back" }).click();
     await page.getByRole("button", { name: "Roll back" }).click();
-    await expect(answer(page)).toContainText("An operator rolled the change back.");
+    await expect(headline(page)).toContainText("An operator rolled the change back.");
   } finally {
     rmSync(raw, { force: true });
     await second.end();

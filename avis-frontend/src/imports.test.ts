@@ -13,14 +13,14 @@ const importsOf = (file: string) =>
 
 it("has no import cycles", () => {
   const checked = new Set<string>();
-  const circles: string[] = [];
+  const cycles: string[] = [];
   const visit = (file: string, way: readonly string[]) => {
-    if (way.includes(file)) circles.push([...way.slice(way.indexOf(file)), file].map((one) => relative(SOURCES, one)).join(" > "));
+    if (way.includes(file)) cycles.push([...way.slice(way.indexOf(file)), file].map((one) => relative(SOURCES, one)).join(" > "));
     if (checked.has(file)) return;
     checked.add(file);
     importsOf(file).forEach((next) => visit(next, [...way, file]));
   };
   visit(join(SOURCES, "main.tsx"), []);
   expect(checked).toContain(join(SOURCES, "editor/editor.ts"));
-  expect(circles).toEqual([]);
+  expect(cycles).toEqual([]);
 });

@@ -48,8 +48,12 @@ func (b *broker) dropFirstConfirm() string {
 	return address.String()
 }
 
+// These tests run the client in cluster mode on a real RabbitMQ. b.start runs a microservice and returns its
+// log, b.put sends it a kanban (message) with the given id, and b.next(b.after) reads its next output. The
+// handler echo outputs one kanban per input.
 func TestClusterReplacesTheChannelAfterPersistentNacks(t *testing.T) {
 	b := newBroker(t)
+	// A queue of length 0 makes RabbitMQ nack every output.
 	b.queue("full", amqp.Table{"x-queue-type": "classic", "x-max-length": int32(0), "x-overflow": "reject-publish"})
 	b.bind("full", "#", afterExchange(service))
 	env := b.environment()

@@ -11,6 +11,12 @@ import (
 	"time"
 )
 
+// These tests cover handler failures. An Outage means that a remote system is unreachable, so the kanban (message) is
+// retried indefinitely. final(err, attempt, maxAttempts) returns the dead-letter reason, or "" for a retry. On a real
+// RabbitMQ, b.start runs a handler, b.put sends it a kanban with the given id, and b.next(b.after) reads its next
+// output.
+
+// opaqueError wraps a cause without naming it in its message.
 type opaqueError struct{ cause error }
 
 func (opaqueError) Error() string   { return "no stock" }
@@ -28,7 +34,7 @@ func TestReasonNamesTheRootCauseOnce(t *testing.T) {
 	}
 }
 
-func TestWrappedOutageIsNeverGivenUp(t *testing.T) {
+func TestWrappedOutageIsNeverDeadLettered(t *testing.T) {
 	if reason := final(opaqueError{Outage("")}, 9, 5); reason != "" {
 		t.Error(reason)
 	}
@@ -36,6 +42,7 @@ func TestWrappedOutageIsNeverGivenUp(t *testing.T) {
 
 func TestStackOfAPanicIsLoggedOnce(t *testing.T) {
 	b := newBroker(t)
+	// This handler panics inside strings.Repeat.
 	_, log := b.start(b.environment(), indentNegative)
 	b.put("one", nil)
 	b.eventually("the stack", func() bool { return strings.Contains(log.String(), "the handler failed on kanban one of") })
@@ -73,6 +80,7 @@ func TestDataFolderIsRecreatedAfterDeletion(t *testing.T) {
 		}
 		return work.Finish(Kanban{ConnectionKey: fmt.Sprint(work.Attempt)})
 	})
+	// The first attempt of kanban "2" fails because the folder is gone. The retry finds it recreated.
 	for _, attempt := range []string{"1", "2"} {
 		b.put(attempt, nil)
 		if _, k := b.next(b.after); k.ConnectionKey != attempt {

@@ -12,6 +12,10 @@ import (
 	amqp "github.com/rabbitmq/amqp091-go"
 )
 
+// These tests check that a kanban (message) that RabbitMQ rejects as too large does not block later ones. On a real
+// RabbitMQ, b.putMany sends inputs to the handler, b.parents returns the input ids of its outputs, and b.empty asserts
+// that no input is left.
+
 func TestOutputRejectedByRabbitMQIsDeadLetteredAndOthersContinue(t *testing.T) {
 	largest, err := strconv.Atoi(os.Getenv("AION_TEST_RABBITMQ_LARGEST"))
 	if err != nil {
@@ -41,29 +45,31 @@ func TestOutputRejectedByRabbitMQIsDeadLetteredAndOthersContinue(t *testing.T) {
 	b.empty()
 }
 
+// RabbitMQ closes the channel without naming the rejected message, here "b". lostOverOne records such a close, and
+// returns the message if only one was in flight. answer(true) is a confirm.
 func TestRejectedMessageIsIdentifiedByResendingOneAtATime(t *testing.T) {
-	l := unconfirmedMessages{pace: newPace(false)}
+	pending := unconfirmedMessages{pace: newPace(false)}
 	for _, key := range []string{"a", "b", "c"} {
-		l.add(&outstanding{key: key})
+		pending.add(&outstanding{key: key})
 	}
-	if refused, _ := l.lostOverOne(); refused != nil {
+	if refused, _ := pending.lostOverOne(); refused != nil {
 		t.Fatal("which of three it was can't be known")
 	}
 	for _, key := range []string{"a", "b", "c"} {
-		if wait, due := l.due(); !due || wait != 0 {
+		if wait, due := pending.due(); !due || wait != 0 {
 			t.Fatalf("%s has to go now, not after %v", key, wait)
 		}
-		o := l.resend()
-		if _, due := l.due(); due || o.key != key {
-			t.Fatalf("%s went instead of %s, or not alone", o.key, key)
+		resent := pending.resend()
+		if _, due := pending.due(); due || resent.key != key {
+			t.Fatalf("%s went instead of %s, or not alone", resent.key, key)
 		}
 		if key != "b" {
-			l.answer(true)
-		} else if refused, _ := l.lostOverOne(); refused != o {
+			pending.answer(true)
+		} else if refused, _ := pending.lostOverOne(); refused != resent {
 			t.Fatalf("refused: %v", refused)
 		}
 	}
-	if !l.empty() {
+	if !pending.empty() {
 		t.Error("something is left")
 	}
 }
@@ -71,6 +77,7 @@ func TestRejectedMessageIsIdentifiedByResendingOneAtATime(t *testing.T) {
 func TestOversizedDeadLetterBodyIsSavedToAFile(t *testing.T) {
 	env := Environment{Service: "a", Number: 1, Home: t.TempDir()}.withDefaults()
 	k := &held{trail: trail{id: "m"}, message: amqp.Delivery{ContentType: "text/plain", Body: []byte("much")}}
+	// "no lens" is the dead-letter reason, and "much" the body.
 	dead := newDeadMessage(env, k, "no lens", time.Now())
 	tooLarge := &BadKanban{Reason: "message size 4 is larger than configured max size 3"}
 	if err := dead.shrink(tooLarge); err != nil {

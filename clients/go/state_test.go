@@ -13,6 +13,10 @@ import (
 	"time"
 )
 
+// These tests cover a handler's persistent state and timers, and the journal file that stores them. A kanban is a
+// message. Simulation.Hand and Try pass one to a handler without RabbitMQ, and GivenUp is the dead-letter reason.
+
+// peakOfTenSeconds outputs the highest pressure ("bar") of each 10 s window.
 func peakOfTenSeconds(_ context.Context, work *Work) error {
 	var peak float64
 	open, err := work.State().Get("peak", &peak)
@@ -62,6 +66,7 @@ func TestIgnoredStateErrorDeadLettersTheKanban(t *testing.T) {
 	}
 }
 
+// storedAt opens the state in a journal file, as a new process would.
 func storedAt(path string) *storedState {
 	return newStoredState(&journal{path: path, log: newLogger(io.Discard, time.Now, Environment{})})
 }
@@ -70,6 +75,7 @@ func TestJournalStaysSmallAndKeepsTheCurrentState(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	stored, id := storedAt(path), newID(time.Now())
 	err := stored.commit(record{Timers: map[string]*string{"t": &id}, Unsent: &unsent{ID: "open"}})
+	// 2,500 records of 1 kB each force a compaction. Only the last 2,000 handled ids are kept.
 	for n := 0; n < maxHandledIDs+500 && err == nil; n++ {
 		value := fmt.Sprintf(`"%1000d"`, n)
 		err = stored.commit(record{State: map[string]*string{"n": &value}, Handled: strconv.Itoa(n)})

@@ -2,6 +2,9 @@ import { afterEach, expect, it, vi } from "vitest";
 import { resendParked } from "./calls";
 import { applyToEach } from "./bulkActions";
 
+// Tests resending several dead letters ("parked" kanban, or messages) by id. The API answers 409 if the target queue is
+// full, and 404 if the dead letter is already gone.
+
 afterEach(() => vi.unstubAllGlobals());
 
 /** Stubs the API with a status for each id, and returns the list that records the requested ids. */

@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
 import { collectResults, type PageFetcher } from "./results";
 
+// Tests the export of paginated search results, which is limited to 100,000 rows. The callback gets the row count so
+// far.
+
 const neverAborted = new AbortController().signal;
 
 it("collects all pages of a search, oldest first, and continues after an empty page", async () => {

@@ -1,5 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 
+// Tests sign-in in the browser, and what happens to drafts (unsaved form input) when the user changes.
+
 /** The parts of a browser tab that sign-in needs. Its storage survives a page reload. */
 const tab = { stored: new Map<string, string>(), asked: [] as string[], page: new EventTarget(), location: { hash: "", pathname: "/", search: "", assign: () => {} } };
 
@@ -21,13 +23,14 @@ beforeEach(() => {
   });
 });
 
-const load = async () => {
+/** Imports the modules afresh, as a page reload does. */
+const loadPage = async () => {
   vi.resetModules();
   return { drafts: await import("./drafts"), session: await import("./session") };
 };
 
 it("signs in when a code is added to the URL of an open page", async () => {
-  const { session } = await load();
+  const { session } = await loadPage();
   session.watchSignInCodes();
   tab.location.hash = "#code=a-code";
   tab.page.dispatchEvent(new Event("hashchange"));
@@ -37,17 +40,17 @@ it("signs in when a code is added to the URL of an open page", async () => {
 });
 
 it("keeps drafts during the redirect to a provider, and stores them only for that time", async () => {
-  const before = await load();
+  const before = await loadPage();
   before.drafts.storeDraft("rules", { text: "mine", known: "" });
   expect(tab.stored.size).toBe(0);
   before.session.signInWithProvider("works");
-  const after = await load();
+  const after = await loadPage();
   expect(after.drafts.getDraft("rules")).toEqual({ text: "mine", known: "" });
   expect([...tab.stored.keys()]).toEqual(["aion.back"]);
 });
 
 it("discards drafts only when a different user signs in", async () => {
-  const { drafts, session } = await load();
+  const { drafts, session } = await loadPage();
   const signIn = (name: string, role: string) => {
     const who = { here: false, name, role, csrf: "", obstacle: "", providers: [] };
     vi.stubGlobal("fetch", () => Promise.resolve(Response.json(who)));
@@ -55,6 +58,7 @@ it("discards drafts only when a different user signs in", async () => {
   };
   await signIn("anna", "operator");
   drafts.storeDraft("send a", "hers");
+  // The session ends.
   await signIn("", "");
   await signIn("anna", "operator");
   expect(drafts.getDraft("send a")).toBe("hers");

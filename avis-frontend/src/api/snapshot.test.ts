@@ -1,5 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 
+// Tests the polling that keeps the UI's snapshot of a device current. Its phase is "live" while updates arrive, and
+// "lost" otherwise. `api/board` is the live status. A master is a device that manages other devices, its workers.
+
 /** The state of a fake AION. Requests to the paths in `silent` hang, and all requests fail while `gone` is set. */
 const aion = { silent: new Set<string>(), gone: false, workers: [] as unknown[], asked: [] as string[] };
 const boardNow = () => ({ at: new Date(), services: [], totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 } });
@@ -40,37 +43,41 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+/**
+ * Subscribes to a fresh module, and waits until it is live. Returns it with the recorded phases and a function that
+ * unsubscribes.
+ */
 async function startWatching(streams = false) {
   vi.resetModules();
-  const pulse = await import("./snapshot");
+  const store = await import("./snapshot");
   const phases: string[] = [];
-  pulse.setBoardStreaming(streams);
-  const end = pulse.onSnapshot(() => phases.push(pulse.currentSnapshot().phase));
+  store.setBoardStreaming(streams);
+  const end = store.onSnapshot(() => phases.push(store.currentSnapshot().phase));
   await vi.advanceTimersByTimeAsync(3_000);
   expect(phases.at(-1)).toBe("live");
-  return { pulse, phases, end };
+  return { store, phases, end };
 }
 
 it("does not show an old status as live when only the service list responds", async () => {
-  const { pulse, phases, end } = await startWatching();
+  const { store, phases, end } = await startWatching();
   aion.silent.add("api/board");
   await vi.advanceTimersByTimeAsync(9_000);
-  const { phase, updatedAt } = pulse.currentSnapshot();
+  const { phase, updatedAt } = store.currentSnapshot();
   expect(phase).toBe("lost");
   phases.length = 0;
   await vi.advanceTimersByTimeAsync(30_000);
   expect(phases).not.toContain("live");
-  expect(pulse.currentSnapshot().updatedAt).toBe(updatedAt);
+  expect(store.currentSnapshot().updatedAt).toBe(updatedAt);
   end();
 });
 
 it("loads a master's workers with the first update, and is no longer live when they stop arriving", async () => {
   aion.workers = [{ name: "press-1" }];
-  const { pulse, end } = await startWatching();
-  expect(pulse.currentSnapshot().workers).toEqual(aion.workers);
+  const { store, end } = await startWatching();
+  expect(store.currentSnapshot().workers).toEqual(aion.workers);
   aion.silent.add("api/workers");
   await vi.advanceTimersByTimeAsync(12_000);
-  expect(pulse.currentSnapshot().phase).toBe("lost");
+  expect(store.currentSnapshot().phase).toBe("lost");
   end();
 });
 
@@ -84,30 +91,30 @@ it("sends all requests about a worker through the master, without streams", asyn
 });
 
 it("quickly reports stale data when a hidden page becomes visible", async () => {
-  const { pulse, end } = await startWatching();
+  const { store, end } = await startWatching();
   const setVisibility = (state: string) => {
     page.visibilityState = state;
     page.dispatchEvent(new Event("visibilitychange"));
   };
   setVisibility("hidden");
   await vi.advanceTimersByTimeAsync(3_600_000);
-  expect(pulse.currentSnapshot().phase).toBe("live");
+  expect(store.currentSnapshot().phase).toBe("live");
   aion.silent.add("api/board").add("api/services");
   setVisibility("visible");
   await vi.advanceTimersByTimeAsync(2_500);
-  expect(pulse.currentSnapshot().phase).toBe("lost");
+  expect(store.currentSnapshot().phase).toBe("lost");
   end();
 });
 
 it("is live again as soon as AION answers after a long outage", async () => {
-  const { pulse, phases, end } = await startWatching(true);
+  const { store, phases, end } = await startWatching(true);
   aion.gone = true;
   // After 34 s, the stream has just started its longest retry delay.
   await vi.advanceTimersByTimeAsync(34_000);
-  expect(pulse.currentSnapshot().phase).toBe("lost");
+  expect(store.currentSnapshot().phase).toBe("lost");
   aion.gone = false;
   await vi.advanceTimersByTimeAsync(3_000);
-  expect(pulse.currentSnapshot().phase).toBe("live");
+  expect(store.currentSnapshot().phase).toBe("live");
   phases.length = 0;
   await vi.advanceTimersByTimeAsync(20_000);
   expect(phases).not.toContain("lost");

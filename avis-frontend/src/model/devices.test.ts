@@ -3,6 +3,9 @@ import type { Traffic, Transfer, TrustedDevice } from "../api/devices";
 import { en } from "../words/en";
 import { applyToggles, devicesHeadline, progressOf, peersOf, stateOfPeer, withToggles, type Toggles } from "./devices";
 
+// Tests the status of the other devices with which this one exchanges kanban (messages). "trusted" means paired,
+// "strange" not paired, "away" unreachable, and "crossing" transferring. A transfer's `left` is in seconds.
+
 const traffic = (device: string, overrides: Partial<Traffic> = {}): Traffic => ({
   device,
   state: "idle",
@@ -29,6 +32,10 @@ const transfer = (overrides: Partial<Transfer> = {}): Transfer => ({
   why: "",
   ...overrides,
 });
+/**
+ * Returns "tone: text" for the traffic, paired devices and configured devices. The tone "rest" is neutral, and "note"
+ * asks for attention.
+ */
 const headlineText = (...peers: Parameters<typeof peersOf>) => {
   const { tone, title, detail } = devicesHeadline(peersOf(...peers), en);
   return `${tone}: ${title} ${detail}`.trim();
@@ -64,6 +71,8 @@ describe("other devices", () => {
 });
 
 it("applies only the toggled checkboxes to a device's permissions", () => {
+  // The permissions are the services to which a device may send. `withToggles` records a change from one list to the
+  // next.
   const before = ["camera", "recorder"];
   const none: Toggles = new Map();
   const off = withToggles(none, before, ["recorder"]);

@@ -3,6 +3,9 @@ import type { Difference, FileChange, PipelineEntry } from "../api/file";
 import { toFileText, toEditorText } from "./lineEndings";
 import { changedGraph, groupBySubject, plansOf } from "./difference";
 
+// Tests the preview of a change to services.yml, the pipeline's configuration. Workers are devices that this one
+// manages, and a worker's "part" is its share of the file. An edge's id is "sender receiver".
+
 const change = (kind: FileChange["kind"], subject: FileChange["subject"], name: string, key = "", before = "", after = ""): FileChange => ({
   kind,
   subject,
@@ -87,6 +90,7 @@ describe("the difference in words", () => {
       change("ADDED", "device", "far"),
       change("CHANGED", "file", "", "debug", "no", "yes"),
     ]);
+    // The effects: the service restarts, loses instances ("endsNumbers") or stops ("ends"), or all services restart.
     expect(parts.map(({ name, mark, lines, effects }) => [name, mark, lines.length, effects])).toEqual([
       ["a", "changed", 3, ["restarts"]],
       ["b", "changed", 1, ["endsNumbers"]],

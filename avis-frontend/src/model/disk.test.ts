@@ -18,6 +18,7 @@ const disks = (...some: Partial<DiskState>[]) => ({
     ...one,
   })),
 });
+/** Returns "tone: text" for disks with these overrides. The tone "rest" is neutral, and "note" asks for attention. */
 const headlineText = (...some: Partial<DiskState>[]) => {
   const { tone, title, detail } = diskHeadline(disks(...some), en);
   return `${tone}: ${title} ${detail}`.trim();

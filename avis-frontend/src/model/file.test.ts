@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { deviceNameOf, definitionOf } from "./file";
 
+// Tests extracting a service's definition and the device name from the text of services.yml. Lines count from 1.
+
 const FILE = `# Watches a line.
 deviceName: press-line-2   # as on the door
 

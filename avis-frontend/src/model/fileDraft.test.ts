@@ -2,6 +2,10 @@ import { describe, expect, it } from "vitest";
 import { en } from "../words/en";
 import { fileHeadline, draftOf, rebase } from "./fileDraft";
 
+// Tests the editor's draft of services.yml. A draft has the stored file that it is based on, the edited text, and
+// an `edition` that increases when the text is replaced. `rebase` takes the draft, the newly fetched file and a
+// text normalizer.
+
 const file = (text: string, version = text) => ({ text, version });
 const same = (text: string) => text;
 
@@ -25,17 +29,18 @@ describe("a draft, when the file on the device changes", () => {
 });
 
 describe("the file headline", () => {
-  const known = { stored: file("a"), isUnchanged: true, validation: { faults: [], changeCount: 0 }, failure: "" };
+  // The editor shows the stored file unchanged, and it has no errors ("faults").
+  const valid = { stored: file("a"), isUnchanged: true, validation: { faults: [], changeCount: 0 }, failure: "" };
   const wrong = { faults: [{ severity: "ERROR" as const, line: 1, message: "", hint: "" }], changeCount: 0 };
   it.each([
-    [known, "This file is in effect. AION is running it."],
-    [{ ...known, validation: wrong }, "The file on the device has errors. The last valid file stays in effect."],
-    [{ ...known, isUnchanged: false, validation: wrong }, "The text has an error. It can't be applied yet."],
-    [{ ...known, isUnchanged: false, validation: null }, "Checking. Not applied yet."],
-    [{ ...known, isUnchanged: false, validation: { faults: [], changeCount: 2 } }, "2 changes. Not applied yet."],
-    [{ ...known, isUnchanged: false }, "Only the text differs. Not applied yet."],
-    [{ ...known, stored: file("\n") }, "There is no services.yml yet. Write one, or begin with the example."],
-    [{ ...known, failure: "timeout" }, "AION is not responding. The page keeps trying."],
+    [valid, "This file is in effect. AION is running it."],
+    [{ ...valid, validation: wrong }, "The file on the device has errors. The last valid file stays in effect."],
+    [{ ...valid, isUnchanged: false, validation: wrong }, "The text has an error. It can't be applied yet."],
+    [{ ...valid, isUnchanged: false, validation: null }, "Checking. Not applied yet."],
+    [{ ...valid, isUnchanged: false, validation: { faults: [], changeCount: 2 } }, "2 changes. Not applied yet."],
+    [{ ...valid, isUnchanged: false }, "Only the text differs. Not applied yet."],
+    [{ ...valid, stored: file("\n") }, "There is no services.yml yet. Write one, or begin with the example."],
+    [{ ...valid, failure: "timeout" }, "AION is not responding. The page keeps trying."],
   ])("%#", (facts, expected) => {
     const { title, detail } = fileHeadline(facts, en);
     expect(`${title} ${detail}`).toBe(expected);

@@ -7,10 +7,16 @@ import { masterHeadline, mergeFleetServices, troubleOf, groupByTrouble, workerGr
 import { plant, service, worker } from "../testing/samples";
 import { timelineOf } from "./timeline";
 
+// Tests how a master device summarizes the devices that it manages, its workers. `worker` takes a name, health and
+// status, and `plant` creates 60 workers that are healthy except for the given ones. A "trouble" is a health problem:
+// "away" means unreachable, and "gives-up" that a service dead-letters its kanban (messages). `ageMs` is the age of the
+// last report.
+
 const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });
 const givesUp = (name: string, of = "inspect") => worker(name, { trouble: "gives-up", service: of });
 const HEALTHY: Headline = { tone: "ok", title: en.allHealthy, detail: "9 kanban a second, none waiting.", link: null };
 const DOWN: Headline = { tone: "bad", title: "recorder is down.", detail: en.restHealthy, link: { service: "recorder" } };
+/** Returns "tone: text" for the master's own headline combined with the state of its workers. */
 const headlineText = (own: Headline, workers: WorkerStatus[], words = en) => {
   const { tone, title, detail } = masterHeadline(own, workers, words);
   return `${tone}: ${title} ${detail}`;
@@ -37,6 +43,7 @@ describe("a worker", () => {
 });
 
 describe("unhealthy workers", () => {
+  // Returns the names of the workers in each box on the page.
   const boxes = (workers: WorkerStatus[]) => groupByTrouble(workers).map((shared) => shared.workers.map(({ name }) => name).join(" "));
 
   it("are listed worst first, and share a box if they have the same reason", () => {
@@ -89,6 +96,8 @@ describe("the headline of a master", () => {
 
 describe("a flow across devices", () => {
   it("is in progress until it reaches the next known device, and does not wait for unknown devices", () => {
+    // A flow is a message's trace. "press" sends to two receivers, written as service@device, and "elsewhere" is
+    // unknown.
     const services = mergeFleetServices([
       { device: "office", status: 200, body: [service("recorder")] },
       { device: "press-1", status: 200, body: [service("press", "recorder@office archive@elsewhere")] },

@@ -5,10 +5,14 @@ import { listOf } from "./list";
 import { pressLine, service } from "../testing/samples";
 import { BOX_HEIGHT_PX } from "./slots";
 
+// Tests the layout of the pipeline graph. `service("a", "b c")` sends to b and c, and an edge's id is "sender
+// receiver". `pressLine` has camera → detector → counter → uploader with a branch over label-reader to recorder,
+// vibration → smoother → wear-watch → alert and recorder, and the unconnected clean-up.
+
 const laidOut = (graph: Graph) => {
   const layout = layOut(graph);
-  const at = (id: string) => layout.boxes.get(id) ?? { column: -1, y: -1 };
-  return { layout, at };
+  const boxOf = (id: string) => layout.boxes.get(id) ?? { column: -1, y: -1 };
+  return { layout, boxOf };
 };
 
 it("draws an edge for a queue that two microservices name", () => {
@@ -17,7 +21,7 @@ it("draws an edge for a queue that two microservices name", () => {
 });
 
 /** Generates a random graph, which is the same for the same seed. */
-function random(seed: number, services: number, edges: number): Graph {
+function randomGraph(seed: number, services: number, edges: number): Graph {
   let state = seed;
   const next = (below: number) => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
@@ -35,34 +39,34 @@ function random(seed: number, services: number, edges: number): Graph {
 
 describe("the layout", () => {
   it("draws the first path through a pipeline as a straight line", () => {
-    const { at } = laidOut(graphOf(pressLine));
-    expect(["camera", "detector", "counter", "uploader"].map((id) => at(id).column)).toEqual([0, 1, 2, 3]);
-    expect(new Set(["camera", "detector", "counter", "uploader"].map((id) => at(id).y)).size).toBe(1);
-    expect(at("label-reader").y).toBe(at("recorder").y);
-    expect(new Set(["vibration", "smoother", "wear-watch"].map((id) => at(id).y)).size).toBe(1);
+    const { boxOf } = laidOut(graphOf(pressLine));
+    expect(["camera", "detector", "counter", "uploader"].map((id) => boxOf(id).column)).toEqual([0, 1, 2, 3]);
+    expect(new Set(["camera", "detector", "counter", "uploader"].map((id) => boxOf(id).y)).size).toBe(1);
+    expect(boxOf("label-reader").y).toBe(boxOf("recorder").y);
+    expect(new Set(["vibration", "smoother", "wear-watch"].map((id) => boxOf(id).y)).size).toBe(1);
   });
 
   it("puts unconnected services below the pipelines", () => {
-    const { at } = laidOut(graphOf([service("clean-up"), service("a", "b"), service("b")]));
-    expect(at("clean-up").y).toBeGreaterThan(at("a").y);
+    const { boxOf } = laidOut(graphOf([service("clean-up"), service("a", "b"), service("b")]));
+    expect(boxOf("clean-up").y).toBeGreaterThan(boxOf("a").y);
   });
 
   it("routes a long edge around the boxes in between", () => {
-    const { layout, at } = laidOut(graphOf([service("a", "b c"), service("b", "c"), service("c")]));
+    const { layout, boxOf } = laidOut(graphOf([service("a", "b c"), service("b", "c"), service("c")]));
     const passing = layout.routes.get("a c")?.points[1];
     expect(passing?.column).toBe(1);
-    expect(Math.abs((passing?.y ?? 0) - (at("b").y + BOX_HEIGHT_PX / 2))).toBeGreaterThan(BOX_HEIGHT_PX / 2);
+    expect(Math.abs((passing?.y ?? 0) - (boxOf("b").y + BOX_HEIGHT_PX / 2))).toBeGreaterThan(BOX_HEIGHT_PX / 2);
   });
 
   it("handles pipelines with cycles", () => {
-    const { layout, at } = laidOut(graphOf([service("a", "b"), service("b", "c"), service("c", "a c")]));
-    expect(["a", "b", "c"].map((id) => at(id).column)).toEqual([0, 1, 2]);
+    const { layout, boxOf } = laidOut(graphOf([service("a", "b"), service("b", "c"), service("c", "a c")]));
+    expect(["a", "b", "c"].map((id) => boxOf(id).column)).toEqual([0, 1, 2]);
     expect(layout.routes.get("c a")?.isBackward).toBe(true);
     expect(layout.routes.get("c c")?.points).toHaveLength(2);
   });
 
   it.each([1, 2, 3, 4, 5])("never overlaps boxes in a random graph (seed %i)", (seed) => {
-    const graph = random(seed, 40, 70);
+    const graph = randomGraph(seed, 40, 70);
     const { layout } = laidOut(graph);
     expect(layout.boxes.size).toBe(40);
     expect([...layout.order].sort()).toEqual(graph.nodes.map(({ id }) => id).sort());
@@ -74,7 +78,7 @@ describe("the layout", () => {
   });
 
   it("lays out 200 services with 400 edges in under 2 s", () => {
-    const graph = random(7, 200, 400);
+    const graph = randomGraph(7, 200, 400);
     // Measures processor time, which does not grow on a busy machine.
     const began = process.cpuUsage();
     layOut(graph);

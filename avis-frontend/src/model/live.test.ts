@@ -8,12 +8,17 @@ import { countsOf, edgeRates, cardGapOf, queueLevel } from "./rates";
 import { board, line, service, trouble } from "../testing/samples";
 import { stateOfInstance, stateOfService } from "./state";
 
+// Tests the live view of a pipeline: states, message rates and the headline. A kanban is a message, and a `trouble` is
+// a health alert with a code and a subject. `service("a", "b c", ...instances)` sends to b and c, by the routing key
+// `default`. `board` is the live status, with one `line` of counters per instance.
+
 const NOON = Date.parse("2026-01-31T12:00:00Z");
 const ago = (seconds: number) => new Date(NOON - seconds * 1_000).toISOString();
 const exit = (seconds: number) => ({ code: 1, at: ago(seconds), how: "exited 1" });
 
 describe("the state of an instance", () => {
   const outage = { stuck: { since: ago(9), flow: "" } };
+  // Each row has a title, the instance's fields, the code of the service's alert, and the displayed state and alert.
   it.each<[string, Partial<Instance>, string, string]>([
     ["runs", {}, "", "running"],
     ["sleeps until a kanban comes", { state: "waiting", mode: "on-demand" }, "", "asleep"],
@@ -23,11 +28,11 @@ describe("the state of an instance", () => {
     ["fails again and again", { state: "backing-off", lastExit: exit(1), nextTry: ago(-7) }, "down", "failed"],
     ["was just tried again", { failures: 5, since: ago(1) }, "down", "failed"],
     ["takes too long to start", { state: "starting" }, "down", "failed"],
-    ["has failed, but the device finds it well", { failures: 4 }, "", "running"],
+    ["has failed before, but has no alert", { failures: 4 }, "", "running"],
     ["is a job whose runs fail", { state: "waiting", mode: "interval", failures: 3 }, "crashing", "retry crashing"],
     ["handles nothing", outage, "stuck", "retry stuck"],
     ["waits for its remote system", outage, "outage", "retry outage"],
-    ["is a rule that can't judge", outage, "cant-judge", "retry cant-judge"],
+    ["is a rule that can't evaluate its input", outage, "cant-judge", "retry cant-judge"],
     ["only has dead kanban", {}, "dead", "running"],
   ])("%s", (_, of, code, shown) => {
     const troubles = [trouble("down", "a", { worker: "press-1" }), trouble("down", "b"), ...(code ? [trouble(code, "a")] : [])];
@@ -45,6 +50,7 @@ describe("the state of an instance", () => {
 });
 
 describe("the rate of an edge", () => {
+  // Returns the kanban per second by edge ("sender receiver"). `grows` is each queue's growth per second.
   const rates = (services: Parameters<typeof graphOf>[0], lines: Parameters<typeof board>[0], grows: Record<string, number> = {}) =>
     Object.fromEntries(edgeRates(graphOf(services), countsOf(board(lines)), (name) => grows[name] ?? 0));
 
@@ -73,6 +79,7 @@ describe("the rate of an edge", () => {
   });
 });
 
+// Cards are the animated markers that move along an edge.
 describe("the cards on an edge", () => {
   it("are closer together at a higher rate", () => {
     const gaps = [0.2, 1, 2, 5, 10, 30, 500].map((rate) => cardGapOf(rate));
@@ -89,6 +96,7 @@ describe("the cards on an edge", () => {
 
 describe("a queue", () => {
   it("is not shown for a small backlog of a running service", () => {
+    // The arguments are the queue length, the input rate, whether the service runs, and whether the queue grows.
     expect(queueLevel(15, 10, true, false)).toBe("none");
     expect(queueLevel(1, 0, false, false)).toBe("blocked");
     expect(queueLevel(200, 10, true, true)).toBe("growing");
@@ -112,6 +120,7 @@ describe("the pipeline headline", () => {
   const uncounted = (seconds: number) => ({ dead: null, unrouted: null, uncountedSince: ago(seconds) });
 
   it.each([
+    // The expected headline, the alerts, and overrides of the totals. Always 1,920 wait for b, and 245 for "gone".
     ["Connecting to AION.", null, {}],
     ["Everything is healthy. 94 kanban a second, 2,165 waiting.", [trouble("wear", "", { worker: "press-1" })], {}],
     ["a and 1 more are down, 1,920 kanban waiting. Everything else is healthy.", [down, trouble("down", "b")], {}],
@@ -142,10 +151,10 @@ describe("the pipeline headline", () => {
     expect(headlineText([], uncounted(5), live([], { dead: 3 }))).toBe("All services are healthy. 3 kanban have failed.");
   });
   it("is announced again to screen readers only if more than its numbers has changed", () => {
-    const gist = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
-    expect(gist("b-2 is down, 1,920 kanban waiting.")).toBe(gist("b-2 is down, 7 kanban waiting."));
-    expect(gist("b-2 is down, 7 kanban waiting.")).not.toBe(gist("b-3 is down, 7 kanban waiting."));
-    expect(gist("The newest kanban left a at 12:00:01.", true)).toBe(gist("The newest kanban left b at 12:00:06.", true));
+    const keyOf = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
+    expect(keyOf("b-2 is down, 1,920 kanban waiting.")).toBe(keyOf("b-2 is down, 7 kanban waiting."));
+    expect(keyOf("b-2 is down, 7 kanban waiting.")).not.toBe(keyOf("b-3 is down, 7 kanban waiting."));
+    expect(keyOf("The newest kanban left a at 12:00:01.", true)).toBe(keyOf("The newest kanban left b at 12:00:06.", true));
   });
   it("reports an AION without services", () => {
     expect(headlineOf({ ...live([]).facts, services: [] }, en).title).toBe("No services are running yet.");

@@ -4,23 +4,28 @@ import { splitAtMatches, toPlainText } from "./safeText";
 import { parseLineSearch, toSearchQuery } from "./search";
 import { catchUp, lineCountOf, isFull, EMPTY_BUFFER, withNewer, withOlder, type LogBuffer } from "./logBuffer";
 
+// Tests the log viewer's buffer of at most 10,000 lines, and how it displays a line. `withNewer` takes the buffer, the
+// lines, the number of lines that the server skipped, and whether the user is viewing the newest lines. `catchUp` takes
+// that flag too, and returns null if the view must start over.
+
+/** Creates lines with the ids `from` (inclusive) to `to` (exclusive). */
 const lines = (from: number, to: number, text = "x"): LogLine[] =>
   Array.from({ length: to - from }, (_, index) => ({ id: `${from + index}`, at: "", service: "a", number: 1, stream: "out", level: "", text }));
 const ids = ({ chunks }: LogBuffer) => chunks.flatMap((chunk) => chunk.lines.map(({ id }) => Number(id)));
-const isSorted = (numbers: number[]) => numbers.every((one, index) => index === 0 || one === (numbers[index - 1] ?? 0) + 1);
+const isConsecutive = (numbers: number[]) => numbers.every((one, index) => index === 0 || one === (numbers[index - 1] ?? 0) + 1);
 
 describe("the lines in the log buffer", () => {
   it("stay in order without duplicates", () => {
     let buffer = withNewer(EMPTY_BUFFER, lines(500, 620), 0, true);
     buffer = withOlder(buffer, lines(300, 501));
     buffer = withNewer(buffer, lines(610, 900), 0, true);
-    expect([ids(buffer).length, ids(buffer)[0], isSorted(ids(buffer))]).toEqual([600, 300, true]);
+    expect([ids(buffer).length, ids(buffer)[0], isConsecutive(ids(buffer))]).toEqual([600, 300, true]);
     expect(buffer.chunks.every((chunk) => chunk.lines.length <= 100)).toBe(true);
   });
 
   it("are not duplicated even if live lines overlap a whole page", () => {
     const buffer = withNewer(withNewer(EMPTY_BUFFER, lines(100, 300), 0, true), lines(0, 310), 0, true);
-    expect([ids(buffer).length, ids(buffer)[0], isSorted(ids(buffer))]).toEqual([210, 100, true]);
+    expect([ids(buffer).length, ids(buffer)[0], isConsecutive(ids(buffer))]).toEqual([210, 100, true]);
   });
 
   it("are limited in number, and do not shift while the user has scrolled up", () => {

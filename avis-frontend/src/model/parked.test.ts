@@ -1,9 +1,12 @@
 import { expect, it } from "vitest";
 import { groupsByReason, plainStackTrace, withoutRemoved } from "./parked";
 
+// Tests the list of dead letters ("parked" kanban, or messages).
+
 it("shows a resent kanban again if it fails again", () => {
+  // "a" was resent, so responses that arrive until the time 5,000 must not show it.
   const gone = new Map([["a", 5_000]]);
-  const shown = (heard: number) => withoutRemoved([{ id: "a" }, { id: "b" }], gone, heard).map(({ id }) => id);
+  const shown = (time: number) => withoutRemoved([{ id: "a" }, { id: "b" }], gone, time).map(({ id }) => id);
   expect([shown(4_000), shown(5_000), shown(5_001)]).toEqual([["b"], ["b"], ["a", "b"]]);
 });
 

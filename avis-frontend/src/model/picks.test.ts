@@ -4,6 +4,9 @@ import { en } from "../words/en";
 import { ja } from "../words/ja";
 import { picksHeadline, previewLines, barsOf, longestConstantOf, pickRowsOf, middleTickOf, splitPattern } from "./picks";
 
+// Tests the display of picks: log lines that AION selects as important, grouped by a pattern in which <*> is a variable
+// word. The second argument of `picksHeadline` is whether the list shows the muted picks. The tone "rest" is neutral.
+
 const pick = (id: string, change: Partial<LogPick> = {}): LogPick => ({
   id,
   group: id,
@@ -52,6 +55,7 @@ describe("the headline of the important lines", () => {
 });
 
 describe("a reason", () => {
+  // Returns the reason in English and in Japanese.
   const reasonTexts = (reason: PickReason, count = 6, isError = false) =>
     [en, ja].map(({ picks }) => picks.reason(reason, { count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
 
@@ -89,6 +93,7 @@ describe("the axis", () => {
 });
 
 describe("the preview", () => {
+  // `marked` is the picked line itself, among its context.
   const line = (id: string, second: number, marked = false) => ({ id, time: `2026-12-20T14:06:${second}Z`, text: id, marked });
   const ids = (lines: LogPick["context"]) => previewLines(lines).map(({ id }) => id);
 
@@ -110,8 +115,9 @@ describe("a pattern", () => {
 });
 
 describe("a dismissed pick", () => {
-  const away = { pick: pick("b"), index: 1, notice: "", undo: async () => {} };
-  const ids = (picks: LogPick[]) => pickRowsOf(picks, [away]).map(({ pick, dismissal: put }) => (put ? `(${pick.id})` : pick.id));
+  // Pick "b" was dismissed at index 1. In the results, parentheses mark a dismissed row.
+  const dismissedB = { pick: pick("b"), index: 1, notice: "", undo: async () => {} };
+  const ids = (picks: LogPick[]) => pickRowsOf(picks, [dismissedB]).map(({ pick, dismissal: put }) => (put ? `(${pick.id})` : pick.id));
 
   it("keeps its position, whether or not the list still contains it", () => {
     expect(ids([pick("a"), pick("b"), pick("c")])).toEqual(["a", "(b)", "c"]);

@@ -4,6 +4,11 @@ import { en } from "../words/en";
 import { rolloutHeadline, groupByMicroservice, metricText } from "./rollout";
 import { evidence, rollout } from "../testing/samples";
 
+// Tests the texts for a roll-out: the staged deployment of a change to 60 devices (1, then 6, then 53). `rollout` takes
+// the overall state and the steps' states. `evidence` takes a metric and its values now, before the change, and on the
+// other devices. "givenUp" is the share of kanban (messages) that were dead-lettered.
+
+/** Returns "tone: text". The tone "rest" is neutral, and "note" asks for attention. */
 const headlineText = (of: Rollout) => {
   const { tone, title, detail } = rolloutHeadline(of, en);
   return `${tone}: ${title} ${detail}`.trim();

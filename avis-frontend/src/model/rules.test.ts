@@ -1,8 +1,12 @@
 import { expect, it } from "vitest";
 import { ensureDraft, relocateFaults } from "./rules";
 
+// Tests the editor for log rules. Errors ("faults") refer to lines of the text that was last validated, `checked`. A
+// draft's `known` is the stored text on which it is based.
+
 const checked = "one\ntwo\nthree\nfour";
 const faults = [1, 2, 4].map((line) => ({ line, message: `fault ${line}` }));
+/** Returns each remaining error as "new line number, message", after the text was edited. */
 const linesIn = (now: string) => relocateFaults(faults, checked, now).map(({ line, message }) => `${line} ${message}`);
 
 it("moves errors with their lines when other lines are edited", () => {

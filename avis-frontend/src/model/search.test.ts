@@ -2,6 +2,9 @@ import { describe, expect, it } from "vitest";
 import { payloadsOf, metadataRowsOf, summarizeMetadata } from "./metadata";
 import { isEmptySearch, fromDateTimeInput, isKanbanId, matchingNames, toSearchQuery, parseKanbanSearch, toDateTimeInput } from "./search";
 
+// Tests the search for kanban (messages), and the display of their JSON metadata. "aion-payloads" lists a message's
+// binary attachments.
+
 describe("a search", () => {
   it("has the same form in the URL and in the API call", () => {
     const search = parseKanbanSearch("service=a%26b&text=%20x%20&other=1");

@@ -1,11 +1,16 @@
 import { expect, it } from "vitest";
 import { barsOf, hashOf, sharesOf, stripesOf, withColours } from "./states";
 
+// Tests the chart of a machine's discrete states over time. Times are in milliseconds. A point that aggregates several
+// states has their durations in `states`, and `gap` means that data is missing before it. The last argument of `barsOf`
+// is the minimum width of a bar, in milliseconds.
+
 const point = (at: number, duration: number, state: string, more = {}) => ({ at, duration, state, min: 0, mean: 0, max: 0, gap: false, ...more });
 const line = { unit: "", from: 0, to: 10_000, reached: 0, step: 100, held: true, oldest: 0, now: 0, events: [], limits: [] };
 
 it("gives each state its share of the known time within the range", () => {
   const points = [point(0, 3_000, "RUN"), point(3_000, 100, "RUN", { states: { RUN: 50, SETUP: 40 } }), point(8_000, 900, "SETUP", { gap: true })];
+  // Of the 2,000 known ms in the range, 1,050 are RUN, 940 are SETUP, and 10 belong to no named state.
   expect(sharesOf({ points }, { from: 2_000, to: 10_000 })).toEqual([{ state: "RUN", share: 0.525 }, { state: "SETUP", share: 0.47 }, { state: null, share: 0.005 }]);
   expect(sharesOf({ points: [point(5, 0, "OK")] }, line)).toEqual([{ state: "OK", share: null }]);
 });
@@ -24,6 +29,7 @@ it("stacks the states of one bar, and keeps the shortest visible", () => {
 });
 
 it("gives states different colours, which do not change when other states appear", () => {
+  // The result has one entry per colour: the hash of the state that owns it, or null.
   const first = withColours([], ["m"]);
   // The names "a" and "m" hash to the same colour.
   const all = withColours(first, ["a", "m", "停止"]);

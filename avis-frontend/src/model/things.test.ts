@@ -3,6 +3,9 @@ import { expect, it } from "vitest";
 import { byUrgency } from "./alarms";
 import { sortThings, unacknowledgedIds } from "./things";
 
+// Tests the order and acknowledgement of alarms on a dashboard. A "thing" is the item, such as a machine, that one row
+// shows. "Seen" means acknowledged, and "shelved" temporarily suppressed.
+
 const alarm = (by: string, more: Partial<ShowAlarm>): ShowAlarm => ({ id: by, service: "warm", text: "", by, since: 0, priority: "high", cleared: false, ...more });
 const alarms = [alarm("a", { cleared: true }), alarm("b", { seen: { at: 10_000, user: "" } }), alarm("c", { seen: { at: 12_000, user: "" } }), alarm("d", { priority: "low" })];
 
@@ -22,6 +25,7 @@ it("offers Seen for all unseen alarms on the screen, but not for those of other 
 it("moves seen rows down only after the user has stopped tapping", () => {
   const things = [{ name: "0", states: [], alarms: [] }, ...alarms.map((one) => ({ name: one.by, states: [], alarms: [one] }))];
   const rows = (now: number) => sortThings({ kind: "rows", field: "", label: "", items: [], full: false, things }, now).map(({ name }) => name);
+  // The last acknowledgement was at 12 s, and rows stay in place for 3 s after it.
   expect(rows(14_000)).toEqual(["b", "c", "d", "a", "0"]);
   expect(rows(15_000)).toEqual(["d", "b", "c", "a", "0"]);
 });

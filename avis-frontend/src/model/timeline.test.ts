@@ -2,8 +2,15 @@ import { describe, expect, it } from "vitest";
 import type { Hop, Parked, Service } from "../api/records";
 import { bottleneckOf, parsePreciseTime, ticksOf, timelineOf } from "./timeline";
 
+// Tests the timeline of a flow: the trace of a kanban (message) and all that result from it. Times are in milliseconds
+// after 09:00:00. A "parked" kanban is a dead letter, and "(by hand)" is the sender of a user's action.
+
 const time = (ms: number) => `2026-12-20T09:00:00.${String(Math.round(ms * 1_000)).padStart(6, "0")}Z`;
 
+/**
+ * Creates the record of a kanban that `service` sent. `worked` is the start and end of its handler, and `key` the
+ * routing key.
+ */
 function hop(id: string, service: string, parents: string[], sent: number, worked: [number, number] | null, key = "default"): Hop {
   const [entered, left] = worked ?? [null, null];
   return {
@@ -38,6 +45,7 @@ describe("the timeline of a flow", () => {
   it("separates waiting time from working time", () => {
     const line = timelineOf(trace(hop("a", "camera", [], 6, null), hop("b", "detector", ["a"], 170, [27, 169]), hop("c", "recorder", ["b"], 180, [172, 179], "")), SERVICES, [], NOW);
     expect(line.steps[1]).toMatchObject({ parent: 0 });
+    // The timeline starts at the first hop's 6 ms, so the detector waits until 27 - 6 and works until 169 - 6.
     expect(line.steps[1]?.wait?.to).toBeCloseTo(21, 2);
     expect(line.steps[1]?.work.to).toBeCloseTo(163, 2);
     expect(line.durationMs).toBeCloseTo(173, 2);

@@ -7,6 +7,10 @@ import { alarmCsvRow, isDuring, neededFrom, toPastAlarms } from "./pastAlarms";
 import { csvPage, labelledLimitsOf, parseTimeParams, machineOf, zoomAndPan, timeRangeOf, toTimeParams, alarmTrendUrl, parseTrendParams } from "./trend";
 import { nextPart, pointAt, runsOf, statisticsOf, withPart } from "./trendLine";
 
+// Tests trend charts and the alarm history. Times are in epoch milliseconds. A tag is one named value of a machine (a
+// "thing"). A line is loaded in parts, newest first: `reached` is the earliest time that a part covers, `step` is its
+// bucket size, and `held` means that a value lasts until the next one. "seen" means acknowledged.
+
 const point = (at: number, mean: number, more = {}) => ({ at, min: mean, mean, max: mean, gap: false, ...more });
 const part = { unit: "", points: [], from: 0, to: 1_000_000, reached: 0, step: 500, held: false, oldest: 0, now: 1_000_000, events: [], limits: [] };
 
@@ -19,6 +23,8 @@ it("opens an alarm's tag 15 minutes before it, whatever the names contain", () =
 });
 
 it("zooms around a point, and follows the current time once the range reaches it", () => {
+  // `zoomAndPan` takes a factor, an anchor from 0 to 1, and a shift in widths. `toTimeParams` takes the current time,
+  // and returns only a `span` for a range that follows it.
   const times = { from: 100_000, to: 200_000 };
   expect(toTimeParams(zoomAndPan(times, 0.5, 0.5), 900_000)).toEqual({ from: 125_000, to: 175_000, span: 0 });
   expect(timeRangeOf(toTimeParams(zoomAndPan(times, 0.5, 1), 200_000), 900_000)).toEqual({ from: 850_000, to: 900_000 });
@@ -41,6 +47,7 @@ it("requests steps of whole minutes for ranges above two hours", () => {
 
 it("weighs a mean by readings, or by time if values hold, and shows nothing in a gap", () => {
   const points = [point(0, 10, { count: 1, duration: 9_000 }), point(9_000, 20, { count: 2, duration: 1_000 }), point(9_999, 20), point(50_000, 0, { gap: true, state: "ERR" })];
+  // By readings: (10 + 3 * 20) / 4. By time: 9 s at 10 and 1 s at 20.
   expect(statisticsOf({ ...part, points }, part)).toEqual({ min: 10, mean: 17.5, max: 20 });
   expect(statisticsOf({ ...part, points, held: true }, part)?.mean).toBeCloseTo(11);
   expect(runsOf({ ...part, points })).toHaveLength(1);
@@ -74,6 +81,7 @@ it("tells the two halves of a repeated hour apart, and has round times in any zo
 });
 
 it("joins the events of an alarm, and puts a late one at the time of its readings", () => {
+  // `since` identifies the alarm, `at` is when the event was logged, and `raised` is the time of its reading.
   const event = (state: "raised" | "cleared", since: number, at: number, raised: number, value: string) => ({ id: "", service: "limits", by: "a", text: "", user: "", reason: "", state, since, at, trend: { service: "plcs", by: "", thing: "a", field: "heat", raised, value } });
   expect(toPastAlarms([event("cleared", 50, 60, 50, "70"), event("raised", 50, 50, 50, "95"), event("cleared", 90, 90, 20, "1"), event("raised", 90, 90, 10, "99"), event("cleared", 5, 7, 5, "3")])).toMatchObject([
     { since: 50, until: 60, value: "95" },
@@ -104,6 +112,7 @@ it("reads the range of the alarm history from both kinds of URL", () => {
 });
 
 it("names limits by their level, and puts close labels side by side", () => {
+  // H and L are high and low limits, and HH and LL those of the trip level. A label is "at" its x position in pixels.
   const limits = [{ low: 5, high: 80 }, { low: 1, high: 95, level: "trip" }, { low: null, high: 80 }, { low: null, high: 82 }];
   expect(placeLabels(labelledLimitsOf({ unit: "", limits }), (value) => 220 - 2 * value, 10).map(({ label, x }) => `${label} at ${x}`)).toEqual(["HH 95 at 8", "H 82 at 8", "H 80 at 56", "L 5 at 8", "LL 1 at 46"]);
 });

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { findLatest, shouldKeepShowing } from "./EdgePanel";
 
+// Tests the panel that shows the latest kanban (message) on an edge, a route between two services. `findLatest` takes
+// the sender, the edge's routing keys and its previous result. It searches the log by key at most once a minute.
+
 /** A fake kanban log. `pages` maps each cursor to its page, and `asked` records the requested cursors. */
 const log = { pages: new Map<string, object>(), asked: [] as string[] };
 const kanban = { id: "rare", key: "alert", at: "2026-01-02T03:04:05Z" };
@@ -50,9 +53,11 @@ it("retries a failed search only once a minute", async () => {
 });
 
 it("switches to the next pictures after 10 s, once the current ones have loaded", () => {
-  const shown = (seconds: number, ...pictures: boolean[]) =>
+  // Returns whether a kanban stays after that many seconds. Each flag is whether a picture has loaded, for which the
+  // panel waits at most 60 s.
+  const staysShown = (seconds: number, ...pictures: boolean[]) =>
     shouldKeepShowing({ kanban: { fileList: ["a.jpg"] }, shownAt: performance.now() - seconds * 1_000 }, pictures.map((complete) => ({ complete })));
-  expect([shown(2, true), shown(9, true), shown(10, true)]).toEqual([true, true, false]);
-  expect([shown(10, true, false), shown(59, false), shown(60, false)]).toEqual([true, true, false]);
+  expect([staysShown(2, true), staysShown(9, true), staysShown(10, true)]).toEqual([true, true, false]);
+  expect([staysShown(10, true, false), staysShown(59, false), staysShown(60, false)]).toEqual([true, true, false]);
   expect(shouldKeepShowing({ kanban: { fileList: [] }, shownAt: performance.now() }, [])).toBe(false);
 });

@@ -27,6 +27,9 @@ import { pageHeadline } from "./FlowPage";
 import { validateMetadata, connectionKeysTo } from "./SendPage";
 import { diagnosesOf } from "./ServiceDiagnosis";
 
+// Tests the web UI's URL routing and small text helpers. A kanban is a message, a flow is its trace, an edge is a route
+// between two services, and a pick is a log line that AION has selected as important.
+
 describe("the URL", () => {
   it("yields a sign-in code only from `#code=`", () => {
     expect(parseSignInCode("#code=a-b_c")).toBe("a-b_c");
@@ -89,7 +92,8 @@ describe("the page", () => {
     expect(displayValue("x".repeat(5_000)).length).toBeLessThan(500);
   });
 
-  it("validates metadata before sending it", () => {
+  it("validates metadata before sending it, and lists the routing keys that lead to a service", () => {
+    // The result is null for a JSON object, "" for other JSON, and the parser's message for invalid JSON.
     expect(validateMetadata('{"a": 12345678901234567890}')).toBeNull();
     expect(["[1]", "null", "1"].map(validateMetadata)).toEqual(["", "", ""]);
     expect(validateMetadata('{"a": }')).toContain("JSON");

@@ -4,6 +4,9 @@ import { afterEach, expect, it, vi } from "vitest";
 import { globals, place } from "../testing/drawsNothing";
 import { useAbortController } from "./useAbortController";
 
+// `place` returns a fake DOM container, and `globals` holds the browser globals
+// that React needs.
+
 afterEach(() => vi.unstubAllGlobals());
 
 it("aborts the running operation when its component unmounts", async () => {

@@ -5,6 +5,9 @@ import { RequestError } from "../api/calls";
 import { globals, page, place } from "../testing/drawsNothing";
 import { usePolled } from "./usePolled";
 
+// Tests the hook that loads a value. With an interval of 0, it loads once, and retries a transient
+// failure every 5 s. `page` is a fake document, and `place` returns a fake DOM container.
+
 beforeEach(() => {
   vi.useFakeTimers();
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
@@ -24,11 +27,11 @@ const setVisibility = (state: string) =>
 const wait = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds));
 
 /** Mounts a component that requests a value once. */
-async function mountPolled(ask: () => Promise<string>) {
+async function mountPolled(load: () => Promise<string>) {
   const shown: { value?: string | undefined } = {};
   const root = createRoot(place());
   function Part() {
-    const { value } = usePolled("one", ask, 0);
+    const { value } = usePolled("one", load, 0);
     shown.value = value;
     return null;
   }
@@ -41,17 +44,17 @@ async function mountPolled(ask: () => Promise<string>) {
 
 it("requests once even on a hidden page, but retries only while the page is visible", async () => {
   await setVisibility("hidden");
-  const ask = vi.fn(() => Promise.reject<string>(new RequestError("no", 503)));
-  const { shown, end } = await mountPolled(ask);
+  const load = vi.fn(() => Promise.reject<string>(new RequestError("no", 503)));
+  const { shown, end } = await mountPolled(load);
   await wait(60_000);
-  expect(ask).toHaveBeenCalledTimes(1);
+  expect(load).toHaveBeenCalledTimes(1);
   await setVisibility("visible");
-  expect(ask).toHaveBeenCalledTimes(2);
-  ask.mockImplementation(() => Promise.resolve("here"));
+  expect(load).toHaveBeenCalledTimes(2);
+  load.mockImplementation(() => Promise.resolve("here"));
   await wait(5_000);
-  expect([shown.value, ask.mock.calls.length]).toEqual(["here", 3]);
+  expect([shown.value, load.mock.calls.length]).toEqual(["here", 3]);
   await wait(60_000);
-  expect(ask).toHaveBeenCalledTimes(3);
+  expect(load).toHaveBeenCalledTimes(3);
   await end();
 });
 
@@ -61,10 +64,10 @@ it("retries after a lost connection, but not after a refusal", async () => {
     [new TypeError("Failed to fetch"), 2],
     [new RequestError("no", 404), 1],
   ] as const) {
-    const ask = vi.fn(() => Promise.reject<string>(reason));
-    const { end } = await mountPolled(ask);
+    const load = vi.fn(() => Promise.reject<string>(reason));
+    const { end } = await mountPolled(load);
     await wait(5_500);
-    expect(ask).toHaveBeenCalledTimes(calls);
+    expect(load).toHaveBeenCalledTimes(calls);
     await end();
   }
 });

@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { JAPANESE_CAUSES } from "./causes";
 import { createFormat } from "./format";
 
+// Tests the UI's translations and time formats. A cause is a coded reason why a service does not run.
+
 describe("the causes in Japanese", () => {
   it("match the causes in the manual", () => {
     const manual = readFileSync(new URL("../../../docs/reference/explain.md", import.meta.url), "utf8");

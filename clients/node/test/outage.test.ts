@@ -8,7 +8,15 @@ import { stackTrace } from '../src/log.js';
 import { reasonToGiveUp } from '../src/work.js';
 import { LEFT_OUT, Scene, eventually } from './scene.js';
 
-const broker = (name: string, body: (scene: Scene) => Promise<void>) =>
+// Tests handler failures. An Outage means that a remote system is unreachable, so the kanban (message) is retried
+// indefinitely. GiveUp dead-letters it at once. `reasonToGiveUp(error, attempt, maxAttempts)` returns the dead-letter
+// reason, or undefined for a retry.
+
+/**
+ * Defines a test on a real RabbitMQ, or skips it if there is none. `scene.receiving` starts a handler, `put` sends to
+ * its queue before.watch.001, and `next` reads its next output.
+ */
+const testOnRabbitMq = (name: string, body: (scene: Scene) => Promise<void>) =>
   test(name, { skip: LEFT_OUT, timeout: 60_000 }, async (t) => body(await (await Scene.open(t)).wire()));
 
 test('the reason names the root cause, and mentions Outage for a failed connection', async () => {
@@ -28,7 +36,7 @@ test('an Outage is recognised as a cause, except as the cause of GiveUp', () => 
   assert.equal(reasonToGiveUp(new GiveUp('too late', { cause: new Outage() }), 1, 5), 'too late');
 });
 
-broker('a stop abandons an attempt that is blocked during an outage', async (scene) => {
+testOnRabbitMq('a stop abandons an attempt that is blocked during an outage', async (scene) => {
   let isBlocked = false;
   const client = scene.receiving(async ({ attempt }) => {
     isBlocked = attempt > 1;
@@ -43,11 +51,12 @@ broker('a stop abandons an attempt that is blocked during an outage', async (sce
   await eventually('the kanban in its queue', async () => (await scene.count('before.watch.001')) === 1);
 });
 
-broker('the data folder is recreated after deletion', async (scene) => {
+testOnRabbitMq('the data folder is recreated after deletion', async (scene) => {
   const client = scene.receiving(({ attempt, finish }) => {
     rmdirSync(client.environment.dataPath);
     finish({ metadata: { attempt } });
   });
+  // The first attempt of the second kanban fails because the folder is gone. The retry finds it recreated.
   for (const attempt of [1, 2]) {
     scene.put({});
     assert.deepEqual((await scene.next()).body.metadata, { attempt });

@@ -9,6 +9,10 @@ import { environmentOf } from '../src/environment.js';
 import { UnconfirmedMessages, type Entry } from '../src/unconfirmed.js';
 import { LEFT_OUT, Scene, eventually } from './scene.js';
 
+// Tests that a message that RabbitMQ rejects as too large does not block later ones. A Scene is a service on a real
+// RabbitMQ: `receiving` starts its handler, `put` sends it a message, `next` reads an output, and `left` counts the
+// queued inputs.
+
 const LARGEST = Number(process.env['AION_TEST_RABBITMQ_LARGEST']);
 const skip = LEFT_OUT || (!LARGEST && 'left out: AION_TEST_RABBITMQ_LARGEST is not set, the most bytes that RabbitMQ takes in a message');
 
@@ -20,9 +24,9 @@ test('an output that RabbitMQ rejects is dead-lettered, and the others continue'
   });
   for (let n = 0; n < 40; n++) scene.put({ metadata: { n } }, { messageId: `m${n}` });
   // Outputs may be duplicated: messages in flight when RabbitMQ closed the channel are sent again.
-  const came = new Set<number>();
-  while (came.size < 38) came.add((await scene.next()).body.metadata.n);
-  assert.ok(!came.has(20) && !came.has(21));
+  const received = new Set<number>();
+  while (received.size < 38) received.add((await scene.next()).body.metadata.n);
+  assert.ok(!received.has(20) && !received.has(21));
   const dead = new Map<string | undefined, unknown>();
   while (dead.size < 2) {
     const { id, headers } = await scene.next('dead');
@@ -34,6 +38,8 @@ test('an output that RabbitMQ rejects is dead-lettered, and the others continue'
 });
 
 test('the rejected message is identified by resending one at a time', () => {
+  // RabbitMQ closes the channel without naming the rejected message, here "b". `lostOverOne` records such a close, and
+  // returns the message if only one was in flight. 32 is the limit for unconfirmed messages.
   const unconfirmed = new UnconfirmedMessages(32);
   const entries = ['a', 'b', 'c'].map((key): Entry => ({ message: { exchange: 'e', key, body: Buffer.alloc(0), properties: () => ({}) }, properties: {}, sequence: 0, returned: false, done: () => {} }));
   entries.forEach((entry, index) => unconfirmed.sending(entry, index + 1));
@@ -53,6 +59,7 @@ test('an oversized dead-letter body is saved to a file', () => {
   try {
     const environment = environmentOf({ AION_AMQP_URL: 'amqp://x', SERVICE_NAME: 'a', AION_HOME: home });
     const message = { content: Buffer.from('much'), properties: { contentType: 'text/plain', messageId: 'm', headers: {} } } as unknown as ConsumeMessage;
+    // The arguments are the message, its id, the dead-letter reason, the environment and the time.
     const dead = new DeadMessage(message, 'm', 'no lens', environment, 5);
     assert.equal(dead.shrink(new Error('message size 4 is larger than configured max size 3')), undefined);
     const folder = join(home, 'Data/a_1/dead');
@@ -60,6 +67,7 @@ test('an oversized dead-letter body is saved to a file', () => {
     assert.equal(readFileSync(file, 'utf8'), 'much');
     assert.deepEqual(JSON.parse(dead.body.toString()).fileList, [file]);
     assert.equal(dead.properties.headers['aion-dead-reason'], `no lens; RabbitMQ does not accept its body of 4 bytes, which was saved in the file ${file}`);
+    // `shrink` returns undefined on success. It can still drop large headers, and then nothing more.
     assert.equal(dead.shrink(new Error('whatever')), undefined);
     assert.ok(dead.shrink(new Error('whatever')));
   } finally {

@@ -9,6 +9,10 @@ import { firstId } from '../src/names.js';
 import { StoredState } from '../src/stored.js';
 import { Simulation, hand } from '../src/testing.js';
 
+// Tests a handler's persistent state and timers, and the journal file that stores them. `hand` passes a kanban
+// (message) to a handler without RabbitMQ, and `givenUp` is the dead-letter reason.
+
+/** Outputs the highest pressure (`bar`) of each 10 s window. */
 const peak: Handler = (work) => {
   const most = work.state.get('peak');
   if (work.timer) {
@@ -46,6 +50,7 @@ test('values that do not survive JSON and invalid timer times are refused', asyn
   assert.match((await hand((work) => work.setTimer('t', new Date('never')), {})).givenUp ?? '', /from 1970/);
 });
 
+/** Creates a temporary folder. `open` loads the state from it, as a new process would. */
 function folderOf(t: TestContext): { folder: string; open: () => StoredState } {
   const folder = mkdtempSync(join(tmpdir(), 'aion-state-'));
   t.after(() => rmSync(folder, { recursive: true }));
@@ -55,7 +60,9 @@ function folderOf(t: TestContext): { folder: string; open: () => StoredState } {
 test('the journal stays small and keeps the current state', (t) => {
   const { folder, open } = folderOf(t);
   const stored = open();
+  // A timer that is due at 5,000 ms and a record of unsent outputs must survive the compaction.
   stored.commit({ timers: { t: firstId(5_000) }, unsent: { id: 'open', flow: 'f', traceparent: '', entered: 1, left: 2, outputs: [] } });
+  // 2,500 records of 1 kB each force a compaction. Only the last 2,000 handled ids are kept.
   for (let n = 0; n < 2_500; n++) stored.commit({ state: { n: JSON.stringify(String(n).padStart(1_000)) }, handled: String(n) });
   assert.ok(statSync(join(folder, 'journal')).size < 1_300_000);
   const again = open();

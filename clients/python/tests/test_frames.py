@@ -1,3 +1,10 @@
+"""Tests which stack frames and causes appear in the dead-letter reason for a failed handler.
+
+``hand`` calls a handler once, without RabbitMQ. ``Failed.given_up(attempt, max_attempts)`` returns the reason, or ""
+for a retry. ``Outage`` means that a remote system is unreachable and is retried indefinitely. ``GiveUp`` dead-letters
+the message at once.
+"""
+
 import asyncio
 import json
 import re
@@ -51,6 +58,7 @@ def test_a_long_message_leaves_room_for_the_line() -> None:
     def handle(_: aion.Work) -> None:
         raise StopIteration("x" * 9_000)
 
+    # The location must survive when the reason is truncated.
     assert reason(handle)[:4_000].endswith(' ... at handle (raise StopIteration("x" * 9_000))')
 
 

@@ -1,4 +1,8 @@
-"""Tests the batches that copy a source's in-memory kanban to the kanban log."""
+"""Tests the batches that copy a source's in-memory kanban (messages) to the kanban log.
+
+A batch is urgent, and therefore not gzipped, if the service has a monitored cycle time, or if a kanban has parents:
+inputs that wait for its confirm. Each kanban takes two lines in a batch, a header and a body.
+"""
 
 import asyncio
 import gzip

@@ -1,3 +1,9 @@
+"""Tests the marker files that count the crashes that a message has caused.
+
+``begin`` increments and returns the count for a message id, and ``end`` deletes
+its marker.
+"""
+
 from __future__ import annotations
 
 from pathlib import Path

@@ -1,4 +1,8 @@
-"""Tests receiving batches of readings, on a real RabbitMQ."""
+"""Tests receiving batches of sensor readings, on a real RabbitMQ.
+
+A batch is one gzipped message with up to 64 readings, each a header line and a body line. The handler is called once
+per reading. ``rabbit.waiting()`` lists the messages left in its queue.
+"""
 
 import asyncio
 import gzip
@@ -15,16 +19,19 @@ from conftest import PATIENCE, Rabbit
 
 
 def id_of(reading: int) -> str:
+    """Returns a reading's id. The ids of one batch differ only in the last byte."""
     return f"019b0000-0000-7000-8000-{reading // 64:010x}{reading % 64:02x}"
 
 
 def put_batch(rabbit: Rabbit, readings: range, cut: int | None = None) -> None:
+    """Publishes the readings as one batch. ``cut`` truncates the compressed body."""
     lines = (line for n in readings for line in ({"key": "default.1", "id": id_of(n), "flow": id_of(n), "sent": 1}, {"metadata": {"n": n}}))
     properties = pika.BasicProperties("application/vnd.aion.batch+ndjson+gzip", app_id="plcs", headers={"aion-number": 1})
     rabbit.channel.basic_publish("", "before.a.001", gzip.compress("".join(json.dumps(line) + "\n" for line in lines).encode())[:cut], properties)
 
 
 def receive(rabbit: Rabbit, home: Path, last: int, bad: int = -1) -> list[int]:
+    """Runs a client until the reading ``last``, and returns the handled readings. The handler dead-letters ``bad``."""
     handled = []
 
     async def main() -> None:
@@ -94,6 +101,7 @@ def test_only_the_bad_reading_and_a_damaged_batch_are_dead_letters(rabbit: Rabbi
 
 
 def test_ids_of_a_batch_occupy_one_slot_of_known_ids() -> None:
+    # The duplicate filter has two slots, so the third batch evicts the first.
     known = KnownIds(2)
     for reading in range(130):
         known.add(id_of(reading), batched=True)

@@ -1,4 +1,8 @@
-"""Tests the receipts that tell the kanban log about kanban without output."""
+"""Tests the receipts that tell the kanban log about kanban (messages) that were handled without output.
+
+One receipt lists ``count`` kanban. ``trial`` means a dry run, and ``packed`` that the receipt is gzipped, as it is from
+1 KiB.
+"""
 
 import asyncio
 import contextlib

@@ -1,4 +1,9 @@
-"""Tests concurrent sends on a real RabbitMQ."""
+"""Tests concurrent sends on a real RabbitMQ.
+
+``Sender`` takes a URL, a connection name, whether to send strictly one at a time, and a clock. It allows ``IN_FLIGHT``
+unconfirmed messages. A ``Message`` has an exchange, routing key, body and trace data (``Trail``). ``rabbit.take()``
+returns the next message as (routing key, properties, JSON body), and ``PATIENCE`` is a timeout in seconds.
+"""
 
 from __future__ import annotations
 

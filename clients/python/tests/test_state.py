@@ -1,4 +1,8 @@
-"""Tests state and timers beyond the conformance cases: journal faults, the simulation, and kills at random moments."""
+"""Tests state and timers beyond the conformance cases: journal faults, the simulation, and kills at random moments.
+
+``hand`` passes a kanban (message) to a handler without RabbitMQ, and ``given_up`` is the dead-letter reason. The
+example ``peak`` outputs the highest pressure ("bar") of each 10 s window.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +58,7 @@ def test_a_time_without_a_zone_is_refused() -> None:
 def test_journal_stays_small_and_keeps_the_current_state(tmp_path: Path) -> None:
     stored = StoredState(Journal(tmp_path))
     stored.commit({"timers": {"t": ids.first_id(5_000)}, "unsent": {"id": "open"}})
+    # 2,500 records of 1 kB each force a compaction. Only the last 2,000 handled ids are kept.
     for n in range(MAX_HANDLED_IDS + 500):
         stored.commit({"state": {"n": f'"{n:1000}"'}, "handled": str(n)})
     assert (tmp_path / "journal").stat().st_size < 1_300_000
@@ -66,6 +71,7 @@ def test_a_full_disk_stores_nothing_of_a_record(tmp_path: Path) -> None:
     stored = StoredState(Journal(tmp_path))
     stored.commit({"state": {"n": "1"}})
     before = resource.getrlimit(resource.RLIMIT_FSIZE)
+    # A file size limit of 30 bytes cuts the next record short.
     resource.setrlimit(resource.RLIMIT_FSIZE, (30, before[1]))
     try:
         with pytest.raises(OSError):
@@ -84,6 +90,8 @@ def test_a_second_process_cannot_overwrite_the_state(tmp_path: Path) -> None:
     assert StoredState(Journal(tmp_path)).entries == {"n": "1"}
 
 
+# A microservice that outputs the sum of each 10 s window. The test's kanban are 1 s apart, so 100 of them yield 10
+# sums.
 SUMS = """
 import aion, datetime
 def handle(work):

@@ -1,4 +1,7 @@
-"""Tests subscriptions when status-kanban stops or the subscriber leaves. The conformance kit tests against the real service."""
+"""Tests subscriptions to static kanban (values retained under a topic) when the server stops or the subscriber leaves.
+
+The server, status-kanban, is faked here. The conformance kit tests against the real service.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +68,7 @@ class Subscription(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def stopping() -> Iterator[Gateway]:
+    """A server that sends one value, answers 503 as during a restart, and then sends another value."""
     with Gateway("1-0", 503, "2-0") as gateway:
         yield gateway
         gateway.left.set()

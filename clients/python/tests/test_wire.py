@@ -1,4 +1,8 @@
-"""Tests the client's use of pika's private API."""
+"""Tests the client's use of pika's private API.
+
+``services`` wraps the event loop in a faster I/O adapter, or returns the loop itself if pika lacks the private
+class.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,6 @@
-// Tests the client against a scripted server. UserPagesTest in system-tests checks that AION uses the same messages.
+// Tests the browser client for users' own web pages against a scripted server. A kanban is a microservice's message, and a flow
+// is a request's trace. Over a WebSocket, the client says what it wants (services, flows, topics), and the server pushes
+// messages with increasing positions. UserPagesTest in system-tests checks that AION uses the same messages.
 import assert from "node:assert/strict";
 import { on, once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -11,12 +13,13 @@ import { WebSocket, WebSocketServer } from "ws";
 import { connect } from "../src/page.js";
 import { useLatest, useStatic, useStatus } from "../src/useAion.js";
 
+// The server's status message, which brings the client online.
 const state = (position, problem = "") => ({ type: "state", position, state: { user: "", maxSize: 1000, problem, detail: "" } });
 const kanban = (position, service, more) => ({ type: "kanban", position, age: 0, gap: false, kanban: { id: `k${position}`, service }, ...more });
 const next = (subscribe) => new Promise((resolve) => subscribe(resolve));
 
 /** Creates a page and its server. `answer` receives each HTTP request and returns its status and body. */
-async function scene(t, answer = () => [200, { flow: "f" }], { hash = "", sentences } = {}) {
+async function startPage(t, answer = () => [200, { flow: "f" }], { hash = "", sentences } = {}) {
   const server = createServer(async (request, response) => {
     let body = "";
     for await (const chunk of request) body += chunk;
@@ -59,7 +62,7 @@ test("the package has at most 8 KB compressed", () => {
 
 test("ask sends its files, and receives its answer after a reconnect", async (t) => {
   const calls = [];
-  const { page, wanted } = await scene(t, (request, body) => (calls.push(request.url, body), [200, { flow: "f" }]));
+  const { page, wanted } = await startPage(t, (request, body) => (calls.push(request.url, body), [200, { flow: "f" }]));
   (await wanted()).say(state(5));
   const answer = page.ask("desk", { a: "ä" }, { files: [new Blob(["abc"], { type: "image/png" })], from: "end" });
   (await wanted(({ flows }) => flows.includes("f"))).socket.terminate();
@@ -71,7 +74,7 @@ test("ask sends its files, and receives its answer after a reconnect", async (t)
 });
 
 test("the client reports a lost connection, and resumes after the last kanban", async (t) => {
-  const { page, wanted } = await scene(t);
+  const { page, wanted } = await startPage(t);
   const [seen, statuses] = [[], []];
   page.follow("camera", ({ id, gap }) => seen.push([id, gap]));
   page.onStatus(({ online, message }) => statuses.push([online, message]));
@@ -88,7 +91,7 @@ test("the client reports a lost connection, and resumes after the last kanban", 
 });
 
 test("a long whole number keeps its digits", async (t) => {
-  const { page, wanted } = await scene(t);
+  const { page, wanted } = await startPage(t);
   const got = next((resolve) => page.follow("scanner", resolve));
   const metadata = String.raw`{"code": 340123450000000017, "safe": -9007199254740991, "sum": 0.30000000000000004, "text": "\" 340123450000000017"}`;
   (await wanted()).socket.send(`[{"type": "kanban", "age": 0, "kanban": {"service": "scanner", "metadata": ${metadata}}}]`);
@@ -97,7 +100,7 @@ test("a long whole number keeps its digits", async (t) => {
 
 test("each failure has a message and a code", async (t) => {
   const answer = (request) => (request.url.includes("static") ? [429, { detail: "maxRate" }] : [200, { flow: "f" }]);
-  const { page, wanted, stop } = await scene(t, answer, { sentences: { busy: "Bitte warten." } });
+  const { page, wanted, stop } = await startPage(t, answer, { sentences: { busy: "Bitte warten." } });
   (await wanted()).say(state(5));
   await next((resolve) => page.onStatus(({ online }) => online && resolve()));
   await assert.rejects(page.static.set("a", {}), { name: "PageError", code: "busy", message: "Bitte warten.", detail: "maxRate" });
@@ -108,15 +111,16 @@ test("each failure has a message and a code", async (t) => {
 });
 
 test("the client removes its session from the URL, and redirects to the sign-in when the session ends", async (t) => {
-  const { server, wanted } = await scene(t, undefined, { hash: "#aion-session=s-1#list" });
+  const { server, wanted } = await startPage(t, undefined, { hash: "#aion-session=s-1#list" });
   const { session, socket } = await wanted();
   assert.deepEqual([session, location.hash], ["s-1", "#list"]);
+  // The close code for an ended session.
   socket.close(4401);
   assert.deepEqual(await once(server, "left"), ["/aion/sign-in?back=%2Fdesk%23list"]);
 });
 
 test("latest begins with the newest kanban, follow does not, and neither gets one twice", async (t) => {
-  const { page, wanted } = await scene(t);
+  const { page, wanted } = await startPage(t);
   const [states, events] = [[], []];
   page.latest("door", ({ id }) => states.push(id));
   page.follow("door", ({ id }) => events.push(id));
@@ -128,27 +132,28 @@ test("latest begins with the newest kanban, follow does not, and neither gets on
 });
 
 test("data count as stale after a sleep, and while kanban may have been missed", async (t) => {
-  const { page, wanted } = await scene(t);
+  const { page, wanted } = await startPage(t);
   const first = await wanted();
   first.say(state(5));
   await next((resolve) => page.onStatus(({ online }) => online && resolve()));
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600000 });
   assert.ok(page.age() >= 3600000);
   const { say } = await wanted(({ position }) => position === 5);
+  // The server reports that the client may have missed kanban.
   say({ ...state(-9), state: { ...state(0).state, missed: true } });
   await next((resolve) => page.onStatus(({ missed }) => missed && resolve()));
   assert.ok(page.status.online && page.age() >= 3600000);
 });
 
 test("the client reloads when the page's version changes", async (t) => {
-  const { wanted, server } = await scene(t);
+  const { wanted, server } = await startPage(t);
   (await wanted()).say(...["a", "b"].map((version) => ({ ...state(5), state: { ...state(0).state, version } })));
   await once(server, "reloaded");
 });
 
 test("history times are converted to the browser's clock", async (t) => {
   const curve = { from: 0, to: 60000, step: 5000, points: [{ at: 55000, min: 1, mean: 2, max: 3, gap: false }] };
-  const { page, wanted } = await scene(t, ({ url }) => (url === "/aion/history/press?field=a%26b&span=60000" ? [200, curve] : [404, {}]));
+  const { page, wanted } = await startPage(t, ({ url }) => (url === "/aion/history/press?field=a%26b&span=60000" ? [200, curve] : [404, {}]));
   (await wanted()).say(state(5));
   const before = Date.now();
   const { to, points } = await page.history("press", "a&b", { span: 60000 });
@@ -158,7 +163,7 @@ test("history times are converted to the browser's clock", async (t) => {
 
 test("hooks render incoming data, and drop the data of a topic that they have left", async (t) => {
   globalThis.IS_REACT_ACT_ENVIRONMENT = true;
-  const { page, wanted } = await scene(t);
+  const { page, wanted } = await startPage(t);
   const Screen = ({ topic }) => JSON.stringify([useStatus(page).online, useLatest(page, "camera")?.id, useStatic(page, topic)]);
   let screen;
   await act(async () => (screen = renderer.create(createElement(Screen, { topic: "a" }))));

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 
+/**
+ * Tests the key-value cache for microservices on a real Redis. {@code PayloadsTest.at} returns the settings for a test
+ * server, and {@code TestRedis.own} starts a private one. The default lifetime of a value is one hour.
+ */
 @OnServers
 class CacheTest {
 
@@ -43,6 +47,7 @@ class CacheTest {
     void invalidKeysSizesAndLifetimesAreRejectedBeforeRedisIsCalled() {
         // No Redis is configured, so a call that passes validation throws CacheUnavailable.
         try (Cache cache = Cache.at(CacheSettings.NONE)) {
+            // A key has 1 to 512 bytes in UTF-8, and the prefix for payloads is reserved.
             for (String wrong : new String[] {"", "x".repeat(513), "ü".repeat(257), "aion:payload:camera_1:x"}) {
                 assertThatIllegalArgumentException().isThrownBy(() -> cache.get(wrong));
                 assertThatIllegalArgumentException().isThrownBy(() -> cache.put(wrong, BYTES));

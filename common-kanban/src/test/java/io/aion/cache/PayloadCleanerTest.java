@@ -8,6 +8,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the background thread that deletes payloads (binary attachments of messages). It queues at most 1,000 tasks,
+ * and {@code close} waits at most 2 s for them. "a_1" is the name of the owning instance.
+ */
 class PayloadCleanerTest {
 
     private final MovingClock clock = new MovingClock();

@@ -16,9 +16,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the references to payloads: binary data that is stored outside its kanban (message). In the metadata, a
+ * reference has the fields "in" (cache or file), "of" (the instance that wrote it), "key", "bytes" and "readers" (how
+ * many services must handle it before it is deleted).
+ */
 class PayloadReferenceTest {
 
     private static final String KEY = "0191e0a0-0000-7000-8000-000000000001";
+    /** A valid reference to 9 bytes for 2 readers. */
     private static final PayloadReference GOOD = new PayloadReference(Place.CACHE, "camera_1", KEY, 9, 2);
 
     @Test
@@ -84,7 +90,7 @@ class PayloadReferenceTest {
 
     @Test
     void badReferenceIsNamedAndTheOthersRemainUsable() {
-        Kanban kanban = kanban(Map.of("image", GOOD.toMetadata(), "b d", GOOD.toMetadata(), "bad", Map.of()));
+        Kanban kanban = kanbanWith(Map.of("image", GOOD.toMetadata(), "b d", GOOD.toMetadata(), "bad", Map.of()));
         assertThat(PayloadMetadata.get(kanban, "image")).isEqualTo(GOOD);
         assertThatExceptionOfType(BadReference.class)
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "bad"))
@@ -114,14 +120,14 @@ class PayloadReferenceTest {
         for (int i = 0; i < 100; i++) {
             hundred.put("p" + i, GOOD.toMetadata());
         }
-        assertThat(PayloadMetadata.allReferences(kanban(hundred))).hasSize(100);
-        assertThat(PayloadMetadata.withReferences(kanban(hundred), Map.of("p7", GOOD)))
+        assertThat(PayloadMetadata.allReferences(kanbanWith(hundred))).hasSize(100);
+        assertThat(PayloadMetadata.withReferences(kanbanWith(hundred), Map.of("p7", GOOD)))
                 .isNotNull();
         assertThatExceptionOfType(BadKanban.class)
-                .isThrownBy(() -> PayloadMetadata.withReferences(kanban(hundred), Map.of("more", GOOD)))
+                .isThrownBy(() -> PayloadMetadata.withReferences(kanbanWith(hundred), Map.of("more", GOOD)))
                 .withMessageContaining("100 payloads at most");
         hundred.put("more", GOOD.toMetadata());
-        assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban(hundred), "p7"));
+        assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanbanWith(hundred), "p7"));
         assertThat(PayloadMetadata.notForwarded(hundred, Set.of())).isEmpty();
     }
 
@@ -142,7 +148,7 @@ class PayloadReferenceTest {
     @Test
     void attachedPayloadsOverrideThoseInTheMetadata() {
         PayloadReference other = new PayloadReference(Place.FILE, "camera_2", KEY, 1, 1);
-        Kanban kanban = kanban(Map.of("image", GOOD.toMetadata(), "more", GOOD.toMetadata()));
+        Kanban kanban = kanbanWith(Map.of("image", GOOD.toMetadata(), "more", GOOD.toMetadata()));
         Attachment attachment = attach(kanban, Map.of("image", other, "own", Payload.of(new byte[3])));
         assertThat(PayloadMetadata.allReferences(attachment.kanban()))
                 .containsEntry("image", other)
@@ -162,6 +168,7 @@ class PayloadReferenceTest {
 
     @Test
     void requestedPlaceOrElseTheSizeDecidesWhereAPayloadIsStored() {
+        // The arguments are the requested place, the payload's size, and the size limit for the cache (0 disables it).
         assertThat(Attachment.choosePlace(null, 100, 100)).isEqualTo(Place.CACHE);
         assertThat(Attachment.choosePlace(null, 101, 100)).isEqualTo(Place.FILE);
         assertThat(Attachment.choosePlace(null, 0, 0)).isEqualTo(Place.FILE);
@@ -197,7 +204,7 @@ class PayloadReferenceTest {
         return Attachment.of(kanban, payloads, "watch_3", CacheSettings.PAYLOAD_IN_CACHE, Clock.systemUTC());
     }
 
-    private static Kanban kanban(Map<String, ?> payloads) {
+    private static Kanban kanbanWith(Map<String, ?> payloads) {
         return Kanban.of(Map.of(PayloadMetadata.METADATA_KEY, payloads));
     }
 

@@ -29,6 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
+/**
+ * Tests storing, reading and deleting payloads: binary data that a kanban (message) carries by reference, in Redis or
+ * in a file. The instance {@code camera} writes them, and instances of "watch" read and free them.
+ */
 @OnServers
 class PayloadsTest {
 
@@ -45,6 +49,7 @@ class PayloadsTest {
 
     private Payloads payloads;
 
+    /** Returns settings that cache payloads of up to 100 bytes, and keep each payload for 24 hours. */
     static CacheSettings at(TestRedis redis) {
         URI uri = URI.create(redis.url());
         return new CacheSettings(uri.getHost(), uri.getPort(), 100, Duration.ofHours(24));
@@ -66,6 +71,7 @@ class PayloadsTest {
     void smallPayloadIsStoredInTheCache() {
         Kanban kanban = send(Payload.of(BYTES));
         PayloadReference reference = reference(kanban);
+        // 3 bytes, for 1 reader.
         assertThat(reference).isEqualTo(new PayloadReference(Place.CACHE, camera, reference.key(), 3, 1));
         assertThat(redis.get(bytes(reference.cacheKey()))).isEqualTo(BYTES);
         assertThat(redis.ttl(reference.cacheKey())).isBetween(86_000L, 86_400L);
@@ -180,6 +186,7 @@ class PayloadsTest {
     void failedOrDiscardedWriteDeletesItsPayloads() throws Exception {
         Path folder = home.resolve("Data").resolve(camera);
         Files.createDirectories(folder.getParent());
+        // A file in place of the instance's folder makes the second payload's write fail.
         Files.createFile(folder);
         Map<String, Payload> two = new LinkedHashMap<>();
         two.put("first", Payload.of(BYTES));
@@ -203,21 +210,22 @@ class PayloadsTest {
             Path folder =
                     Files.createDirectories(home.resolve("Data").resolve(camera).resolve("payload"));
             Path foreign = Files.createDirectories(home.resolve("Data/other_1/payload"));
-            Path old = file(folder.resolve("old"), clock.now.minus(Duration.ofHours(25)));
-            Path part = file(folder.resolve(".part"), clock.now.minus(Duration.ofHours(25)));
-            Path young = file(folder.resolve("young"), clock.now.minus(Duration.ofHours(23)));
-            Path others = file(foreign.resolve("old"), clock.now.minus(Duration.ofHours(25)));
+            Path old = writeWithTime(folder.resolve("old"), clock.now.minus(Duration.ofHours(25)));
+            Path part = writeWithTime(folder.resolve(".part"), clock.now.minus(Duration.ofHours(25)));
+            Path young = writeWithTime(folder.resolve("young"), clock.now.minus(Duration.ofHours(23)));
+            Path others = writeWithTime(foreign.resolve("old"), clock.now.minus(Duration.ofHours(25)));
+            // The service data-sweeper touches this file. Its modification time is the trusted time for expiry.
             Path date = home.resolve("Data/.sweeper/date");
             Files.createDirectories(date.getParent());
-            file(date, clock.now);
+            writeWithTime(date, clock.now);
             writeFile(moving);
             await().atMost(SOON).until(() -> Files.notExists(old) && Files.notExists(part));
             clock.now = clock.now.plus(Duration.ofMinutes(59));
-            file(old, clock.now.minus(Duration.ofHours(25)));
+            writeWithTime(old, clock.now.minus(Duration.ofHours(25)));
             writeFile(moving);
             clock.now = clock.now.plus(Duration.ofMinutes(1));
-            file(date, clock.now);
-            file(part, clock.now.minus(Duration.ofHours(25)));
+            writeWithTime(date, clock.now);
+            writeWithTime(part, clock.now.minus(Duration.ofHours(25)));
             assertThat(old).exists();
             writeFile(moving);
             await().atMost(SOON).until(() -> Files.notExists(old) && Files.notExists(part));
@@ -234,16 +242,16 @@ class PayloadsTest {
         Path folder =
                 Files.createDirectories(home.resolve("Data").resolve(camera).resolve("payload"));
         Files.createDirectories(date.getParent());
-        file(date, real);
-        Path old = file(folder.resolve("old"), real.minus(Duration.ofHours(25)));
-        Path young = file(folder.resolve("young"), real.minus(Duration.ofHours(23)));
+        writeWithTime(date, real);
+        Path old = writeWithTime(folder.resolve("old"), real.minus(Duration.ofHours(25)));
+        Path young = writeWithTime(folder.resolve("young"), real.minus(Duration.ofHours(23)));
         clock.now = real.plus(Duration.ofDays(365));
         try (Payloads ahead = new Payloads(camera, home, cache, settings, clock)) {
             writeFile(ahead);
             await().atMost(SOON).until(() -> Files.notExists(old));
             assertThat(young).exists();
             // The date was right: the device was off for a year.
-            file(date, clock.now);
+            writeWithTime(date, clock.now);
             clock.now = clock.now.plus(Duration.ofHours(1));
             writeFile(ahead);
             await().atMost(SOON).until(() -> Files.notExists(young));
@@ -268,11 +276,13 @@ class PayloadsTest {
         }
     }
 
+    /** Stores the payload under the name "image", and returns the kanban that refers to it. */
     private Kanban send(Payload payload) {
         return payloads.write(payloads.attach(Kanban.of(Map.of("n", 1)), Map.of("image", payload)))
                 .kanban();
     }
 
+    /** Writes a payload file, which also triggers the hourly deletion of expired files. */
     private static void writeFile(Payloads to) {
         to.write(to.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES).in(Place.FILE))));
     }
@@ -289,7 +299,7 @@ class PayloadsTest {
         return PayloadMetadata.withReferences(Kanban.empty(), Map.of("image", reference));
     }
 
-    private static Path file(Path file, Instant modified) throws IOException {
+    private static Path writeWithTime(Path file, Instant modified) throws IOException {
         Files.write(file, BYTES);
         return Files.setLastModifiedTime(file, FileTime.from(modified));
     }

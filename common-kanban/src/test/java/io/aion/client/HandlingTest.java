@@ -22,9 +22,14 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code Handling}, with which users unit-test a handler without RabbitMQ.
+ * {@code Handling.of(kanban).by(handler)} passes it one kanban (message). {@code work.finish} emits an output,
+ * {@code givenUp} is the dead-letter reason, and a payload is a binary attachment.
+ */
 class HandlingTest {
 
-    private static final Kanban LOADED = Kanban.of(Map.of("load", 0.93));
+    private static final Kanban INPUT = Kanban.of(Map.of("load", 0.93));
 
     @Test
     void aRecordIsSentAsAnObject() {
@@ -46,7 +51,8 @@ class HandlingTest {
 
     @Test
     void handlingReportsOutputsAndProgress() {
-        Handling handling = Handling.of(LOADED).withInstance(2, 3).by(work -> {
+        // Instance 2 of 3. An output's process number is the number of its instance.
+        Handling handling = Handling.of(INPUT).withInstance(2, 3).by(work -> {
             work.progress(0.5, "half");
             work.finish(work.kanban().withConnectionKey("alert"));
             work.finish(Kanban.empty());
@@ -65,16 +71,16 @@ class HandlingTest {
                 throw new IllegalStateException("not yet");
             }
         };
-        Handling failed = Handling.of(LOADED).by(handler);
+        Handling failed = Handling.of(INPUT).by(handler);
         assertThat(failed.handled()).isFalse();
         assertThat(failed.outputs()).isEmpty();
         assertThat(failed.failure()).hasMessage("not yet");
-        assertThat(Handling.of(LOADED).withAttempt(3).by(handler).outputs()).hasSize(1);
+        assertThat(Handling.of(INPUT).withAttempt(3).by(handler).outputs()).hasSize(1);
     }
 
     @Test
     void handlingReportsWhyTheHandlerGaveUp() {
-        Handling given = Handling.of(LOADED).by(_ -> {
+        Handling given = Handling.of(INPUT).by(_ -> {
             throw new GiveUp("no such machine");
         });
         assertThat(given.givenUp()).isEqualTo("no such machine");
@@ -84,7 +90,7 @@ class HandlingTest {
     @Test
     void handlingSuppliesPayloadsAndRecordsAttachedOnes() {
         byte[] photo = {1, 2, 3};
-        Handling handling = Handling.of(LOADED).withPayload("photo", photo).by(work -> {
+        Handling handling = Handling.of(INPUT).withPayload("photo", photo).by(work -> {
             byte[] seen = work.payload("photo");
             work.finish(
                     Kanban.empty(),
@@ -107,7 +113,7 @@ class HandlingTest {
 
     @Test
     void missingOrInvalidPayloadFailsAsOnADevice() {
-        assertThat(Handling.of(LOADED).by(work -> work.payload("photo")).failure())
+        assertThat(Handling.of(INPUT).by(work -> work.payload("photo")).failure())
                 .isInstanceOf(IllegalArgumentException.class);
         Kanban bad = Kanban.of(Map.of("aion-payloads", Map.of("photo", Map.of("in", "nowhere"))));
         assertThat(Handling.of(bad).by(work -> work.payload("photo")).givenUp())
@@ -129,7 +135,7 @@ class HandlingTest {
                                 1))));
         assertThat(Handling.of(gone).by(work -> work.payload("photo")).givenUp())
                 .contains("'photo' is gone");
-        String refused = Handling.of(LOADED)
+        String refused = Handling.of(INPUT)
                 .by(work -> work.finish(Kanban.empty(), Map.of("a b", Payload.of(new byte[1]))))
                 .givenUp();
         assertThat(refused).contains("'a b'");
@@ -137,16 +143,16 @@ class HandlingTest {
 
     @Test
     void handlingRejectsTheOutputsThatADeviceWouldReject() {
-        assertThat(refusal(LOADED.withProcessNumber(2))).contains("processNumber 2");
-        assertThat(refusal(LOADED.withConnectionKey("k".repeat(300)))).contains("255");
+        assertThat(refusal(INPUT.withProcessNumber(2))).contains("processNumber 2");
+        assertThat(refusal(INPUT.withConnectionKey("k".repeat(300)))).contains("255");
         assertThat(refusal(Kanban.of(Map.of("load", Double.NaN)))).contains("NaN");
         assertThat(refusal(Kanban.of(Map.of("text", "x".repeat(1 << 21))))).contains("longer than");
-        assertThat(refusal(LOADED.withFiles("", List.of("x".repeat(5_000))))).contains("longer than");
+        assertThat(refusal(INPUT.withFiles("", List.of("x".repeat(5_000))))).contains("longer than");
     }
 
     private static String refusal(Kanban output) {
         return String.valueOf(
-                Handling.of(LOADED).by(work -> work.finish(output)).givenUp());
+                Handling.of(INPUT).by(work -> work.finish(output)).givenUp());
     }
 
     @Test

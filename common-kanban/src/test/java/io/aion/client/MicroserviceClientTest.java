@@ -28,6 +28,11 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the Java client on a real RabbitMQ. Instance 2 of the service "a" sends kanban (messages) with the routing key
+ * "to-b" to instance 2 of "b", whose "alert" outputs arrive in the queue "done". Both run on the device "edge". A
+ * service's input queue is named "before", and its output exchange "after".
+ */
 @OnRabbitMq
 class MicroserviceClientTest {
 
@@ -55,6 +60,7 @@ class MicroserviceClientTest {
                 assertThatExceptionOfType(KanbanRefused.class)
                         .isThrownBy(() -> first.send(Kanban.empty().withProcessNumber(3)));
             }
+            // The load, instance number, device and sender. The second kanban went to the other device instead.
             assertThat(seen).containsExactly("1 2 edge a");
             assertThat(channel.messageCount("done")).isEqualTo(1);
             assertThat(channel.messageCount(Names.deviceQueue("edge-2"))).isEqualTo(2);
@@ -62,6 +68,10 @@ class MicroserviceClientTest {
         }
     }
 
+    /**
+     * A cycle is the period at which kanban arrive, here 1 ms. A receipt tells the log that a kanban was handled
+     * without output.
+     */
     @Test
     void shortCycleBatchesReceiptsAndSkipsTheHandlerThread() throws Exception {
         int count = 40;
@@ -89,6 +99,7 @@ class MicroserviceClientTest {
                 long waited = Long.parseLong(
                                 String.valueOf(message.getProps().getHeaders().get("aion-sent")))
                         - handled.getFirst().left();
+                // Each receipt must cover at least 16 kanban, or have waited at least 10 ms for more.
                 assertThat(handled.size() >= 16 || waited >= 10_000)
                         .as("a receipt of %d kanban after %d us", handled.size(), waited)
                         .isTrue();
@@ -97,6 +108,7 @@ class MicroserviceClientTest {
         }
     }
 
+    /** The original, aion-core, sets only the start time (at +09:00), the instance number and the data path. */
     @Test
     void firstKanbanMatchesThatOfTheOriginalAion() {
         Clock clock = Clock.fixed(Instant.parse("2022-01-02T06:04:05.678Z"), ZoneOffset.UTC);

@@ -35,7 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
-/** Tests the lifetime of payloads between two microservices: {@code camera} sends and {@code watch} handles. */
+/**
+ * Tests the lifetime of payloads: binary data that a kanban (message) carries by reference, in Redis or in a file. The
+ * microservice {@code camera} sends, and {@code watch} handles. {@code work.finish} emits an output to the queue "out",
+ * and {@code GiveUp} moves the input to the queue "dead".
+ */
 @OnRabbitMq
 class PayloadsOverRabbitTest {
 

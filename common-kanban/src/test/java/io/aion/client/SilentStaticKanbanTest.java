@@ -15,7 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests a connection that stays open but delivers no more data, as when a router has dropped it. */
+/**
+ * Tests a subscription to a static kanban (a value retained under a topic, served by status-kanban) whose connection
+ * stays open but delivers no more data, as when a router has dropped it.
+ */
 class SilentStaticKanbanTest {
 
     @Test

@@ -10,6 +10,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
+/** Tests that messages about invalid JSON are fit for users, without Jackson's hints about its own settings. */
 class JsonErrorsTest {
 
     @Test

@@ -19,6 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the JSON and protobuf encodings of a kanban, the message between microservices. A "foreign" body is one that is
+ * not a kanban, and is presented as metadata.
+ */
 class KanbanCodecTest {
 
     private static final String JSON = """
@@ -171,6 +175,7 @@ class KanbanCodecTest {
 
     @Test
     void countsAndSizesHaveLimits() {
+        // 400 bytes, 10 levels, 2 files, 3 values, 10 characters per string, and 8 per name or path.
         KanbanLimits limits = new KanbanLimits(400, 10, 2, 3, 10, 8);
         Kanban fits = Kanban.of(Map.of("a", List.of(1, 2)));
         assertThat(KanbanCodec.decode("application/json", KanbanCodec.toJson(fits, limits), limits)
@@ -189,6 +194,8 @@ class KanbanCodecTest {
     /** Without a scan of the bytes before parsing, a mebibyte of these values becomes half a million objects. */
     @Test
     void aMebibyteOfEmptyProtobufValuesIsRefusedBeforeItIsBuilt() throws IOException {
+        // Each pair of bytes is an empty list element. The field numbers below are Value.list_value (6), a map entry's
+        // value (2), Struct.fields (1) and StatusKanban.metadata (9).
         byte[] values = new byte[1_000_000];
         for (int i = 0; i < values.length; i += 2) {
             values[i] = 0x0a;
@@ -234,6 +241,7 @@ class KanbanCodecTest {
         return threads.getCurrentThreadAllocatedBytes();
     }
 
+    /** Returns a kanban whose metadata has that many nested structs (field 5 is Value.struct_value). */
     private static byte[] deepProtobuf(int levels) throws IllegalStateException {
         byte[] struct = {};
         try {
@@ -246,6 +254,7 @@ class KanbanCodecTest {
         }
     }
 
+    /** Encodes one length-delimited protobuf field. */
     private static byte[] message(int field, byte[] content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);

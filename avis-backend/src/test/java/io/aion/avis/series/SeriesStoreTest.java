@@ -16,10 +16,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests how the store saves the time series behind charts to disk. A "curve" is a series' history over a time span. */
 class SeriesStoreTest {
 
+    /** The recorded field: "bar" of the microservice "press". */
     private static final FieldPath BAR = new FieldPath("press", "bar");
     private static final long NOW = Duration.ofDays(20_000).toMillis();
+    /** The span of a curve in milliseconds, as a request parameter. */
     private static final String HOUR = "3600000";
 
     @TempDir
@@ -38,6 +41,7 @@ class SeriesStoreTest {
         store.save();
 
         assertThat(Files.readString(file())).startsWith(before).hasSizeLessThan(before.length() + 200);
+        // A torn write leaves an incomplete last line.
         Files.writeString(file(), "\nAAAAAQ\0\0", StandardOpenOption.APPEND);
         assertThat(open().curve(BAR, HOUR)).isEqualTo(store.curve(BAR, HOUR));
     }
@@ -52,6 +56,7 @@ class SeriesStoreTest {
             store.save();
         }
 
+        // The store compacts a file when it reaches 450,000 bytes.
         assertThat(Files.size(file())).isLessThan(500_000);
         assertThat(open().curve(BAR, HOUR)).isEqualTo(store.curve(BAR, HOUR));
     }

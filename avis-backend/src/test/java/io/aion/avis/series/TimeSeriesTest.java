@@ -7,6 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the downsampled 7-day history behind charts. {@code add} takes a timestamp, a value and the current time. A
+ * curve has one point per time bucket ("step"), with the start, minimum, mean, maximum, and whether a gap precedes it.
+ */
 class TimeSeriesTest {
 
     private static final long NOW = Duration.ofDays(20_000).toMillis();
@@ -18,6 +22,7 @@ class TimeSeriesTest {
 
     @Test
     void singlePeakShowsInEveryTimeRangeAndOldDaysExpire() {
+        // The value is 100, except for one peak of 240, and 999 on the oldest day, which must expire.
         for (long at = NOW - Duration.ofDays(9).toMillis(); at < NOW; at += 2_500) {
             series.add(
                     at,
@@ -41,10 +46,11 @@ class TimeSeriesTest {
     }
 
     @Test
-    void aBacklogLandsAtItsOwnTimeAndNeverOnNewerValues() {
+    void lateValueGoesIntoItsOwnBucketAndOverwritesNoNewerValues() {
         series.add(NOW, 1, NOW);
         series.add(NOW, 2, NOW);
         series.add(NOW, 6, NOW);
+        // This late value is just outside the last hour. The 8-hour curve has it in the bucket of its minute.
         series.add(NOW - 60 * MINUTE - 5_000, 7, NOW);
         assertThat(series.curve(Duration.ofHours(1), NOW).points()).containsExactly(new Point(NOW, 1, 3, 6, false));
         assertThat(series.curve(Duration.ofHours(8), NOW).points())
@@ -55,14 +61,15 @@ class TimeSeriesTest {
     @Test
     void outageIsAGapButThePauseOfASlowSourceIsNot() {
         for (long every : List.of(1_000L, 7_000L, MINUTE)) {
-            TimeSeries one = new TimeSeries();
+            TimeSeries sampled = new TimeSeries();
             for (long ago = 50 * MINUTE; ago > 0; ago -= every) {
+                // The outage lasts from 25 to 20 minutes ago.
                 if (ago > 25 * MINUTE || ago < 20 * MINUTE) {
-                    one.add(NOW - ago, 1, NOW);
+                    sampled.add(NOW - ago, 1, NOW);
                 }
             }
             for (Duration span : SPANS.subList(0, 3)) {
-                assertThat(one.curve(span, NOW).points())
+                assertThat(sampled.curve(span, NOW).points())
                         .as("a value every %d ms in %s", every, span)
                         .filteredOn(Point::gap)
                         .hasSize(1);

@@ -15,6 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that sign-in sessions are stored on disk and survive a restart. The user "wall", a wall screen, signs in to the
+ * web page "hall". A stored session expires after 10 days without use.
+ */
 class SessionFileTest {
 
     private static final SignedInPerson WALL = new SignedInPerson("wall", Role.VIEWER, SignedInPerson.Source.PASSWORD);
@@ -26,6 +30,7 @@ class SessionFileTest {
 
     @BeforeEach
     void signIn() {
+        // The last argument is the password hash.
         new Users(folder).put(new User("wall", Role.VIEWER, "{a}one"));
         opened = sessionsAfterStart("hall", 0).open(WALL);
     }
@@ -36,6 +41,7 @@ class SessionFileTest {
         assertThat(again.person()).isEqualTo(WALL);
         assertThat(again.csrfToken()).isEqualTo(opened.session().csrfToken());
         assertThat(sessionsAfterStart("office", 3).findAndTouch(opened.id())).isEmpty();
+        // The session was last used on day 3, so it expires on day 13.
         assertThat(sessionsAfterStart("hall", 14).findAndTouch(opened.id())).isEmpty();
         assertThat(sessionsAfterStart("hall", 12).findAndTouch(opened.id())).isPresent();
         assertThat(folder.resolve("sessions")).content().doesNotContain(opened.id());
@@ -55,6 +61,7 @@ class SessionFileTest {
         assertThat(sessionsAfterStart("hall", 0).findAndTouch(opened.id())).isEmpty();
     }
 
+    /** Simulates a restart, the given number of days after the sign-in, and returns the page's sessions. */
     private Sessions sessionsAfterStart(String page, int daysLater) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(daysLater));
         return new Sessions(

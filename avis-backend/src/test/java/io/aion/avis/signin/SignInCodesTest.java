@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
+/** Tests the one-time sign-in codes that can be exchanged for an API token. */
 class SignInCodesTest {
 
     private Instant now = Instant.EPOCH;
+    /** Allows 2 valid codes at a time, each for 10 minutes, and 3 wrong codes per minute. */
     private final SignInCodes codes =
             new SignInCodes(new SignInCodes.CodeLimits(2, Duration.ofMinutes(10), 3), () -> now);
 

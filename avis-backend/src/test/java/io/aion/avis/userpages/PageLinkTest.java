@@ -8,6 +8,7 @@ import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+/** Tests the links to the web pages that services.yml defines. An empty host means the host of the operator UI. */
 class PageLinkTest {
 
     private final ServicesFile file = ServicesParser.parse("""
@@ -27,6 +28,10 @@ class PageLinkTest {
         assertLinks("2001:db8::7", "[2001:db8::7]", 30810);
     }
 
+    /**
+     * Asserts the host and port of "hall", given the Kubernetes node's address (empty outside Kubernetes). The link to
+     * "office", which has no node port, never changes.
+     */
     private void assertLinks(String node, String host, int port) {
         assertThat(file.pages().values())
                 .map(page -> PageLink.of(page, node))

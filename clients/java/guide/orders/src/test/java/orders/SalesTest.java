@@ -9,6 +9,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.test.context.SpringBootTest;
 
+/**
+ * Tests the sample application of the Java guide. The script clients/java/guide/run replaces two placeholders in the
+ * last test with the Spring Boot and Java versions that it builds with.
+ */
 @SpringBootTest
 class SalesTest {
 

@@ -10,6 +10,10 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the CPU budget of the rules that pick important log lines. The rules may use 200 ms per second, and skip lines
+ * beyond that. One line is charged at most 20 ms.
+ */
 class RuleTimeBudgetTest {
 
     private static final LogLine LINE = new LogLine("camera", 1, StandardStream.ANY, LineLevel.NONE, 0, "a crack");
@@ -37,6 +41,7 @@ class RuleTimeBudgetTest {
 
     @Test
     void persistentlySlowRulesSkipLines() {
+        // 100 lines of 10 ms exceed the budget, so many must be skipped.
         assertThat(picked(100, Duration.ofMillis(10))).isLessThan(60);
     }
 }

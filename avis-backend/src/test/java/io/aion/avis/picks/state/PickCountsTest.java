@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Checks that a pick's count equals the number of its lines. */
+/**
+ * Checks that the count of a pick (an important log line, grouped with similar lines) equals the number of its lines.
+ * From the fixture: {@code say} logs a line for a service and adds it to {@code said}, {@code pass} advances the clock
+ * in milliseconds, {@code rules} sets the user's rules for picking lines, and {@code all} returns the picks.
+ */
 class PickCountsTest extends PicksFixture {
 
     private void repeat(int times, String text) {
@@ -15,6 +19,7 @@ class PickCountsTest extends PicksFixture {
 
     @Test
     void aBurstCountsFromItsFirstLine() {
+        // The baseline: one "frame N read" line per minute for 40 minutes.
         work("reader", 40);
         pass(5 * MINUTE);
         repeat(60, "frame 7 read");
@@ -22,12 +27,14 @@ class PickCountsTest extends PicksFixture {
                 .extracting(view -> view.reason().code() + " " + view.count())
                 .containsExactly("often 60");
         PickView.Page page = picks.page(new PickView.Period(now - 24 * HOUR, now + 1, now), false);
+        // The 40 baseline lines belong to no pick.
         assertThat(page.other()).isEqualTo(40);
     }
 
     @Test
-    void aRuleWithTimesCountsTheLinesThatLedUpToIt() {
+    void thresholdRuleAlsoCountsTheLinesThatReachedTheThreshold() {
         rules("rules: [{name: labels, pattern: no label, times: 10 in 5m}]");
+        // These 4 lines leave the rule's 5-minute window, and do not count.
         repeat(4, "no label");
         pass(HOUR / 2);
         repeat(24, "no label");
@@ -57,6 +64,7 @@ class PickCountsTest extends PicksFixture {
         for (int run = 0; run < 3; run++) {
             say("reader", "no serial port");
             pass(1_000);
+            // Instance 1 exits with code 1.
             picks.recordCrash("reader", 1, 1, now, said, moment());
             pass(5_000);
         }

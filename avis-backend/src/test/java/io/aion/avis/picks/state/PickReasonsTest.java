@@ -11,6 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests why a log line becomes a pick (an important line): it is an error, new, unusually frequent, or the last before
+ * a crash ("before-end"). From the fixture: {@code say} logs a line for a service and adds it to {@code said},
+ * {@code work} logs one routine line per minute for that many minutes, {@code pass} advances the clock in milliseconds,
+ * and {@code all} returns the picks. {@code why} formats a pick as "severity reason {details} text". The clock starts
+ * at 10:00, and the learning period is one hour.
+ */
 class PickReasonsTest extends PicksFixture {
 
     @Test
@@ -66,8 +73,9 @@ class PickReasonsTest extends PicksFixture {
     }
 
     @Test
-    void aMicroserviceThatDoesNotRunMayBeSilent() {
+    void silenceOfAStoppedMicroserviceIsNotPicked() {
         work("reader", 60);
+        // The service is stopped.
         rests = true;
         pass(HOUR);
         pass(HOUR);
@@ -78,6 +86,7 @@ class PickReasonsTest extends PicksFixture {
     void noSilenceIsReportedWhileMongoDbIsUnreachable() {
         rules("rules: [{name: pulse, from: reader, pattern: frame, silence: 30m}]");
         work("reader", 60);
+        // MongoDB, which stores the log lines, is unreachable.
         away = true;
         pass(HOUR);
         pass(HOUR);
@@ -98,6 +107,7 @@ class PickReasonsTest extends PicksFixture {
         say("reader", "  File \"/app/reader.py\", line 3, in <module>");
         say("reader", "KeyError: 'labels'");
         assertThat(picks.isKnownCrash("reader", 1, now, moment())).isFalse();
+        // The arguments are the service, instance number, exit code, exit time, last lines and current time.
         picks.recordCrash("reader", 1, 1, now, said, moment());
         assertThat(picks.isKnownCrash("reader", 1, now, moment())).isTrue();
         pass(MINUTE);
@@ -177,6 +187,7 @@ class PickReasonsTest extends PicksFixture {
         pass(1_000);
         now -= 24 * HOUR;
         setBack += 24 * HOUR;
+        // The rule's webhook notification is still pending.
         assertThat(due()).hasSize(1);
         assertThat(picks.isKnownCrash("reader", 1, end - 24 * HOUR, moment()))
                 .as("the same end, by the clock as it is set then")
@@ -231,6 +242,7 @@ class PickReasonsTest extends PicksFixture {
             }
         }
         say("reader", "ERROR no labels");
+        // All 51 errors of "reader" remain, although the fixture allows only 1,000 groups of similar lines.
         assertThat(all()).hasSize(51);
         assertThat(picks.takeChanged().stream()
                         .mapToInt(one -> one.groups().groups().size())
@@ -250,6 +262,7 @@ class PickReasonsTest extends PicksFixture {
             busy.forEach(text -> say("reader", text));
         }
         pass(1_000);
+        // Groups are numbered from 1. A next number of 41 means that none of the 40 was evicted and created again.
         assertThat(picks.takeChanged())
                 .filteredOn(one -> one.name().equals("reader"))
                 .singleElement()
@@ -259,6 +272,7 @@ class PickReasonsTest extends PicksFixture {
 
     @Test
     void unpickedGroupsOfAnyServiceAreEvictedBeforePicks() {
+        // 25 services with 38 errors and 3 routine lines each exceed the limit of 1,000 groups.
         for (int service = 0; service < 25; service++) {
             for (int i = 1; i <= 38; i++) {
                 say("s" + service, "ERROR " + "x".repeat(i));

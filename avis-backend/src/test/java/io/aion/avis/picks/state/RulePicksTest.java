@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests which lines the rules pick, and when the rules send notifications. */
+/**
+ * Tests which log lines the user's rules pick as important, and when the rules send webhook notifications. From the
+ * fixture: {@code say} logs a line for a service, {@code pass} advances the clock in milliseconds, {@code all} returns
+ * the picks, and {@code due} the pending notifications. {@code away} simulates an outage of the log database.
+ * {@code why} formats a pick as "severity reason {details} text".
+ */
 class RulePicksTest extends PicksFixture {
 
     @Test
@@ -117,6 +122,7 @@ class RulePicksTest extends PicksFixture {
             restart(rules);
         }
         rules(rules.replace("25h", "26h"));
+        // 27 hours of silence in total, which exceeds the new limit.
         pass(7 * HOUR);
         String id = all().getFirst().id();
         picks.changes().acknowledge(id, true);
@@ -196,6 +202,7 @@ class RulePicksTest extends PicksFixture {
         rules(rules);
         say("heart", "beat");
         pass(20 * HOUR);
+        // The machine has been up for 100 hours, so this is a restart without a reboot.
         restart(rules, 100 * HOUR);
         away = true;
         pass(1_000);

@@ -6,9 +6,17 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the limit on wrong passwords. {@code tryBegin(address, user)} returns whether an attempt is allowed, and counts
+ * it as a failure unless {@code recordSuccess} follows. "a" to "d" are client addresses.
+ */
 class AttemptLimiterTest {
 
     private Instant now = Instant.EPOCH;
+    /**
+     * Allows 2 failures per address in 15 minutes, and three times as many per user. Tracks at most 8 addresses and
+     * users in total.
+     */
     private final AttemptLimiter attempts =
             new AttemptLimiter(new AttemptLimiter.AttemptLimits(2, Duration.ofMinutes(15), 8), () -> now);
 
@@ -63,6 +71,7 @@ class AttemptLimiterTest {
             attempts.tryBegin("other " + i, "made up " + i);
         }
         assertThat(attempts.tryBegin("a", "anna")).isFalse();
+        // All 8 entries are in use, so this evicts the oldest: "a" and "anna".
         attempts.tryBegin("one more", "made up");
         assertThat(attempts.tryBegin("a", "anna")).isTrue();
     }

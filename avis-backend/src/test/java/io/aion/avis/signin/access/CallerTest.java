@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how an HTTP request's origin is determined from its peer address and proxy headers. A {@code Caller} has the
+ * fields remote, proxied, encrypted and address. The address is the key for limiting password attempts, and is empty if
+ * unknown.
+ */
 class CallerTest {
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -60,6 +65,7 @@ class CallerTest {
         assertThat(forwarded("10.1.2.3", "10.42.0.1", "https").address())
                 .as("a balancer has put its own address in place of the caller's")
                 .isEmpty();
+        // IPv6 addresses in the same /64 network count as one caller.
         assertThat(forwarded(LOOPBACK, "2001:db8::1", "https").address())
                 .as("one household")
                 .isEqualTo(forwarded(LOOPBACK, "2001:db8::ffff:2", "https").address())
@@ -94,10 +100,15 @@ class CallerTest {
         }
     }
 
+    /**
+     * Returns the caller of a plain HTTP request with these header names. {@code loopbackNames} is whether the Host and
+     * Origin headers name the loopback interface.
+     */
     private static Caller caller(String peer, boolean loopbackNames, List<String> headers) {
         return Caller.of(new Caller.Request(peer, loopbackNames, false, headers, "", ""), proxy -> false);
     }
 
+    /** Returns the caller of a request with X-Forwarded-For and -Proto. Loopback and 10.* are trusted proxies. */
     private static Caller forwarded(String peer, String forwardedFor, String proto) {
         return Caller.of(
                 new Caller.Request(peer, true, false, List.of("x-forwarded-for"), forwardedFor, proto),

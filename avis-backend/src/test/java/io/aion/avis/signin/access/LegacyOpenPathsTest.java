@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which API paths remote programs may call without a token, for backward compatibility: some read-only paths, and
+ * those for static kanban (messages retained under a topic).
+ */
 class LegacyOpenPathsTest {
 
     @Test

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the claims from an OpenID Connect provider map to a role. */
 class RoleRulesTest {
 
+    /** In the claim "groups", "maintenance" grants the role operator, and "/works/press" the role viewer. */
     private static final RoleRules GROUPS = new RoleRules("groups", List.of("maintenance"), List.of("/works/press"));
 
     private static Map<String, Object> claimsWithGroups(String... groups) {
@@ -23,7 +25,7 @@ class RoleRulesTest {
     }
 
     @Test
-    void aClaimWithDotsIsANameOrAPath() {
+    void dottedClaimNameMatchesANestedOrATopLevelClaim() {
         RoleRules roles = new RoleRules("realm_access.roles", List.of("maintenance"), List.of());
         assertThat(roles.roleFor(Map.of("realm_access", Map.of("roles", List.of("maintenance")))))
                 .contains(Role.OPERATOR);

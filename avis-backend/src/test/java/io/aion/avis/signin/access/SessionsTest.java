@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+/** Tests the expiry and eviction of sign-in sessions in memory. */
 class SessionsTest {
 
     private static final SessionStore NO_STORE = new SessionStore() {
@@ -29,6 +30,7 @@ class SessionsTest {
 
     private final AtomicInteger secret = new AtomicInteger();
     private Instant now = Instant.EPOCH;
+    /** Allows 3 sessions in total, each with an idle timeout of 8 hours. */
     private final Sessions sessions = new Sessions(
             new Sessions.SessionLimits(3, Duration.ofHours(8)),
             () -> now,
@@ -63,6 +65,7 @@ class SessionsTest {
     void endingAUsersSessionsLeavesOtherSessionsOpen() {
         Sessions.OpenedSession anna = sessions.open(ANNA);
         Sessions.OpenedSession otto = sessions.open(OTTO);
+        // The same name from an OpenID Connect provider is a different user.
         Sessions.OpenedSession provided = sessions.open(new SignedInPerson("anna", Role.VIEWER, Source.PROVIDER));
         sessions.endSessionsOf("anna");
         assertThat(sessions.findAndTouch(anna.id())).isEmpty();

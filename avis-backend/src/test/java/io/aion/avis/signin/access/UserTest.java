@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the users file, whose lines are "name:role:password hash", and the rules for user names of up to 64 characters.
+ */
 class UserTest {
 
     @Test

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a dashboard looks up a field by its dotted path in a kanban (message). A found null clears the displayed
+ * value, and an empty result keeps it.
+ */
 class FieldValueTest {
 
     @Test

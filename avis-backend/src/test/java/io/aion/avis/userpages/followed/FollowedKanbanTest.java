@@ -30,6 +30,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
+/**
+ * Tests the cache behind dashboards: the recent kanban (messages) of the microservices that a page follows, the latest
+ * field values, and their time series ("curves", queried by a span in milliseconds). A "thing" is the item that one
+ * dashboard row shows, here a tool. A browser passes its last position to {@code since} to catch up.
+ */
 class FollowedKanbanTest {
 
     private static final String FILE = """
@@ -63,12 +68,13 @@ class FollowedKanbanTest {
 
     @Test
     void reconnectingBrowserGetsTheNewestKanbanDespiteManyFromOtherServices() {
-        finish("door", "{'open':false}");
+        emit("door", "{'open':false}");
         long positionAtDisconnect = followed.position();
-        finish("door", "{'open':true}");
+        emit("door", "{'open':true}");
         long currentPosition = followed.position();
+        // One more than the buffer of recent kanban holds.
         for (int i = 0; i < 2_001; i++) {
-            finish("camera", "{}");
+            emit("camera", "{}");
         }
         assertThat(followed.since(positionAtDisconnect, DOOR).kanban())
                 .singleElement()
@@ -82,7 +88,7 @@ class FollowedKanbanTest {
 
     @Test
     void gapIsReportedImmediatelyAndClearsTheLatestKanban() {
-        finish("door", "{'open':false}");
+        emit("door", "{'open':false}");
         long before = followed.position();
         followed.markGap();
         assertThat(followed.latestKanban("door")).isEmpty();
@@ -93,8 +99,8 @@ class FollowedKanbanTest {
     @Test
     void stateSurvivesARestartEvenWithAnUnpairedSurrogate() throws IOException {
         long positionAtDisconnect = followed.position();
-        finish("door", "{'name':'Kim \\ud83d'},'fileList':['a b.jpg']");
-        finish("press", "{'oil':{'bar':240},'order':340123450000000017}");
+        emit("door", "{'name':'Kim \\ud83d'},'fileList':['a b.jpg']");
+        emit("press", "{'oil':{'bar':240},'order':340123450000000017}");
         String link = link();
         restartAfter(Duration.ofDays(3));
         assertThat(followed.logPosition()).extracting(LogPosition::offset).isEqualTo(offset);
@@ -107,6 +113,7 @@ class FollowedKanbanTest {
         assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
         assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");
         assertThat(followed.value(ORDER).orElseThrow().isStale(clock.millis())).isTrue();
+        // The last 7 days.
         assertThat(series.curve(BAR, "604800000").points())
                 .extracting(Curve.Point::max)
                 .containsExactly(240.0);
@@ -114,11 +121,11 @@ class FollowedKanbanTest {
 
     @Test
     void valuesAreOrderedByFlowTimeAndNullAddsNoPoint() {
-        finish("press", "{'oil':{'bar':2}}");
-        finish("press", "{'oil':{'bar':1}}", Duration.ofMinutes(30));
-        finish("press", "{'order':'other field'}");
+        emit("press", "{'oil':{'bar':2}}");
+        emit("press", "{'oil':{'bar':1}}", Duration.ofMinutes(30));
+        emit("press", "{'order':'other field'}");
         assertThat(followed.value(BAR).orElseThrow().json()).isEqualTo("2");
-        finish("press", "{'oil.bar':null}");
+        emit("press", "{'oil.bar':null}");
         assertThat(followed.value(BAR).orElseThrow().json()).isEqualTo("null");
         assertThat(series.curve(BAR, "3600000").points())
                 .extracting(Curve.Point::mean)
@@ -126,21 +133,23 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void aPartialReadingKeepsTheOtherValuesCurrentAndTheirCurvesWhole() throws IOException {
+    void partialReadingRefreshesOmittedValuesAndLeavesNoGapInTheirCurves() throws IOException {
+        // A partial reading omits the fields that have not changed.
         String unchanged = "{'tool.id':7,'machine':{'partial':true}}";
-        finish("press", "{'tool.id':7,'oil':{'bar':2.5},'order':340123450000000017}", Duration.ofSeconds(100));
+        emit("press", "{'tool.id':7,'oil':{'bar':2.5},'order':340123450000000017}", Duration.ofSeconds(100));
         restartAfter(Duration.ZERO);
         for (int ago = 99; ago >= 0; ago--) {
-            finish("press", unchanged, Duration.ofSeconds(ago));
+            emit("press", unchanged, Duration.ofSeconds(ago));
         }
-        finish("press", unchanged, Duration.ofMinutes(30));
-        finish("press", unchanged.replace('7', '8'));
+        emit("press", unchanged, Duration.ofMinutes(30));
+        emit("press", unchanged.replace('7', '8'));
 
         assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");
         assertThat(followed.value(ORDER).orElseThrow().isStale(clock.millis())).isFalse();
         assertThat(followed.values(BAR_BY_TOOL))
                 .containsOnlyKeys("7")
                 .allSatisfy((_, entry) -> assertThat(entry.value().at()).isEqualTo(clock.millis()));
+        // 100 s of readings in 5 s buckets give 21 points.
         for (FieldPath curve : Set.of(BAR, BAR_BY_TOOL.curveKey("7"))) {
             assertThat(series.curve(curve, "3600000").points())
                     .hasSize(21)
@@ -151,8 +160,8 @@ class FollowedKanbanTest {
     @Test
     void anErasureReachesMemoryAndDisk() throws IOException {
         long before = followed.position();
-        finish("door", "{'person':'p-17'}");
-        finish("press", "{'order':'p-17'}");
+        emit("door", "{'person':'p-17'}");
+        emit("press", "{'order':'p-17'}");
         followed.save();
         followed.erase(kanban -> kanban.json().contains("p-17"));
         assertThat(followed.since(before, DOOR).kanban()).isEmpty();
@@ -162,11 +171,11 @@ class FollowedKanbanTest {
 
     @Test
     void eachThingHasItsOwnValueAndCurveAlsoAfterARestart() throws IOException {
-        finish("press", "{'tool':{'id':7},'oil':{'bar':1}}");
-        finish("press", "{'tool':{'id':'7'},'oil':{'bar':3}}");
-        finish("press", "{'tool':{'id':'007'},'oil':{'bar':9}}");
-        finish("press", "{'tool':{'id':null},'oil':{'bar':5}}");
-        finish("press", "{'oil':{'bar':5}}");
+        emit("press", "{'tool':{'id':7},'oil':{'bar':1}}");
+        emit("press", "{'tool':{'id':'7'},'oil':{'bar':3}}");
+        emit("press", "{'tool':{'id':'007'},'oil':{'bar':9}}");
+        emit("press", "{'tool':{'id':null},'oil':{'bar':5}}");
+        emit("press", "{'oil':{'bar':5}}");
         restartAfter(Duration.ofMinutes(1));
         assertThat(followed.values(BAR_BY_TOOL))
                 .containsOnlyKeys("7", "007")
@@ -182,9 +191,10 @@ class FollowedKanbanTest {
 
     @Test
     void atTheLimitOnlyASilentThingIsEvicted() {
-        finish("press", "{'tool.id':'silent','oil.bar':1}", Duration.ofHours(2));
+        emit("press", "{'tool.id':'silent','oil.bar':1}", Duration.ofHours(2));
+        // The limit is 500 things. Tool 500 replaces the silent one, and tool 501 is dropped.
         for (int id = 1; id <= 501; id++) {
-            finish("press", "{'tool.id':" + id + ",'oil.bar':1}");
+            emit("press", "{'tool.id':" + id + ",'oil.bar':1}");
         }
         assertThat(followed.values(BAR_BY_TOOL)).hasSize(500).containsKeys("1", "500");
     }
@@ -192,14 +202,16 @@ class FollowedKanbanTest {
     @Test
     void aSlowThingThatSendsInBurstsIsOverdueOnlyWhenABurstIsMissing() {
         for (int ago : new int[] {302, 2, 1, 0}) {
-            finish("press", "{'tool.id':1,'oil.bar':1}", Duration.ofSeconds(ago));
+            emit("press", "{'tool.id':1,'oil.bar':1}", Duration.ofSeconds(ago));
         }
+        // The interval of 300 s decays to 192 s during the burst. A value is overdue after three intervals, or 576 s.
         FieldValue value =
                 followed.values(BAR_BY_TOOL).values().iterator().next().value();
         assertThat(value.isOverdue(clock.millis() + 310_000)).isFalse();
         assertThat(value.isOverdue(clock.millis() + 610_000)).isTrue();
     }
 
+    /** Returns the download URL of the first file in the latest kanban of "door". */
     private String link() {
         return JsonMapper.shared()
                 .readTree(followed.latestKanban("door").orElseThrow().kanban().json())
@@ -213,11 +225,15 @@ class FollowedKanbanTest {
         start();
     }
 
-    private void finish(String service, String metadata) {
-        finish(service, metadata, Duration.ZERO);
+    private void emit(String service, String metadata) {
+        emit(service, metadata, Duration.ZERO);
     }
 
-    private void finish(String service, String metadata, Duration sinceFlowBegan) {
+    /**
+     * Feeds in a kanban that the service has sent. Its event time, the start of its flow (trace), is
+     * {@code sinceFlowBegan} ago. The metadata is JSON with single quotes.
+     */
+    private void emit(String service, String metadata, Duration sinceFlowBegan) {
         Trail trail = Trail.first(
                 KanbanId.newFlowId(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);

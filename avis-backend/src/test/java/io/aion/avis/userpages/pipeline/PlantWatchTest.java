@@ -9,6 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which health alerts disable the dashboard controls that write to a Modbus connector. The connector "one" has a
+ * single PLC, and "many" has a list of them. OUTAGE means that a PLC is unreachable, and DOWN that the connector is not
+ * running.
+ */
 class PlantWatchTest {
 
     private final ServicesFile file = ServicesParser.parse("""
@@ -21,12 +26,13 @@ class PlantWatchTest {
 
     @Test
     void outageOfOneOfManyMachinesDisablesNoControl() {
-        assertThat(locks(PipelineTrouble.OUTAGE, "one")).isTrue();
-        assertThat(locks(PipelineTrouble.OUTAGE, "many")).isFalse();
-        assertThat(locks(PipelineTrouble.DOWN, "many")).isTrue();
+        assertThat(controlsDisabledBy(PipelineTrouble.OUTAGE, "one")).isTrue();
+        assertThat(controlsDisabledBy(PipelineTrouble.OUTAGE, "many")).isFalse();
+        assertThat(controlsDisabledBy(PipelineTrouble.DOWN, "many")).isTrue();
     }
 
-    private boolean locks(PipelineTrouble kind, String service) {
+    /** Returns whether an alert of this kind about the service's instance number 1 disables its controls. */
+    private boolean controlsDisabledBy(PipelineTrouble kind, String service) {
         return PlantWatch.disablesControls(kind.createAlert(service, "").withFigures(Map.of("number", 1.0)), file);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests the token bucket that limits calls, here to 2 per second. */
 class CallRateLimiterTest {
 
     @Test

@@ -11,6 +11,11 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+/**
+ * Tests how logged alarm events become a dashboard's alarm history. In every test, the microservice "ovens" feeds the
+ * alarm rule "hot", which was renamed from "warm". An event's {@code by} is the key that distinguishes the alarms of
+ * one rule, and "seen" means acknowledged.
+ */
 class AlarmHistoryTest {
 
     private static final String TWO_OVENS = """
@@ -23,22 +28,22 @@ class AlarmHistoryTest {
 
     @Test
     void eventsUseTheSameGroupingKeysAsTheRule() {
-        assertThat(keys("when: heat > 80")).containsExactly("oven-1", "oven-2");
-        assertThat(keys("when: heat > 80, by: line")).containsExactly("7", "8");
-        assertThat(keys("limits: limits.csv")).containsExactly("oven-1, heat, trip", "oven-2, heat");
-        assertThat(keys("when: heat > 80, combine: true")).containsExactly("", "");
-        assertThat(keys("silence: 30s")).containsExactly("", "");
+        assertThat(groupingKeys("when: heat > 80")).containsExactly("oven-1", "oven-2");
+        assertThat(groupingKeys("when: heat > 80, by: line")).containsExactly("7", "8");
+        assertThat(groupingKeys("limits: limits.csv")).containsExactly("oven-1, heat, trip", "oven-2, heat");
+        assertThat(groupingKeys("when: heat > 80, combine: true")).containsExactly("", "");
+        assertThat(groupingKeys("silence: 30s")).containsExactly("", "");
     }
 
     @Test
     void alarmInheritsTheGroupingKeysOfTheUpstreamRule() {
         String window = "readyMade: {window: {every: 10s, by: line, fields: {heat: [max]}}}";
-        assertThat(read(window, "when: heat.max > 80", json(TWO_OVENS), null, "")
+        assertThat(readHistory(window, "when: heat.max > 80", json(TWO_OVENS), null, "")
                         .events())
                 .map(AlarmHistory.Event::by)
                 .containsExactly("oven-1, 7", "oven-2, 8");
         JsonNode limitAlarms = json(TWO_OVENS.replace("'tag'", "'side': 'high', 'tag'"));
-        assertThat(read("readyMade: {alarm: {limits: a.csv}}", "when: value > 80", limitAlarms, null, "")
+        assertThat(readHistory("readyMade: {alarm: {limits: a.csv}}", "when: value > 80", limitAlarms, null, "")
                         .events())
                 .map(AlarmHistory.Event::by)
                 .containsExactly("oven-1, heat, trip", "oven-2, heat");
@@ -46,8 +51,8 @@ class AlarmHistoryTest {
 
     @Test
     void machinesHistoryHasTheRaiseAndClearOfASharedAlarm() {
-        assertThat(read("silence: 30s", null, "oven-1").events()).hasSize(2);
-        assertThat(read("when: heat > 80", null, "oven-1").events())
+        assertThat(readHistory("silence: 30s", null, "oven-1").events()).hasSize(2);
+        assertThat(readHistory("when: heat > 80", null, "oven-1").events())
                 .map(event -> event.machine() + " " + event.priority())
                 .containsExactly("oven-1 high");
     }
@@ -61,7 +66,7 @@ class AlarmHistoryTest {
                 """;
         JsonNode listed = json("[" + alarm.formatted("hot", "raised") + "," + alarm.formatted("hot", "cleared") + ","
                 + alarm.formatted("hidden", "raised") + "]");
-        AlarmHistory.Part part = read("limits: limits.csv", listed, "");
+        AlarmHistory.Part part = readHistory("limits: limits.csv", listed, "");
         AlarmHistory.Event logged = part.events().getFirst();
         assertThat(logged.by())
                 .isEqualTo(JsonMapper.shared()
@@ -73,7 +78,7 @@ class AlarmHistoryTest {
                         event -> event.trend() != null && event.trend().value().equals("95.5"))
                 .map(event -> event.state() + " " + event.user() + " " + (event.at() - event.since()))
                 .containsExactly("raised  0", "seen kim 60000");
-        assertThat(read("limits: limits.csv", null, "").raised()).isNull();
+        assertThat(readHistory("limits: limits.csv", null, "").raised()).isNull();
     }
 
     @Test
@@ -82,7 +87,7 @@ class AlarmHistoryTest {
                 {'events': [{'rule': 'warm', 'fields': {'machine.name': 'kilns/left', 'machine.source': 'kilns',
                   'alarm': {'state': 'raised', 'since': '2026-03-02T08:00:00Z'}}}]}
                 """);
-        assertThat(read("renamedFrom: kilns", "when: heat > 80", logged, null, "ovens/left")
+        assertThat(readHistory("renamedFrom: kilns", "when: heat > 80", logged, null, "ovens/left")
                         .events())
                 .singleElement()
                 .extracting("service", "machine", "trend.service", "trend.thing")
@@ -93,45 +98,57 @@ class AlarmHistoryTest {
     void aMachineWithANameOfItsOwnKeepsItThroughARename() {
         JsonNode logged = json(TWO_OVENS.replace("oven-1", "kilns"));
         String reader = "renamedFrom: kilns, readyMade: {modbus: {machines: machines.csv, read: {heat: 40001 INT}}}";
-        assertThat(read(reader, "when: heat > 80", logged, null, "").events())
+        assertThat(readHistory(reader, "when: heat > 80", logged, null, "").events())
                 .map(AlarmHistory.Event::machine)
                 .containsExactly("kilns", "oven-2");
     }
 
     @Test
     void anEventNamesTheViolatedLimitAndTheUnit() {
+        // H is a high limit, L a low limit, and HH a high limit at the trip level.
         String limits = "limits: limits.csv";
-        assertThat(limit(limits, "'side': 'high', 'level': 'trip', 'low': 1, 'high': 95.0"))
+        assertThat(limitLabel(limits, "'side': 'high', 'level': 'trip', 'low': 1, 'high': 95.0"))
                 .isEqualTo("HH 95 °C");
-        assertThat(limit(limits, "'side': 'low', 'low': 100.5")).isEqualTo("L 100.5 °C");
-        assertThat(limit(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
-        assertThat(limit(limits, "'side': 'high', 'level': '= 99', 'high': 99")).isEqualTo("°C");
-        assertThat(limit("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
+        assertThat(limitLabel(limits, "'side': 'low', 'low': 100.5")).isEqualTo("L 100.5 °C");
+        assertThat(limitLabel(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
+        assertThat(limitLabel(limits, "'side': 'high', 'level': '= 99', 'high': 99")).isEqualTo("°C");
+        assertThat(limitLabel("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
         // The limit has been raised since the alarm, so the current limit did not cause it.
-        assertThat(limit("when: heat > 120", "'heat': 99")).isEqualTo("°C");
+        assertThat(limitLabel("when: heat > 120", "'heat': 99")).isEqualTo("°C");
     }
 
-    private static String limit(String settings, String fields) {
+    /** Returns the "limit unit" label of an event with the value 99 and these fields, under the given rule settings. */
+    private static String limitLabel(String settings, String fields) {
         JsonNode logged = json("""
                 {'events': [{'rule': 'hot', 'fields': {'tag': 'heat', 'value': 99, %s,
                   'alarm': {'state': 'raised', 'since': '2026-03-02T08:00:00Z'}}}]}
                 """.formatted(fields));
         AlarmHistory.Event event =
-                read("always: yes", settings, logged, null, "").events().getFirst();
+                readHistory("always: yes", settings, logged, null, "").events().getFirst();
         return (event.limit() + " " + event.unit()).strip();
     }
 
-    private static List<String> keys(String settings) {
-        return read(settings, null, "").events().stream()
+    /** Returns the grouping keys of the events in {@code TWO_OVENS}, under the given rule settings. */
+    private static List<String> groupingKeys(String settings) {
+        return readHistory(settings, null, "").events().stream()
                 .map(AlarmHistory.Event::by)
                 .toList();
     }
 
-    private static AlarmHistory.Part read(String settings, @Nullable JsonNode listed, String thing) {
-        return read("always: yes", settings, json(TWO_OVENS), listed, thing);
+    private static AlarmHistory.Part readHistory(String settings, @Nullable JsonNode listed, String thing) {
+        return readHistory("always: yes", settings, json(TWO_OVENS), listed, thing);
     }
 
-    private static AlarmHistory.Part read(
+    /**
+     * Builds the history.
+     *
+     * @param sender the YAML settings of "ovens"
+     * @param settings the YAML settings of the alarm rule
+     * @param logged the events in the log
+     * @param listed the current alarms, or null if unknown
+     * @param thing the machine to filter by, or empty for all
+     */
+    private static AlarmHistory.Part readHistory(
             String sender, String settings, JsonNode logged, @Nullable JsonNode listed, String thing) {
         String file = """
                 microservices:

@@ -26,7 +26,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that each common way to write a Spring bean either works as a listener or fails the startup with a reason. */
+/**
+ * Checks that each common way to write a Spring bean either works as a listener for kanban (messages) or fails the
+ * startup with a reason. {@code KanbanTester.hand} passes a message to the listener without RabbitMQ, and
+ * {@code givenUp} is the dead-letter reason.
+ */
 class ListenerIdiomsTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -58,6 +62,7 @@ class ListenerIdiomsTest {
                 .run(context -> {
                     assertThat(outputs(context, Map.of())).containsExactly(Map.of("version", 1L));
                     assertThat(outputs(context, Map.of())).containsExactly(Map.of("version", 2L));
+                    // Simulates a refresh, which discards the scoped bean.
                     List.of(context.getBeanDefinitionNames()).forEach(scope::remove);
                     assertThat(outputs(context, Map.of())).containsExactly(Map.of("version", 1L));
                 });
@@ -65,7 +70,7 @@ class ListenerIdiomsTest {
 
     @Test
     void inactiveScopeOrAsyncFailsTheStartup() {
-        Map.of(Refreshed.class, "refresh", Later.class, "remove @Async")
+        Map.of(Refreshed.class, "refresh", AsyncListener.class, "remove @Async")
                 .forEach((listener, cause) -> application
                         .withUserConfiguration(listener)
                         .run(context -> assertThat(context.getStartupFailure())
@@ -86,6 +91,7 @@ class ListenerIdiomsTest {
 
     @Test
     void propertiesAffectedByAionsRedisVariablesAreFoundUnlessOverridden() {
+        // AION sets REDIS_HOST and REDIS_PORT to its own cache, which redirects the properties that use them.
         MockEnvironment environment = new MockEnvironment()
                 .withProperty("spring.data.redis.host", "${REDIS_HOST:localhost}")
                 .withProperty("spring.data.redis.port", "${REDIS_PORT}")
@@ -118,6 +124,7 @@ class ListenerIdiomsTest {
         }
     }
 
+    /** Returns an entity whose version is set only when the transaction is flushed, as with JPA. */
     @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
     static class Refreshed {
         private int version;
@@ -137,7 +144,7 @@ class ListenerIdiomsTest {
     }
 
     @EnableAsync
-    static class Later {
+    static class AsyncListener {
         @KanbanListener
         @Async
         void on(Part part) {}

@@ -19,7 +19,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Tests the choice of a listener, typed state, and the exceptions that mean an outage. */
+/**
+ * Tests the choice of a listener, typed state, and the exceptions that mean an outage (an unreachable remote system). A
+ * kanban is a message, and its connection key is its routing key. {@code hand} and {@code handFrom(sender, ...)} pass
+ * one to the listeners without RabbitMQ, and {@code givenUp} is the dead-letter reason.
+ */
 class SeveralListenersTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -78,11 +82,11 @@ class SeveralListenersTest {
                 .withUserConfiguration(ByKey.class, BySender.class, ByBoth.class, Rest.class)
                 .run(context -> {
                     KanbanTester aion = context.getBean(KanbanTester.class);
-                    assertThat(by(aion.handFrom("shop", key("order")).outputs()))
+                    assertThat(producers(aion.handFrom("shop", withKey("order")).outputs()))
                             .containsExactly("both");
-                    assertThat(by(aion.handFrom("erp", key("order")).outputs())).containsExactly("key");
-                    assertThat(by(aion.handFrom("shop", key("")).outputs())).containsExactly("sender");
-                    assertThat(by(aion.handFrom("erp", key("")).outputs())).containsExactly("rest");
+                    assertThat(producers(aion.handFrom("erp", withKey("order")).outputs())).containsExactly("key");
+                    assertThat(producers(aion.handFrom("shop", withKey("")).outputs())).containsExactly("sender");
+                    assertThat(producers(aion.handFrom("erp", withKey("")).outputs())).containsExactly("rest");
                 });
     }
 
@@ -100,7 +104,7 @@ class SeveralListenersTest {
         application
                 .withUserConfiguration(ByKey.class)
                 .run(context -> assertThat(context.getBean(KanbanTester.class)
-                                .handFrom("erp", key("refund"))
+                                .handFrom("erp", withKey("refund"))
                                 .givenUp())
                         .contains("'refund'", "'erp'", "ByKey.order"));
     }
@@ -109,12 +113,12 @@ class SeveralListenersTest {
     void aTimerGoesToTheListenerThatSetItLast() {
         application.withUserConfiguration(ByKey.class, Rest.class).run(context -> {
             Simulation run = new Simulation(context.getBean(KanbanTester.class).listener());
-            assertThat(run.hand(key("order")).get(0).metadata()).containsEntry("names", List.of());
-            assertThat(by(run.advance(Duration.ofSeconds(10)))).containsExactly("key");
+            assertThat(run.hand(withKey("order")).get(0).metadata()).containsEntry("names", List.of());
+            assertThat(producers(run.advance(Duration.ofSeconds(10)))).containsExactly("key");
             assertThat(run.state().names()).isEmpty();
-            run.hand(key("order"));
-            run.hand(key("postpone"));
-            assertThat(by(run.advance(Duration.ofSeconds(10)))).containsExactly("rest");
+            run.hand(withKey("order"));
+            run.hand(withKey("postpone"));
+            assertThat(producers(run.advance(Duration.ofSeconds(10)))).containsExactly("rest");
         });
     }
 
@@ -126,6 +130,7 @@ class SeveralListenersTest {
                     work.state().set("count", work.state().read("count", int.class, 6) + 1);
                     assertThat(work.state().read("stock", Stock.class)).isEqualTo(stock);
                     assertThat(work.state().read("count", int.class)).isEqualTo(7);
+                    // Reading an entry as the wrong type dead-letters the kanban.
                     work.state().read("count", Stock.class);
                 })
                 .withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE")
@@ -175,11 +180,12 @@ class SeveralListenersTest {
         return application.withBean(Scripted.class, () -> new Scripted(action));
     }
 
-    private static Kanban key(String connectionKey) {
+    private static Kanban withKey(String connectionKey) {
         return Kanban.empty().withConnectionKey(connectionKey);
     }
 
-    private static List<String> by(List<Kanban> outputs) {
+    /** Returns the label of the listener that produced each output. */
+    private static List<String> producers(List<Kanban> outputs) {
         return outputs.stream()
                 .map(output -> String.valueOf(output.metadata().get("by")))
                 .toList();

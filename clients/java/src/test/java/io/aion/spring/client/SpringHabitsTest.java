@@ -45,7 +45,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
-/** Tests the starter without AION. clients/java/guide/run also runs this class on Spring Boot 3.5 and Java 17. */
+/**
+ * Tests that listeners for kanban (messages) work with Spring's Jackson settings, validation and transactions, without
+ * a running AION. {@code KanbanTester.hand} passes a message to the listener, {@code givenUp} is the dead-letter
+ * reason, and {@code sent} drains what the client has sent. clients/java/guide/run also runs this class on Spring Boot
+ * 3.5 and Java 17.
+ */
 class SpringHabitsTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -77,6 +82,7 @@ class SpringHabitsTest {
             Kanban output = aion.hand(order).outputs().get(0);
             assertThat(aion.read(output, Order.class)).isEqualTo(order);
             assertThat(output.metadata())
+                    // A decimal with more digits than a double holds is sent as a string.
                     .containsEntry("id", order.id().toString())
                     .containsEntry("at", "2026-03-01T06:00:00.123456789Z")
                     .containsEntry(
@@ -91,11 +97,11 @@ class SpringHabitsTest {
     void invalidKanbanIsDeadLetteredAndItsFieldIsNamed() {
         application.withBean(Echo.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
-            assertThat(aion.hand(count(5.0)).handled()).isTrue();
-            assertThat(aion.hand(count(0)).givenUp())
+            assertThat(aion.hand(orderWithCount(5.0)).handled()).isTrue();
+            assertThat(aion.hand(orderWithCount(0)).givenUp())
                     .startsWith("the kanban's metadata are not valid: lines[0].count ");
             for (Object wrong : List.of(1.5, "secret", 1L << 40, List.of())) {
-                assertThat(aion.hand(count(wrong)).givenUp())
+                assertThat(aion.hand(orderWithCount(wrong)).givenUp())
                         .startsWith("the kanban's metadata do not match the listener's parameter: lines[0].count ")
                         .doesNotContain("secret");
             }
@@ -139,6 +145,7 @@ class SpringHabitsTest {
         application.withUserConfiguration(Database.class).withBean(Stores.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
             assertThat(aion.hand(Map.of("count", 1)).outputs()).hasSize(1);
+            // The output has that many characters, which exceeds the size limit.
             assertThat(aion.hand(Map.of("count", 2_000_000)).givenUp()).contains("refused");
             assertThat(context.getBean(JdbcTemplate.class).queryForList("select n from counts", Integer.class))
                     .containsExactly(1);
@@ -213,7 +220,7 @@ class SpringHabitsTest {
                         .contains("aion.microservice.end-when-idle", "how often the listener is called"));
     }
 
-    private static Map<String, Object> count(Object count) {
+    private static Map<String, Object> orderWithCount(Object count) {
         return Map.of("lines", List.of(Map.of("count", count)));
     }
 

@@ -51,6 +51,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
+/**
+ * Tests the Spring Boot starter on a real RabbitMQ. The application is instance 1 of the microservice "watch". Its
+ * output kanban (messages) arrive in the queue "out" with the routing key "key.instance", and its dead letters in the
+ * queue "dead".
+ */
 @OnRabbitMq
 class StarterTest {
 
@@ -89,12 +94,13 @@ class StarterTest {
     @Test
     void listenersReturnValueIsPublishedAndCounted() {
         application.withUserConfiguration(Watch.class).run(context -> {
-            put("k1", 0.5);
-            put("k2", 0.93);
-            GetResponse first = out("out");
-            GetResponse second = out("out");
+            publishInput("k1", 0.5);
+            publishInput("k2", 0.93);
+            GetResponse first = awaitMessage("out");
+            GetResponse second = awaitMessage("out");
             assertThat(first.getEnvelope().getRoutingKey()).isEqualTo("default.1");
             assertThat(second.getEnvelope().getRoutingKey()).isEqualTo("alert.1");
+            // An output's id derives from its input's id, the service, the instance and the output's index.
             assertThat(second.getProps().getMessageId()).isEqualTo(KanbanId.derive("k2", "watch", 1, 0));
             assertThat(KanbanCodec.fromJson(second.getBody()).metadata())
                     .containsEntry("load", 0.93)
@@ -124,7 +130,7 @@ class StarterTest {
                     for (String body : List.of("{%s}", "{\"metadata\":{%s}}", "{\"startAt\":6,%s}")) {
                         channel.basicPublish(
                                 "", QUEUE, null, body.formatted(prices).getBytes(StandardCharsets.UTF_8));
-                        assertThat(new String(out("out").getBody(), StandardCharsets.UTF_8))
+                        assertThat(new String(awaitMessage("out").getBody(), StandardCharsets.UTF_8))
                                 .contains("{\"net\":19.90,\"gross\":\"12345678901234567.891\"}");
                     }
                 });
@@ -133,8 +139,8 @@ class StarterTest {
     @Test
     void giveUpDeadLettersTheKanbanWithItsReason() {
         application.withUserConfiguration(Refuses.class).run(_ -> {
-            put("k1", 1);
-            assertThat(String.valueOf(out("dead").getProps().getHeaders().get("aion-dead-reason")))
+            publishInput("k1", 1);
+            assertThat(String.valueOf(awaitMessage("dead").getProps().getHeaders().get("aion-dead-reason")))
                     .isEqualTo("no such machine");
         });
     }
@@ -145,9 +151,9 @@ class StarterTest {
                 .withUserConfiguration(Fails.class)
                 .withPropertyValues("aion.microservice.attempts=2", "aion.microservice.first-pause=1ms")
                 .run(_ -> {
-                    put("k1", 1);
+                    publishInput("k1", 1);
                     assertThat(String.valueOf(
-                                    out("dead").getProps().getHeaders().get("aion-dead-reason")))
+                                    awaitMessage("dead").getProps().getHeaders().get("aion-dead-reason")))
                             .contains("failed 2 times")
                             .contains("not today");
                 });
@@ -157,23 +163,24 @@ class StarterTest {
     void kanbanInProgressIsFinishedAtShutdown() throws Exception {
         Slow slow = new Slow();
         application.withBean(Slow.class, () -> slow).run(_ -> {
-            put("k1", 1);
-            put("k2", 1);
+            publishInput("k1", 1);
+            publishInput("k2", 1);
             slow.entered.await();
             Thread.ofVirtual().start(slow.release::countDown);
         });
-        assertThat(out("out").getEnvelope().getRoutingKey()).isEqualTo("default.1");
+        assertThat(awaitMessage("out").getEnvelope().getRoutingKey()).isEqualTo("default.1");
+        // "k2" stays queued, unless the listener got to it before the shutdown.
         assertThat(host.countMessages(QUEUE)).isEqualTo(slow.calls == 1 ? 1 : 0);
     }
 
     @Test
     void applicationEndsWhenIdleIfConfigured() throws Exception {
-        put("k1", 0.5);
+        publishInput("k1", 0.5);
         application
                 .withUserConfiguration(Watch.class)
                 .withPropertyValues("aion.microservice.end-when-idle=3s")
                 .run(context -> {
-                    out("out");
+                    awaitMessage("out");
                     await().atMost(TIMEOUT)
                             .until(() -> !context.getSourceApplicationContext().isActive());
                 });
@@ -185,7 +192,7 @@ class StarterTest {
             context.getBean(MicroserviceClient.class)
                     .send(Kanban.of(Map.of("load", 1)))
                     .get();
-            assertThat(out("out").getEnvelope().getRoutingKey()).isEqualTo("default.1");
+            assertThat(awaitMessage("out").getEnvelope().getRoutingKey()).isEqualTo("default.1");
         });
     }
 
@@ -212,7 +219,7 @@ class StarterTest {
                         return client.send(Kanban.of(Map.of("listening", client.isConnected())));
                     });
                 });
-        assertThat(KanbanCodec.fromJson(out("out").getBody()).metadata()).containsEntry("listening", false);
+        assertThat(KanbanCodec.fromJson(awaitMessage("out").getBody()).metadata()).containsEntry("listening", false);
     }
 
     @Test
@@ -249,6 +256,7 @@ class StarterTest {
                         .getPropertySources()
                         .addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
                 .withInitializer(new ConfigDataApplicationContextInitializer());
+        // Environment variables and system properties alone must not make a test connect.
         for (var unasked : List.of(exported, exported.withSystemProperties(imported))) {
             unasked.run(context -> assertThat(
                             context.getBean(MicroserviceClient.class).received())
@@ -259,8 +267,8 @@ class StarterTest {
                 exported.withPropertyValues(imported),
                 exported.withPropertyValues("AION_AMQP_URL=" + host.amqp(), "SERVICE_NAME=watch"))) {
             asking.run(_ -> {
-                put("k1", 0.93);
-                assertThat(out("out").getEnvelope().getRoutingKey()).isEqualTo("alert.1");
+                publishInput("k1", 0.93);
+                assertThat(awaitMessage("out").getEnvelope().getRoutingKey()).isEqualTo("alert.1");
             });
         }
     }
@@ -277,13 +285,13 @@ class StarterTest {
                     MicroserviceClient client = context.getBean(MicroserviceClient.class);
                     Kanban kanban = Kanban.of(Map.of("load", 0.5));
                     client.send(kanban).get();
-                    assertThat(out("out").getProps().getHeaders()).doesNotContainKey("traceparent");
+                    assertThat(awaitMessage("out").getProps().getHeaders()).doesNotContainKey("traceparent");
 
                     Observation.createNotStarted("request", registry)
                             .observeChecked(() -> client.send(kanban).get());
-                    GetResponse sent = out("out");
+                    GetResponse sent = awaitMessage("out");
                     channel.basicPublish("", QUEUE, sent.getProps(), sent.getBody());
-                    assertThat(out("out").getProps().getHeaders().get("traceparent"))
+                    assertThat(awaitMessage("out").getProps().getHeaders().get("traceparent"))
                             .asString()
                             .startsWith(Propagation.TRACE);
                     assertThat(tracer.received).startsWith(Propagation.TRACE);
@@ -317,7 +325,7 @@ class StarterTest {
                 Map.of("AION_AMQP_URL", host.amqp(), "SERVICE_NAME", "watch", "AION_HOME", "/nowhere"));
     }
 
-    private void put(String id, double load) throws Exception {
+    private void publishInput(String id, double load) throws Exception {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .messageId(id)
@@ -326,7 +334,7 @@ class StarterTest {
         channel.basicPublish("", QUEUE, properties, KanbanCodec.toJson(Kanban.of(Map.of("load", load))));
     }
 
-    private GetResponse out(String queue) {
+    private GetResponse awaitMessage(String queue) {
         return await().atMost(TIMEOUT).until(() -> channel.basicGet(queue, true), Objects::nonNull);
     }
 
