@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests the checks for kanban that a gRPC microservice could not read correctly. */
+/** Tests the checks for kanban (messages) that a gRPC microservice could not read correctly. */
 class KanbanForGrpcTest {
 
+    /** Protobuf accepts 100 nested messages. Each metadata object counts as three of them, and each list as two. */
     @Test
     void nestingDeeperThanGrpcParsersAcceptIsRejected() throws Exception {
-        Kanban deepest = Kanban.of(levels(33));
+        Kanban deepest = Kanban.of(nested(33));
         KanbanCodec.checkGrpcNesting(deepest);
         Request passedOn =
                 Request.newBuilder().setMessage(KanbanCodec.toProto(deepest)).build();
         assertThat(Request.parseFrom(passedOn.toByteArray())).isEqualTo(passedOn);
         assertThatExceptionOfType(BadKanban.class)
-                .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(levels(34))))
+                .isThrownBy(() -> KanbanCodec.checkGrpcNesting(Kanban.of(nested(34))))
                 .withMessageContaining("nested too deeply");
         Object list = 1;
         for (int level = 0; level < 49; level++) {
@@ -33,11 +34,12 @@ class KanbanForGrpcTest {
         KanbanCodec.checkGrpcNesting(Kanban.of(Map.of("list", ((List<?>) list).getFirst())));
     }
 
+    /** gRPC carries numbers as doubles. 9007199254740992 is 2^53, above which a double lacks some integers. */
     @Test
-    void aWholeNumberThatGrpcWouldRoundIsNamed() {
+    void keyOfAnIntegerThatGrpcWouldRoundIsReported() {
         for (String exact :
                 List.of("9007199254740992", "-9007199254740994", "18446744073709551616", "0.1", "\"x\"", "null")) {
-            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(exact)))
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanbanWithId(exact)))
                     .as(exact)
                     .isNull();
         }
@@ -47,18 +49,18 @@ class KanbanForGrpcTest {
                 "9223372036854775807",
                 "18446744073709551615",
                 "[1, {\"a\": 9007199254740993}]")) {
-            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanban(rounded)))
+            assertThat(KanbanCodec.findKeyRoundedByGrpc(kanbanWithId(rounded)))
                     .as(rounded)
                     .isEqualTo("id");
         }
     }
 
-    private static Kanban kanban(String id) {
+    private static Kanban kanbanWithId(String id) {
         return KanbanCodec.fromJson(("{\"metadata\": {\"id\": " + id + "}}").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns metadata with {@code count} nested objects. */
-    private static Map<String, Object> levels(int count) {
+    private static Map<String, Object> nested(int count) {
         Map<String, Object> metadata = Map.of("n", 1);
         for (int level = 1; level < count; level++) {
             metadata = Map.of("in", metadata);

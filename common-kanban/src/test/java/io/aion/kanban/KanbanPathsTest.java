@@ -8,9 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests rewriting the paths in an encoded kanban after its files have moved. */
+/**
+ * Tests rewriting the paths in an encoded kanban (a message) after its files have moved. {@code withPaths} takes the
+ * content type, the body, the new {@code dataPath}, the new {@code fileList}, and the metadata entries to replace.
+ */
 class KanbanPathsTest {
 
+    /** A reference to large data: the image is now in a file of the instance recorder_1. */
     private static final Map<String, Object> PAYLOADS =
             Map.of("aion-payloads", Map.of("image", Map.of("in", "file", "of", "recorder_1")));
 

@@ -18,13 +18,13 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the published JSON schema and the codec accept the same kanban. */
+/** Checks that the published JSON schema and the codec accept the same kanban (messages). */
 class KanbanSchemaTest {
 
     private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
             .getSchema(schemaText());
 
-    /** Values of all types, and those at the limits. */
+    /** Values of all types, and those at the limits: the largest int, and 4,096 characters for a text or key. */
     private static final List<String> VALUES = List.of(
             "null",
             "true",
@@ -60,6 +60,7 @@ class KanbanSchemaTest {
     void schemaAcceptsExactlyTheKanbanThatTheCodecAccepts() {
         AtomicInteger valid = new AtomicInteger();
         AtomicInteger invalid = new AtomicInteger();
+        // 3,000 runs, each with its own random seed.
         Seeds.forEach(3_000, random -> {
             String json = randomKanbanJson(random);
             boolean accepted = accepted(json);
@@ -68,6 +69,7 @@ class KanbanSchemaTest {
                     .isEqualTo(accepted);
             (accepted ? valid : invalid).incrementAndGet();
         });
+        // Both outcomes must be common, unless only a few seeds were run.
         assertThat(valid.get() + invalid.get() < 1_000 || (valid.get() > 100 && invalid.get() > 100))
                 .as("%d right and %d wrong ones were tried", valid.get(), invalid.get())
                 .isTrue();
@@ -120,6 +122,7 @@ class KanbanSchemaTest {
             members.add("\"" + FIELDS.get(field) + "\":" + VALUES.get(random.nextInt(VALUES.size())));
         }
         if (random.nextInt(4) == 0) {
+            // A field that this version does not know.
             members.add("\"newer\":" + VALUES.get(random.nextInt(VALUES.size() - 1)));
         }
         return "{" + String.join(",", members) + "}";

@@ -6,10 +6,17 @@ import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a W3C trace context is derived from a {@code Trail}, which holds a message's id, flow (trace), parent ids,
+ * service, instance number, three timestamps and {@code traceparent} header. The instance numbers and timestamps don't
+ * matter here.
+ */
 class TraceContextTest {
 
+    /** Version, trace id, parent span id and flags (01 means sampled). */
     private static final String TRACEPARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
+    /** Returns the trail of the output that a service produces from the parent message. */
     private static Trail child(Trail parent, String service, String traceparent) {
         return new Trail(
                 KanbanId.derive(parent.id(), service, 1, 0),
@@ -23,6 +30,7 @@ class TraceContextTest {
                 traceparent);
     }
 
+    /** Returns the trail of the message with which the service "a" starts a flow. */
     private static Trail first(String traceparent) {
         String id = KanbanId.newFlowId(Clock.systemUTC());
         return new Trail(id, id, List.of(), "a", 1, 1, 0, 0, traceparent);
@@ -74,6 +82,7 @@ class TraceContextTest {
             assertThat(context).isEqualTo(TraceContext.of(odd));
         }
         Trail zero = new Trail("00000000-0000-0000-0000-000000000000", "f", List.of(), "a", 1, 1, 0, 0, "");
+        // The standard forbids a span id of all zeros.
         assertThat(TraceContext.of(zero).spanId()).isEqualTo("0000000000000001");
     }
 }

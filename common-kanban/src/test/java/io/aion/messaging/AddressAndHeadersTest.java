@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests the parsing of RabbitMQ's address and of message headers. */
+/**
+ * Tests the parsing of RabbitMQ's address and of message headers. The headers carry a {@code Trail} (the ids, origin
+ * and timing of a kanban, AION's message) and, for a dead letter, the failure.
+ */
 class AddressAndHeadersTest {
 
     @Test
@@ -67,10 +70,11 @@ class AddressAndHeadersTest {
 
     @Test
     void trailSurvivesARoundTripThroughMessageProperties() {
+        // Id, flow, parents, service, instance number, the times sent, entered and left, and traceparent.
         Trail trail = new Trail("i", "f", List.of("a", "b"), "s", 3, 1, 2, 3, "00-a-b-01");
         AMQP.BasicProperties properties = TrailHeaders.toProperties(trail, "application/json");
         assertThat(TrailHeaders.read(properties, Clock.systemUTC())).isEqualTo(trail);
-        assertThat(properties.getDeliveryMode()).isEqualTo(2);
+        assertThat(properties.getDeliveryMode()).isEqualTo(2); // persistent
         Trail first = Trail.first("i", "", 0, 9);
         assertThat(TrailHeaders.read(TrailHeaders.toProperties(first, "x/y"), Clock.systemUTC()))
                 .isEqualTo(first);
@@ -79,13 +83,14 @@ class AddressAndHeadersTest {
     /** Third-party senders can write any headers, and none may break a receiver. */
     @Test
     void malformedPropertiesCountAsAbsent() {
-        Map<String, Object> odd = new HashMap<>();
-        odd.put(TrailHeaders.SENT, "soon");
-        odd.put(TrailHeaders.INSTANCE_NUMBER, List.of(1));
-        odd.put(TrailHeaders.PARENT, "a,".repeat(40));
-        odd.put(TrailHeaders.ENTERED, null);
-        odd.put(TrailHeaders.LEFT, "12");
-        Trail trail = TrailHeaders.read(null, "", null, odd, Clock.systemUTC());
+        Map<String, Object> malformed = new HashMap<>();
+        malformed.put(TrailHeaders.SENT, "soon");
+        malformed.put(TrailHeaders.INSTANCE_NUMBER, List.of(1));
+        malformed.put(TrailHeaders.PARENT, "a,".repeat(40));
+        malformed.put(TrailHeaders.ENTERED, null);
+        malformed.put(TrailHeaders.LEFT, "12");
+        // The message has none of the properties that carry its ids.
+        Trail trail = TrailHeaders.read(null, "", null, malformed, Clock.systemUTC());
         assertThat(trail.id()).isNotEmpty().isEqualTo(trail.flow());
         assertThat(trail.sent()).isZero();
         assertThat(trail.number()).isZero();
@@ -100,6 +105,7 @@ class AddressAndHeadersTest {
     @Test
     void deadLetterHeadersRecordTheFailureAndCanBeRemoved() {
         Instant at = Instant.parse("2026-01-02T03:04:05.678901Z");
+        // Reason, queue, service, instance number and time.
         DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, at);
         Map<String, Object> headers = DeadHeaders.addTo(Map.of("aion-sent", 5L), dead);
         assertThat(DeadHeaders.read(headers)).isEqualTo(dead);
@@ -108,6 +114,7 @@ class AddressAndHeadersTest {
                                 null, new DeadHeaders.FailureInfo("x".repeat(100_000), "q", "", 0, at)))
                         .reason())
                 .hasSizeLessThan(5_000);
+        // RabbitMQ's own headers. A "to." queue is a bridge, which forwards messages by letting them expire.
         assertThat(DeadHeaders.read(Map.of(
                                 "x-first-death-reason", "expired",
                                 "x-first-death-queue", "to.a.001.q",
@@ -122,6 +129,7 @@ class AddressAndHeadersTest {
                 .matches(d -> d.queue().equals("q") && d.reason().contains("delivery_limit"));
     }
 
+    /** All headers must fit in one AMQP frame of 128 KiB. */
     @Test
     void largeHeadersAreDroppedToMakeRoomForTheReason() {
         DeadHeaders.FailureInfo dead = new DeadHeaders.FailureInfo("because", "before.a.001", "a", 1, Instant.EPOCH);

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** Fuzzes the parsers of batches, the kanban in them, receipts and progress reports. */
+/**
+ * Fuzzes the parsers of compressed message batches, the kanban (messages) in them, receipts and progress reports.
+ * {@code FuzzTarget} mutates the examples, and a parser may throw only {@code BadKanban}.
+ */
 class BatchFuzzTest extends FuzzTarget {
 
     @Override
@@ -48,6 +51,7 @@ class BatchFuzzTest extends FuzzTarget {
         }
     }
 
+    /** Returns a batch (a line of headers, then a body), a receipt for a handled kanban, and a progress report. */
     @Override
     protected List<byte[]> examples() {
         return Stream.of(

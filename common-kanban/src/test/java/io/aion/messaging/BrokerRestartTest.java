@@ -23,13 +23,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Uses a dedicated RabbitMQ, which the test kills, restarts and puts under a memory alarm. */
+/**
+ * Tests that a sender and a reader deliver numbered kanban (messages) once and in order. Uses a dedicated RabbitMQ,
+ * which the test kills, restarts and puts under a memory alarm.
+ */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
 class BrokerRestartTest {
 
     private static final int KANBAN_COUNT = 2_000;
+    /** The input queue of instance 1 of the service "s". */
     private static final String QUEUE = Names.beforeQueue("s", 1);
 
     @Test
@@ -46,8 +50,8 @@ class BrokerRestartTest {
             soon().pollDelay(Duration.ofSeconds(5)).until(() -> true);
             BrokerAddress address = new BrokerAddress(host.amqp());
             List<Long> received = BrokerScene.shared();
-            try (BrokerConnection link = BrokerConnection.open(address, "test");
-                    KanbanSender sender = KanbanSender.open(link, SenderSettings.DEFAULT, CLOCK);
+            try (BrokerConnection brokerConnection = BrokerConnection.open(address, "test");
+                    KanbanSender sender = KanbanSender.open(brokerConnection, SenderSettings.DEFAULT, CLOCK);
                     KanbanReader reader = KanbanReader.open(
                             address, QUEUE, ReaderSettings.DEFAULT, delivery -> take(received, delivery), CLOCK)) {
                 Thread sending = Thread.startVirtualThread(() -> sendAll(sender, 0, KANBAN_COUNT));
@@ -59,25 +63,28 @@ class BrokerRestartTest {
                 assertThat(received).as("each once, in order").isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
                 assertThat(sender.stats().reordered()).isZero();
 
+                // A tiny memory limit triggers the alarm. The second limit applies when the block ends.
                 try (TestBroker.Changed _ =
                         broker.changed(setMemoryLimit("0.000001"), setMemoryLimit("{absolute, \"400MB\"}"))) {
                     Thread waiting = Thread.startVirtualThread(() -> sendAll(sender, KANBAN_COUNT, KANBAN_COUNT + 100));
                     assertThat(waiting.join(Duration.ofSeconds(2)))
                             .as("it waits")
                             .isFalse();
-                    assertThat(link.failureReason()).contains("blocks all publishers", "low on memory");
+                    assertThat(brokerConnection.failureReason()).contains("blocks all publishers", "low on memory");
                 }
                 soon().until(() -> received.size() == KANBAN_COUNT + 100);
                 assertThat(received).isEqualTo(BrokerScene.upTo(KANBAN_COUNT + 100));
-                assertThat(link.failureReason()).isEmpty();
+                assertThat(brokerConnection.failureReason()).isEmpty();
             }
         }
     }
 
+    /** Returns the Erlang expression that sets RabbitMQ's memory limit. */
     private static String setMemoryLimit(String limit) {
         return "ok = vm_memory_monitor:set_vm_memory_high_watermark(" + limit + ")";
     }
 
+    /** Records the number of a delivered kanban, and acknowledges it. */
     private static void take(List<Long> received, Delivery delivery) {
         received.add(BrokerScene.number(delivery.kanban()));
         delivery.acknowledge();

@@ -101,7 +101,10 @@ class BrokerTlsTest {
                 .hasMessageNotContaining("hidden");
     }
 
-    /** Connects to a stub server with the named key, and returns the first bytes that the server receives. */
+    /**
+     * Connects to a stub server with the named key, and returns the first bytes that the server receives. The client's
+     * CA file is {@code authority}, or none if that is null.
+     */
     private String handshake(String server, @Nullable Path authority) throws Exception {
         KeyStore keys = KeyStore.getInstance(folder.resolve(server + ".p12").toFile(), PASSWORD);
         KeyManagerFactory manager = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

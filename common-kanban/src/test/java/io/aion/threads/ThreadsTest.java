@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code Threads.join}, which returns false if the thread still runs, and keeps the caller's interrupt flag. */
 class ThreadsTest {
 
     @Test

@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests a monotonic clock that ignores changes of the wall clock, and the conversions between the two. */
 class SteadyClockTest {
 
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -38,11 +39,13 @@ class SteadyClockTest {
         assertThat(clock.toMonotonic(wall.now.plusSeconds(3))).isEqualTo(clock.now());
     }
 
+    /** Lets time pass on both clocks. */
     private void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
         wall.now = wall.now.plus(time);
     }
 
+    /** A wall clock that the test sets. */
     private static final class SetClock extends Clock {
         private Instant now = NOON;
 

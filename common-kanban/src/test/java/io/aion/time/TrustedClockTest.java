@@ -9,16 +9,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which wall-clock time AION trusts after the clock jumps. Each update passes the wall time and the monotonic
- * time.
+ * Tests which wall-clock time AION trusts for the age of stored data. A forward jump of more than a day is trusted only
+ * after a grace period of 6 hours of running time.
+ *
+ * <p>The constructor takes the previous run's last trusted time, optionally that run's untrusted jump, and the
+ * monotonic time. Each update passes the wall time and the monotonic time.
  */
 class TrustedClockTest {
 
     private static final Instant START = Instant.parse("2026-06-01T08:00:00Z");
     private static final Duration YEARS = Duration.ofDays(10_000);
 
-    private static Instant trustedTime(TrustedClock clock, Instant wall, Instant steady) {
-        return clock.update(wall, steady).time();
+    private static Instant trustedTime(TrustedClock clock, Instant wall, Instant monotonic) {
+        return clock.update(wall, monotonic).time();
     }
 
     @Test
@@ -103,6 +106,7 @@ class TrustedClockTest {
         clock = new TrustedClock(
                 Optional.of(last.time()), Optional.of(new TrustedClock.UntrustedJump(noon, last.jumpAge())), tuesday);
         assertThat(trustedTime(clock, tuesday, tuesday)).isEqualTo(last.time());
+        // Monday's 4 hours and these 2 complete the grace period.
         Instant afterGrace = tuesday.plus(Duration.ofHours(2));
         assertThat(clock.update(afterGrace, afterGrace))
                 .isEqualTo(new TrustedClock.TrustedTime(afterGrace, Optional.empty(), Duration.ZERO));

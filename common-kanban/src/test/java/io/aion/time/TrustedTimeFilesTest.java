@@ -15,6 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
+/**
+ * Tests the time by which a client judges the age of files when the wall clock may be wrong. It comes from two
+ * timestamps: a file of AION's cleanup service (the sweeper), and a marker that the client's last cleanup left.
+ *
+ * <p>Each case gives hours before now: {@code aion} for the sweeper's file, {@code looked} for the marker, and
+ * {@code date} for the expected result. {@code notes} says whether the marker must be renewed.
+ */
 class TrustedTimeFilesTest {
 
     private static final Instant NOW = Instant.parse("2026-06-01T08:00:00Z");
@@ -46,6 +53,7 @@ class TrustedTimeFilesTest {
                 (long) (((Number) hours).doubleValue() * Duration.ofHours(1).toSeconds()));
     }
 
+    /** Creates a file of that age, or no file if the age is null. */
     private static void touchHoursAgo(Path file, @Nullable Object hours) throws IOException {
         if (hours != null) {
             Files.createDirectories(file.getParent());

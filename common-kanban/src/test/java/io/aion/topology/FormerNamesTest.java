@@ -11,7 +11,7 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A program that was written against 0.1.0 compiles, and gets the same values. */
+/** Tests that a program written against 0.1.0 still compiles with the deprecated names, and gets the same values. */
 @SuppressWarnings("deprecation")
 class FormerNamesTest {
 
@@ -20,8 +20,10 @@ class FormerNamesTest {
         assertThat(Names.after("camera")).isEqualTo("after.camera");
         assertThat(Names.instance("camera", 2)).isEqualTo("camera-002");
         assertThat(Names.LOG).isEqualTo("kanban.log");
-        assertThat(Numbers.same(5, 3)).isEqualTo(2);
+        assertThat(Numbers.same(5, 3)).isEqualTo(2); // instance 5 wraps around to 2 of 3
+        // Connection key, instance number, and no target device.
         assertThat(FinishedKey.read("ok.2")).contains(new FinishedKey("ok", 2, ""));
+        // Service, instance number, target queue and virtual host.
         Traced route = new Traced("camera", 1, "orders", "plant");
         assertThat(Traced.read(route.key())).contains(route);
     }

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the routing key of a microservice's output, {@code CONNECTION_KEY.INSTANCE[.device.DEVICE]}, which
+ * {@code Names.afterKey} builds with percent-encoded parts. In a parsed key, 0 means no valid instance number, and ""
+ * no device.
+ */
 class OutputRoutingKeyTest {
 
     @Test
@@ -15,6 +20,7 @@ class OutputRoutingKeyTest {
                 String named = Names.afterKey(key, 12, device);
                 assertThat(named.split("\\.")).hasSize(4);
                 assertThat(OutputRoutingKey.parse(named)).contains(new OutputRoutingKey(key, 12, device));
+                // Receipts and progress reports use the same exchange, so their keys must differ from those of outputs.
                 assertThat(Names.isReceiptKey(named) || Names.isProgressKey(named))
                         .isFalse();
             }

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the routing key under which AION logs a message for a user's own queue:
+ * {@code to.SERVICE.NNN.QUEUE[.VIRTUAL_HOST]}, with percent-encoded parts and the instance number as NNN. The message
+ * passes through a bridge queue, whose name lacks the virtual host.
+ */
 class TracedRouteTest {
 
     @Test
@@ -37,6 +42,7 @@ class TracedRouteTest {
                 "default.1")) {
             assertThat(TracedRoute.parse(key)).as(key).isEmpty();
         }
+        // A valid key on another exchange.
         assertThat(TracedRoute.parse("after.a", "to.a.001.q")).isEmpty();
     }
 }

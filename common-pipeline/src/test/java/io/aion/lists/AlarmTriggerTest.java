@@ -12,7 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the cells of an alarm list that decide when a row raises its alarm. */
+/**
+ * Tests the cells of an alarm list (a CSV file) that decide when a row raises its alarm. A tag is a named machine
+ * value.
+ *
+ * <p>A parsed trigger reads "!= 0" (the tag is set), "= 5" (it has this value), "low 2" or "high 80". A row's key is
+ * its tag, followed where needed by a level in parentheses, such as "(trip)" for the outer limits HH and LL.
+ * {@code limitsOf("")} returns the limits for all machines, and a grouped warning ends with its line numbers.
+ */
 class AlarmTriggerTest {
 
     @Test
@@ -129,6 +136,7 @@ class AlarmTriggerTest {
         file.checkTypes(
                 TagRanges.of(Path.of(""), services, services.microservice("a").orElseThrow()));
 
+        // The line number and severity of each finding.
         assertThat(file.faults())
                 .extracting(fault -> fault.split(":")[1] + fault.split(":")[2])
                 .containsExactly("4 error", "5 error", "6 error", "7 warning");
@@ -186,6 +194,7 @@ class AlarmTriggerTest {
                 .endsWith(": 2-3, 7");
     }
 
+    /** Asserts that each of the cells, separated by "|", gives the tag READY the expected trigger. */
     private static void assertConditions(String expected, String cells) {
         for (String cell : cells.split("\\|")) {
             assertThat(read("Tag,Text,Condition\nREADY,," + cell))
@@ -195,7 +204,7 @@ class AlarmTriggerTest {
         }
     }
 
-    /** Returns "error", or the key and trigger of each limit, after "warning" if there is one. */
+    /** Returns "error", or "key: trigger" for each limit. The result starts with "warning" if the file has one. */
     private static String read(String csv) {
         LimitsFile file = file(csv);
         return !file.errors().isEmpty()

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests the setting {@code columns}, and the plain-text description of rows. */
+/**
+ * Tests the setting {@code columns}, which maps the headers or column numbers of a user's CSV file to the columns that
+ * AION knows. Also tests the plain-text description of rows, in which "rings" means that the alarm is raised. A tag is
+ * a named machine value, and a grouped warning ends with its line numbers.
+ */
 class ColumnMappingTest {
 
     @Test
@@ -214,9 +218,11 @@ class ColumnMappingTest {
     void similarWarningsStopAfterTwenty() {
         LimitsFile file = limits("{}", "Tag,High,Priority\n" + "a,1,soon\n".repeat(50) + "b,x");
 
+        // 20 warnings, the error in the last row, and a line that counts the other 30 warnings.
         assertThat(file.faults()).hasSize(22).last().asString().contains("30 more");
     }
 
+    /** Returns the keys that the schema of a built-in microservice allows in {@code columns}. */
     private static List<String> keysOf(String readyMade) {
         String pattern = ReadyMadeKeys.schema(readyMade)
                 .child("properties")
@@ -226,11 +232,13 @@ class ColumnMappingTest {
         return List.of(pattern.replaceAll("[^\\w|]", "").split("\\|"));
     }
 
+    /** Parses an alarm's CSV file with this YAML value for {@code columns}. */
     private static LimitsFile limits(String columns, String csv) {
         ReadyMade alarm = readyMade("alarm: {limits: a.csv, columns: " + columns + "}");
         return LimitsFile.of("a.csv", bytes(csv), LimitsSource.of(alarm).columns());
     }
 
+    /** Parses the settings of a built-in microservice. */
     private static ReadyMade readyMade(String yaml) {
         return ServicesParser.parse(bytes("microservices: {a: {readyMade: {" + yaml + "}}}"), "services.yml")
                 .file()

@@ -17,6 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the parser of an alarm's CSV file, which gives limits for tags (named machine values). {@code faults} are its
+ * errors and warnings, and {@code limitsOf("")} returns the limits for all machines. A trigger reads "high 80",
+ * "low 2", "= 5" or "!= 0", and "(trip)" marks the outer limits, HH and LL.
+ */
 class LimitsFileTest {
 
     @Test
@@ -36,6 +41,7 @@ class LimitsFileTest {
         LimitsFile file = LimitsFile.of("a.csv", csv.replace(";", delimiter).getBytes(Charset.forName(encoding)));
 
         assertThat(file.faults()).isEmpty();
+        // The alarm clears at the limit minus the hysteresis: 1.013 - 0.5.
         assertThat(file.limits().limitsOf(""))
                 .extracting(Limit::key, Limit::triggerText, Limit::highClear, Limit::delayMillis, Limit::text)
                 .containsExactly(tuple("007", "high 1.013", 0.513, 1_500L, text));
@@ -89,6 +95,7 @@ class LimitsFileTest {
         assertThat(file("Tag,High,Delay (scans)\na,1,5").faults().toString()).contains("'5scans' is not a duration");
     }
 
+    /** A short last row may mean a half-saved file. The map's keys are the ends of the file's previous version. */
     @Test
     void aShortLastRowIsAnErrorOnlyIfItReplacesAWholeOne() {
         String start = "tag,low,high\na,1,2\n";
@@ -112,10 +119,12 @@ class LimitsFileTest {
                         "Tag,Type,Setpoint,Severity\nbar,LO,2,900", "bar low 2 high ",
                         "Tag,Condition,Text\nheat,>= 80,Hot", "heat high 80  Hot",
                         "Tag,Bit,High,Description\nheat,,80,Oil\nrun,3,,Running", "heat high 80  ")
+                // Each expected text is the tag, trigger, priority and text, joined by spaces.
                 .forEach((csv, expected) -> assertThat(sharedLimits(csv)
                                 .map(limit -> String.join(
                                         " ", limit.tag(), limit.triggerText(), limit.priority(), limit.text())))
                         .containsExactly(expected));
+        // The line numbers of the errors.
         assertThat(file("Tag,Text,Condition,Value\na,,GE,80\nb,,too much,80\nc,,>,")
                         .errors())
                 .extracting(error -> error.split(":")[1])
@@ -179,6 +188,7 @@ class LimitsFileTest {
                   q: {readyMade: {modbus: {host: q, read: {stop: 00001 BOOL, word: 40001 WORD}}}, nextService: {default: [{name: a}]}}
                   a: {readyMade: {alarm: {limits: a.csv}}}
                 """.getBytes(UTF_8), "services.yml").file().orElseThrow();
+        // HH is below H for heat, a UINT is never below 0, a BOOL stays within 0 to 1, and a WORD has no bit 16.
         LimitsFile file = file("tag,L,H,HH\nheat,,95,80\nn,0,9\nstop,0,1\nword.16,,0\nword.15,,1\nscaled,,40000\n");
 
         file.checkTypes(
@@ -193,11 +203,13 @@ class LimitsFileTest {
         return LimitsFile.of("a.csv", csv.getBytes(UTF_8));
     }
 
+    /** Asserts that the file has no errors or warnings, and returns the limits that apply to all machines. */
     private static Stream<Limit> sharedLimits(String csv) {
         assertThat(file(csv).faults()).isEmpty();
         return file(csv).limits().byMachine().getOrDefault("", Map.of()).values().stream();
     }
 
+    /** Returns each limit as "key low..high priority". */
     private static Stream<String> levels(String csv) {
         return sharedLimits(csv)
                 .map(limit -> limit.key() + " " + limit.low() + ".." + limit.high() + " " + limit.priority());
@@ -245,7 +257,7 @@ class LimitsFileTest {
     }
 
     @Test
-    void anAmbiguousNumberAffectsOnlyItsRowAndWarnsIfTheFileHasBothMarks() {
+    void ambiguousNumberAffectsOnlyItsRowAndWarnsIfTheFileHasBothDecimalSeparators() {
         assertThat(file("Tag;High\na;1.500\na;7").limits().limitsOf(""))
                 .extracting(Limit::high)
                 .containsExactly(7.0);

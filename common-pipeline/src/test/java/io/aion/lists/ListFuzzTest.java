@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Fuzzes the parsers of limit lists and tag lists. They must report each problem as a fault, and never throw. */
+/**
+ * Fuzzes the parsers of two kinds of CSV file: alarm limits, and tag lists (the addresses of a PLC's variables). They
+ * must report each problem as an error or warning, and never throw. {@code FuzzTarget} mutates the examples.
+ */
 class ListFuzzTest extends FuzzTarget {
 
     private static final List<String> CONNECTORS = List.of("modbus", "s7", "logix", "opcua", "mitsubishi");

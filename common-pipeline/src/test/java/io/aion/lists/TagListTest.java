@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
+/**
+ * Tests the checks of a tag list, the CSV file with the names and addresses of the PLC variables that a connector
+ * reads. {@code names} returns the accepted rows, and {@code faults} the errors and warnings.
+ */
 class TagListTest {
 
     /** The connectors' own tests read the same file. */
@@ -31,7 +35,7 @@ class TagListTest {
     }
 
     @Test
-    void aConnectorWithoutDialectsTakesTheAddressesOfRead() {
+    void logixAndOpcUaAcceptOnlyTheirOwnAddressSyntax() {
         assertThat(read("logix", Map.of(), "Name\nMotor.Speed\nOil level").names())
                 .containsExactly("Motor.Speed");
         assertThat(read("opcua", Map.of(), "Name,Address\na,ns=2;s=Oil level\nb,ns=2;i=x")
@@ -40,7 +44,8 @@ class TagListTest {
     }
 
     @Test
-    void aListThatNeedsASettingNamesItOnce() {
+    void missingSettingIsReportedOnceForTheWholeList() {
+        // Plain register numbers need 'countsFrom' (0 or 1), and S7 offsets need the number of their data block.
         String registers = "Name,Address\na,40001\nb,3000\nc,3001";
         String offsets = "Name,Offset,Type\na,0.0,Int";
 
@@ -70,7 +75,7 @@ class TagListTest {
     }
 
     @Test
-    void gapsBetweenAddressesGetNoWarning() {
+    void reservedRowsAreSkippedWithoutAWarning() {
         TagList list = read("modbus", Map.of(), "Name,Address\nReserved,40001\nReserved,40002\nheat,40003");
 
         assertThat(list.groupedWarnings()).isEmpty();

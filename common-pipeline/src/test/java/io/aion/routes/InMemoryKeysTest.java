@@ -12,6 +12,11 @@ import io.aion.topology.Names;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which outputs of a microservice go to in-memory queues instead of queues on disk. A routing key such as
+ * "both.1" names an entry of {@code nextService} and the sender's instance number. An unlisted key uses the entry
+ * {@code default}.
+ */
 class InMemoryKeysTest {
 
     private static final ServicesFile FILE =
@@ -50,6 +55,7 @@ class InMemoryKeysTest {
     void onlySendersAndReceiversOfInMemoryEdgesUseMemory() {
         assertThat(keysOf("control").toJson()).isEqualTo("{\"default\":false}");
         assertThat(keysOf("quick").usesMemory()).isFalse();
+        // 'inMemory' implies 'fast' (delivery before the write to disk), but not the reverse.
         assertThat(requireNonNull(FILE.microservices().get("control")).fast()).isTrue();
     }
 

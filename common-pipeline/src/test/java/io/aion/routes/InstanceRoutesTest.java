@@ -14,6 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests where a microservice's outputs go. {@code destinations} takes the sender, the connection key that selects an
+ * entry of its {@code nextService}, and its instance number. A target with the pattern SAME gets the sender's number,
+ * and one with FIRST number 1.
+ *
+ * <p>This device is called "me". {@code endsFlow} is true if an output has no receiver on purpose, and not because its
+ * key is unknown.
+ */
 class InstanceRoutesTest {
 
     private final InstanceRoutes routes = InstanceRoutes.of(file(
@@ -54,6 +62,7 @@ class InstanceRoutesTest {
     void remoteDeviceHasItsOwnQueueAndThisDeviceIsLocal() {
         assertThat(routes.destinations("source", "far", 3)).containsExactly(new Destination("other", "two", 3));
         assertThat(routes.destinations("source", "here", 3)).containsExactly(here("two", 1));
+        // Device, service, instance number and, in the second line, whether the route is urgent.
         assertThat(new Destination("o.x", "two", 3).queue()).isEqualTo("device.o%2Ex.two.003");
         assertThat(new Destination("o.x", "two", 3, true).queue()).isEqualTo("device.o%2Ex.two.003.high");
         assertThat(Names.deviceOf("device.o%2Ex.two.003.high")).isEqualTo("o.x");
@@ -94,6 +103,7 @@ class InstanceRoutesTest {
         assertThat(routes.endsFlow("last", "alert")).isFalse();
     }
 
+    /** Returns an instance on this device. */
     private static Destination here(String service, int number) {
         return new Destination("", service, number);
     }
@@ -110,6 +120,10 @@ class InstanceRoutesTest {
         return new ServicesFile("me", false, Map.of(), byName);
     }
 
+    /**
+     * Returns a microservice with {@code scale} instances, and no input queue if {@code withoutKanban} is set. The
+     * other values don't affect routing.
+     */
     private static Microservice service(
             String name, int scale, boolean withoutKanban, Map<String, List<Next>> nextService) {
         return new Microservice(

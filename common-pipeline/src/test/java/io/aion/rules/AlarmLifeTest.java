@@ -9,11 +9,22 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests the life cycle of an alarm: acknowledging ("seen"), shelving, forgetting, clearing and erasure. */
+/**
+ * Tests the life cycle of an alarm: acknowledging ("seen"), shelving, forgetting, clearing and erasure. Shelving mutes
+ * an alarm; the bench's operator, ann, shelves for 60 s with the reason "repair".
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after 2026-03-02T08:00Z. {@code live} advances
+ * the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and {@code until} only
+ * advances it. {@code change} restarts the rule with the given settings, {@code act} sends an operator's action, and
+ * {@code erase} deletes stored values that contain a text. {@code take} removes and returns the outputs (or one field
+ * of each), and {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class AlarmLifeTest {
 
+    /** An alarm for each fridge {@code f} whose temperature {@code t} is above 7. */
     private static final String WARM =
             "alarm: {when: t > 7, by: f, priority: high, text: '{f} has {t}{unit?} at {at[0]}'}";
+    /** Routes the outputs for operator actions to a receiver. */
     private static final String OPERATOR_ROUTES =
             "\n    nextService: {seen: &b [{name: b}], shelved: *b, unshelved: *b, default: *b}\n  b: {always: yes}";
     private static final Map<String, Object> GROUP_A = Map.of("f", "a");
@@ -50,6 +61,7 @@ class AlarmLifeTest {
                 .live(1, "{f: a, t: 1}")
                 .live(2, "{f: a, t: 8}");
 
+        // Acknowledges only the first alarm, identified by its start time.
         bench.act(3, new OperatorAction(Kind.SEEN, GROUP_A, "2026-03-02T08:00:00.000Z", "", 0, ""))
                 .live(4, "{f: a, t: 1}");
         assertThat(bench.listed()).extracting(ListedAlarm::state).containsExactly("cleared");
@@ -112,7 +124,7 @@ class AlarmLifeTest {
     }
 
     @Test
-    void untilClearsNothingWhileWhenHolds() {
+    void clearConditionHasNoEffectWhileTheRaiseConditionHolds() {
         RuleBench bench = new RuleBench("alarm: {when: bar > 180, until: $exists(reset) or bar < 185}");
         List.of(0, 1, 2, 3).forEach(time -> bench.live(time, "{bar: 182}"));
 

@@ -9,8 +9,18 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the rule {@code alarm}, which is raised by a condition ({@code when}) or by missing input ({@code silence}),
+ * separately for each value of the field {@code by}.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after 2026-03-02T08:00Z. {@code live} advances
+ * the clock and delivers a kanban (a message) from the sender m1, {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings. {@code take} removes and
+ * returns the outputs, and {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class AlarmRuleTest {
 
+    /** Raised after 3 s above 180 bar, and cleared below 175 bar. */
     private static final String HIGH = "alarm: {when: bar > 180, for: 3s, until: bar < 175, text: Too high}";
 
     @Test
@@ -47,14 +57,14 @@ class AlarmRuleTest {
                 .containsExactly(new ListedAlarm(
                         "raised",
                         "normal",
-                        "Too high",
-                        "2026-03-02T08:00:00.000Z",
-                        Map.of(),
-                        null,
-                        null,
-                        "m1",
-                        240L,
-                        null));
+                        "Too high", // text
+                        "2026-03-02T08:00:00.000Z", // since
+                        Map.of(), // by
+                        null, // seen
+                        null, // shelved
+                        "m1", // sender
+                        240L, // value
+                        null)); // measured
         bench.live(4_000, "{bar: 178}").live(5_000, "{bar: 200}").live(9_000, "{bar: 174}");
         assertThat(bench.takeKeys()).containsExactly("cleared 9000");
         assertThat(bench.raised()).isEmpty();
@@ -72,14 +82,14 @@ class AlarmRuleTest {
                 .containsExactly(new ListedAlarm(
                         "raised",
                         "normal",
-                        "hot",
-                        "2026-03-02T08:00:00.002Z",
-                        Map.of("m", "b"),
-                        null,
-                        null,
-                        "m1",
-                        null,
-                        null));
+                        "hot", // text
+                        "2026-03-02T08:00:00.002Z", // since
+                        Map.of("m", "b"), // by
+                        null, // seen
+                        null, // shelved
+                        "m1", // sender
+                        null, // value
+                        null)); // measured
     }
 
     @Test

@@ -11,26 +11,41 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests which readings an alarm without {@code by} keeps apart, which it combines, and which reset it. */
+/**
+ * Tests which readings an alarm without {@code by} (a grouping field) keeps apart, which it combines, and which reset
+ * it. An origin is the machine, camera or MQTT device of a reading, and a "blind" limit is one that can't be checked.
+ * The alarm is the microservice "a".
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code live} advances the
+ * clock and delivers a kanban (a message) from the sender m1, and {@code until} only advances it. {@code change}
+ * restarts the rule with the given settings, {@code act} sends an operator's action, and {@code erase} deletes stored
+ * values that contain a text. {@code take} removes and returns the outputs (or one field of each), and {@code takeKeys}
+ * gives each as routing key and time, such as "raised 3000".
+ */
 class AlarmSeriesTest {
 
     private static final String WHEN = "alarm: {when: heat > 80}";
     private static final String LIMITS = "alarm: {limits: limits.csv}";
+    /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "tag,high\nheat,80\n";
     private static final String OVEN = sender("m1", "mqtt: {url: 'mqtt://broker', subscribe: ['oven/{order}/values']}");
 
+    /** Returns the YAML of a built-in microservice that sends to the alarm. */
     private static String sender(String name, String readyMade) {
         return "\n  " + name + ": {readyMade: {" + readyMade + "}, nextService: {default: [{name: a}]}}";
     }
 
+    /** Returns a sender that aggregates readings for each value of the field {@code by}. */
     private static String window(String by) {
         return sender("m1", "window: {every: 1s, by: " + by + ", fields: {heat: [max]}}");
     }
 
+    /** Returns a sender that reads these tags from a machine called p1. */
     private static String modbusSender(String name, String read) {
         return sender(name, "modbus: {machines: {p1: {host: " + name + "}}, read: " + read + "}");
     }
 
+    /** Returns an MQTT message on the topic plant/VALUE/LAST, whose middle level has the name {@code level}. */
     private static String message(String fields, String level, String value, String last) {
         return "{%s, mqtt: {topic: plant/%s/%s, levels: {%s: '%s'}}}".formatted(fields, value, last, level, value);
     }
@@ -156,6 +171,7 @@ class AlarmSeriesTest {
         assertThat(bench.state.entries()).hasSize(1);
     }
 
+    /** An escalation is an alarm on the outputs of other alarms. */
     @Test
     void anEscalationKeepsRulesTagsAndLevelsApart() {
         String rule = "alarm: {when: alarm.state = 'raised', for: 1s}";
@@ -271,7 +287,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void aComparedOriginStaysAnOriginIfTheConditionReadsAMeasurement() {
+    void originsStayApartIfTheConditionComparesBothOriginAndMeasurement() {
         for (String condition : List.of(
                 "when: heat > 80 and X != 'rig'",
                 "when: $.heat > 80 and X != 'rig'",

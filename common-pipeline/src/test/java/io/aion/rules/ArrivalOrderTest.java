@@ -12,13 +12,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests an alarm that receives kanban out of order from {@code limit}: a kanban from second 20 arrives before one from
- * second 0.
+ * Tests an alarm that receives kanban (messages) out of order: one from second 20 arrives before one from second 0. The
+ * pipeline is {@code first}, {@code limit}, then the alarm, and the kinds of the first two decide how the alarm treats
+ * the overtaken kanban.
  */
 class ArrivalOrderTest {
 
     private static final String WINDOW = "readyMade: {window: {every: 15m, wait: 1m, fields: {kw: [mean]}}}";
+    /** A user's own program instead of a built-in rule. */
     private static final String PROGRAM = "always: yes";
+    /** A rule that adds a remembered field to each kanban. */
     private static final String JOIN = "readyMade: {compute: {keep: {most: 100}}}";
     private static final String PLAIN = "readyMade: {compute: {where: $exists(high)}}";
 
@@ -56,6 +59,10 @@ class ArrivalOrderTest {
         return new RuleInput(RuleBench.kanban("{high: " + high + "}"), "limit", ZERO + time, ZERO + 60_000);
     }
 
+    /**
+     * Returns the alarm behind two microservices with these settings. {@code more} is the YAML of further
+     * microservices.
+     */
     private static Rule alarm(String first, String limit, String more) {
         String text = """
                 microservices:

@@ -9,10 +9,18 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that rules use the kanban's own time, not its arrival time. */
+/**
+ * Checks that rules use the kanban's own time, not its arrival time. The input is random values {@code v} from three
+ * machines {@code m}.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code old} delivers a kanban
+ * (a message) without advancing the clock, and {@code until} only advances it. {@code take} removes and returns the
+ * outputs.
+ */
 @Tag("more")
 class BacklogPropertyTest {
 
+    /** A time after all readings. The clock of the backlog's rule starts here. */
     private static final long END = 100_000_000;
 
     @Test
@@ -29,6 +37,7 @@ class BacklogPropertyTest {
                 RuleBench backlog = new RuleBench(rule, END);
                 long time = 0;
                 for (int i = 0; i < 300; i++) {
+                    // Mostly steps of up to 0.4 s, and sometimes a gap of up to 4.9 s.
                     time += 100L * random.nextInt(random.nextInt(10) == 0 ? 50 : 5);
                     Kanban kanban = Kanban.of(Map.of("m", random.nextInt(3), "v", random.nextInt(10)));
                     live.until(time).old(time, kanban);

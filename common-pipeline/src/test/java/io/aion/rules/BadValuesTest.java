@@ -7,12 +7,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that an unreadable ("bad") value never clears an alarm. The connector lists such values in {@code
- * machine.faults}.
+ * Tests that an unreadable ("bad") value never clears an alarm. The connector lists such values in
+ * {@code machine.faults}. The conditions are JSONata expressions on the sensors {@code a} and {@code b}.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message) from the sender m1, {@code old} delivers one
+ * without advancing it, and {@code until} only advances it. {@code change} restarts the rule with the given settings.
+ * {@code take} removes and returns the outputs (or one field of each), and {@code takeKeys} gives each as routing key
+ * and time, such as "raised 3000".
  */
 class BadValuesTest {
 
+    /** Completes a reading in which all values are good. */
     private static final String GOOD = ", machine: {source: m1, faults: {}}}";
+    /** Completes a reading in which {@code a} is bad. */
     private static final String BAD_A = ", machine: {source: m1, faults: {a: illegal data address}}}";
 
     private static RuleBench alarm(String settings) {
@@ -164,6 +172,7 @@ class BadValuesTest {
         assertThat(bench.takeKeys()).containsExactly("raised 0");
     }
 
+    /** Returns whether a field computed by the expression is marked bad, if sensor a is bad and has the given value. */
     private static boolean isBad(String field, String expression, String a) {
         RuleBench bench = new RuleBench("compute: {set: {" + field + ": \"" + expression + "\"}}")
                 .live(0, "{b: 20, a: " + a + BAD_A);

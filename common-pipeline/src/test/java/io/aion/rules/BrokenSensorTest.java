@@ -8,18 +8,32 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a bad value affects only the results that depend on its tag, and remains visible. */
+/**
+ * Tests that a bad value affects only the results that depend on its tag (a named machine value), and remains visible.
+ * A condition is "blind" while it can't be checked. The tests named {@code checkWarns...} cover the warnings of
+ * {@code aionctl check}.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message) from the sender m1, {@code old} delivers one
+ * without advancing it, and {@code until} only advances it. {@code change} restarts the rule with the given settings,
+ * and {@code erase} deletes stored values that contain a text. {@code take} removes and returns the outputs, and
+ * {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class BrokenSensorTest {
 
+    /** Completes a reading in which all values are good. */
     private static final String GOOD = ", machine: {source: m1, faults: {}}}";
+    /** Completes a reading in which the sensor {@code raw} is broken. */
     private static final String BROKEN = ", raw: null, machine: {source: m1, faults: {raw: it is NaN}}}";
     private static final String PRESS = "modbus: {host: h, read: {raw: 40001, heat: 40002}}";
     private static final String WINDOW = "window: {every: 10s, empty: yes, fields: {n: [increase, count]}}";
 
+    /** Returns the YAML of a built-in microservice that sends to {@code next}. */
     private static String service(String name, String readyMade, String next) {
         return "\n  " + name + ": {readyMade: {" + readyMade + "}, nextService: {default: [{name: " + next + "}]}}";
     }
 
+    /** Returns the warnings for an alarm "a" behind these senders, or "[]" if there are none. */
     private static String warnings(String alarm, String senders, String... tagsOfLimits) {
         return new SourceGraph(RuleBench.parse("alarm: {" + alarm + "}" + senders)
                         .file()
@@ -28,6 +42,7 @@ class BrokenSensorTest {
                 .toString();
     }
 
+    /** Returns a press that sends to the alarm through the rule "f", which computes {@code bar} from {@code raw}. */
     private static String filter(String settings) {
         return service("press", PRESS, "f") + service("f", "compute: {set: {bar: raw * 2}, " + settings + "}", "a");
     }
@@ -138,6 +153,7 @@ class BrokenSensorTest {
         assertThat(results)
                 .extracting(result -> Metadata.get(result.metadata(), "n.increase"))
                 .containsExactly(9L, 0L, 0L, 0L);
+        // A result has the time of its window's last millisecond. The machine is absent in windows 2 and 3.
         assertThat(many.takeKeys()).containsExactly("raised 9999", "cleared 39999");
         assertThat(listed.takeKeys()).containsExactly("raised 9999", "cleared 39999");
         assertThat(none.takeKeys()).containsExactly("raised 19999", "cleared 39999");

@@ -7,6 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the rule {@code compute}: {@code split} makes a message of each list element, {@code where} filters,
+ * {@code set} computes fields, {@code keep} remembers fields between messages, {@code key} chooses the routing key, and
+ * {@code drop} removes fields.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), and {@code old} delivers one without advancing it.
+ * {@code take} removes and returns the outputs.
+ */
 class ComputeRuleTest {
 
     @Test

@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests the {@code increase} of a 16-bit counter in a window. */
+/**
+ * Tests the {@code increase} of a 16-bit counter {@code v} in a time window. A fall may be a reset to 0, a wraparound
+ * at 65536, or a bad reading.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code live} advances the
+ * clock and delivers a kanban (a message), and {@code until} only advances it. {@code take} removes and returns the
+ * outputs (or one field of each).
+ */
 class CounterIncreaseTest {
 
     @Test
@@ -19,9 +26,9 @@ class CounterIncreaseTest {
 
     @Test
     void countingContinuesAcrossARestartOrAWrap() {
-        assertIncrease(3, "40000 40001 0 1 2");
-        assertIncrease(901, "40000 40001 900 900");
-        assertIncrease(10_536, "60000 5000");
+        assertIncrease(3, "40000 40001 0 1 2"); // a reset: 1 + 2
+        assertIncrease(901, "40000 40001 900 900"); // a reset: 1 + 900
+        assertIncrease(10_536, "60000 5000"); // a wrap: 65536 - 60000 + 5000
         assertIncrease(902, "40000 40001 900 901");
         assertIncrease(10, "65530 65535 0 4");
         assertIncrease(200, "0 50 100 0 50 100");
@@ -39,7 +46,7 @@ class CounterIncreaseTest {
         assertIncrease(4, "49999 50000 50001 0 0 1 2");
         assertIncrease(120, "63000 63060 30 60");
         assertIncrease(1, "60000 60000 0 1");
-        assertIncrease(10_540, "55000 60000 4");
+        assertIncrease(10_540, "55000 60000 4"); // a wrap, because it fits the previous rise of 5000
     }
 
     @Test
@@ -48,6 +55,7 @@ class CounterIncreaseTest {
                 .live(0, "{v: 60000}")
                 .live(1_000, "{v: 60001}")
                 .live(5_540_000, "{v: 4}");
+        // One count a second, across the wrap: 65536 - 60000 + 4.
         assertThat(bench.until(30_000_000).take("v.increase")).containsExactly(5_540L);
     }
 
@@ -65,11 +73,13 @@ class CounterIncreaseTest {
                         RuleBench.json("{increase: 180, rate: 2.0, increaseSeconds: 90}"));
     }
 
+    /** Asserts the total increase of the space-separated readings, in one window and in a window for each. */
     private static void assertIncrease(double total, String values) {
         assertThat(total("1h", values)).as("%s in one window", values).isEqualTo(total);
         assertThat(total("1s", values)).as("%s in a window each", values).isEqualTo(total);
     }
 
+    /** Sends one reading a second to windows of the length {@code every}, and returns the sum of their increases. */
     private static double total(String every, String values) {
         RuleBench bench =
                 new RuleBench("window: {every: " + every + ", fields: {v: [increase]}, counterBits: {v: 16}}");

@@ -7,14 +7,25 @@ import io.aion.rules.OperatorAction.Kind;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests how an alarm reports limits that it cannot check. testing/alarms tries these cases in combination. */
+/**
+ * Tests how an alarm reports limits that it cannot check ("blind" limits). testing/alarms tries these cases in
+ * combination. A tag is a named value of the machine "p".
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after 2026-03-02T08:00Z. {@code live} advances
+ * the clock and delivers a kanban (a message) from the sender m1, and {@code until} only advances it. {@code change}
+ * restarts the rule with the given settings, and {@code act} sends an operator's action. {@code take} removes and
+ * returns the outputs (or one field of each), and {@code takeKeys} gives each as routing key and time, such as
+ * "raised 3000".
+ */
 class CoverageTest {
 
+    /** The YAML of a Modbus connector that polls the machine and sends to the alarm. */
     private static final String READER = MachineIdTest.reader("m1", "");
     private static final String ALARM = "alarm: {limits: limits.csv}" + READER;
     private static final String HEADER = "machine,tag,high,delay\n";
     private static final String BROKEN = "{heat: null, machine: {name: p, faults: {heat: it is NaN}}}";
 
+    /** Returns an alarm with these CSV rows below {@code HEADER}. A row without a machine applies to all machines. */
     private static RuleBench bench(String rows) {
         return new RuleBench(ALARM).change(ALARM, HEADER + rows);
     }
@@ -29,6 +40,7 @@ class CoverageTest {
                 .live(0, BROKEN)
                 .live(1_000, readingWith("heat: 1"))
                 .live(2_000, BROKEN);
+        // The sensor must be broken for 5 s, counted from 2_000.
         assertThat(bench.until(6_999).take()).isEmpty();
         assertThat(bench.until(7_000).take("alarm.text")).containsExactly("p, heat has no valid value: it is NaN");
 
@@ -49,6 +61,7 @@ class CoverageTest {
         bench.live(8_000, BROKEN).live(20_000, readingWith("heat: 200"));
 
         assertThat(bench.raised()).extracting(ListedAlarm::value).containsExactly(200L);
+        // The bench shelves (mutes) an alarm for 60 s.
         assertThat(bench.until(70_000).takeKeys()).containsExactly("raised 20000", "unshelved 66000");
     }
 
@@ -65,10 +78,13 @@ class CoverageTest {
     void aMissingTagIsNamedAndAMachineWithoutReadingsIsOneEntry() {
         RuleBench bench = bench(",heat,80\n,level,90\n").live(0, readingWith("heat: 1"));
 
+        // Two machines are expected. Each entry has the machine, tag, number of limits, cause, and whether it raises a
+        // health alert.
         assertThat(bench.coverage("p", "q").blind())
                 .extracting(spot -> spot.machine() + " " + spot.tag() + " " + spot.limits() + " " + spot.cause() + " "
                         + spot.trouble())
                 .containsExactly("p level 1 missing true", "q  2 unheard true");
+        // A machine is silent after two polling intervals plus 15 s.
         assertThat(bench.until(18_000).coverage().blind())
                 .extracting(Coverage.BlindSpot::text)
                 .containsExactly("p: no reading since 2026-03-02T08:00:00.000Z");
@@ -107,6 +123,7 @@ class CoverageTest {
                 .containsExactly("heat");
     }
 
+    /** A partial reading reports changes that are smaller than the connector's deadband in {@code machine.minor}. */
     @Test
     void aChangeWithinTheDeadbandStartsAndEndsADelay() {
         RuleBench bench = bench(",brief,80,10s\n,lasting,80,10s\n").live(0, readingWith("brief: 80.4, lasting: 79.6"));

@@ -12,7 +12,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests that rules still read state entries in the format of the first release that had rules. */
+/**
+ * Tests that rules still read state entries in the format of the first release that had rules. The stored times are
+ * epoch milliseconds, and 1772438400000 is the start of the bench's clock.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings. {@code take} removes and
+ * returns the outputs (or one field of each).
+ */
 class EarlierStateTest {
 
     @Test
@@ -25,6 +33,7 @@ class EarlierStateTest {
        first: 12, firstAt: 1772438401000, last: 12, lastAt: 1772438401000}}}}""".formatted(m));
         }
 
+        // Machine a adds 15 - 12 to its stored increase of 2. Machine b keeps its stored result.
         assertThat(bench.live(2_000, "{m: a, v: 15}").until(11_000).take("v"))
                 .containsExactly(json("{increase: 5, count: 2}"), json("{increase: 2, count: 1}"));
     }
@@ -78,6 +87,10 @@ class EarlierStateTest {
         assertThat(bench.state.entries()).hasSize(RuleState.MAX_ENTRIES);
     }
 
+    /**
+     * Stores an entry in the old format, with a timer that is due at {@code due}. The name joins the window length or
+     * "when", the grouping field and its value.
+     */
     private static void put(RuleBench bench, String name, long due, String value) {
         bench.state.put(name, new StateEntry(RuleBench.kanban(value).metadata(), RuleBench.ZERO + due, false));
     }

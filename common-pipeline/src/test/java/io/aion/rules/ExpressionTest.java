@@ -13,7 +13,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests expressions, mainly where they differ from plain JSONata. */
+/**
+ * Tests the expressions of rules, mainly where they differ from plain JSONata. All are evaluated on the fields of
+ * {@code KANBAN}, a message with the time {@code RuleBench.ZERO} (2026-03-02T08:00Z). Error messages call the
+ * expression 'x'.
+ */
 class ExpressionTest {
 
     private static final Kanban KANBAN = RuleBench.kanban("""
@@ -192,6 +196,7 @@ class ExpressionTest {
                 .satisfies(warning -> assertThat(warning.message()).contains(message));
     }
 
+    /** Asserts the expression's result after JSONata's {@code $string} has converted it to text. */
     private static void assertResult(String text, String json) {
         assertThat(value("$string(" + text + ")")).as(text).isEqualTo(json);
     }
@@ -207,6 +212,7 @@ class ExpressionTest {
                 .isTrue(KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
+    /** Asserts that the evaluation fails with a message that contains the reason. */
     private static void assertRefused(String text, String reason) {
         assertThatThrownBy(() -> value(text), text)
                 .isInstanceOf(RuleRefusalException.class)

@@ -10,9 +10,21 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code keep} of the compute rule, which stores the last value of fields and adds them to later kanban. */
+/**
+ * Tests {@code keep} of the compute rule, which stores the last value of fields and adds them to later kanban.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after 2026-03-02T08:00Z. {@code live} advances
+ * the clock and delivers a kanban (a message) from the sender m1, {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings, {@code act} sends an
+ * operator's action, and {@code erase} deletes stored values that contain a text. {@code take} removes and returns the
+ * outputs (or one field of each).
+ */
 class FieldKeeperTest {
 
+    /**
+     * Keeps three fields, with their defaults, for each machine {@code m}. Forwards only readings that have a value
+     * {@code v}.
+     */
     private static final String JOIN =
             "compute: {by: m, keep: {order: null, most: 7.5, door.open: false}, where: $exists(v)}";
 
@@ -24,6 +36,7 @@ class FieldKeeperTest {
         bench.change(fewer).erase("4711").live(1, "{m: a, most: 3}");
         assertThat(bench.take().getFirst().metadata()).doesNotContainKey("order");
 
+        // Machine a has its order again. The fields of machine b were erased.
         assertThat(bench.change(JOIN).kept())
                 .extracting(entry ->
                         entry.fields().get("order") + " " + entry.fields().get("most"))
@@ -58,6 +71,7 @@ class FieldKeeperTest {
                 .live(1, "{m: '7', v: 1}")
                 .live(2, "{m: '007', v: 1}");
 
+        // '7' gets the value kept for 7, and '007' gets the default.
         assertThat(bench.take("most")).containsExactly(4L, 7.5);
     }
 

@@ -13,11 +13,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests an alarm that takes its limits from a CSV file, with a row for each tag (a named machine value). "Seen" means
+ * acknowledged, and the bench shelves (mutes) an alarm for 60 s.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings, {@code act} sends an
+ * operator's action, and {@code clock} sets the error of the device's clock. {@code take} removes and returns the
+ * outputs (or one field of each), and {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class LimitRuleTest {
 
     private static final String ALARM = "alarm: {limits: limits.csv}";
     private static final String HEADER = "machine,tag,low,high,hysteresis,delay,priority,text\n";
 
+    /**
+     * Returns an alarm with these CSV rows below {@code HEADER}. A row without a machine applies to all machines, so
+     * ",heat,,80" is a high limit of 80 for every machine's heat.
+     */
     private static RuleBench bench(String rows) {
         return new RuleBench(ALARM).change(ALARM, HEADER + rows);
     }
@@ -61,6 +75,7 @@ class LimitRuleTest {
         assertThat(bench.writes()).isZero();
         bench.live(1_000, "{heat: 1}").live(2_000, "{heat: 1}").until(3_000);
         bench.live(4_000, "{heat: 2}").live(5_000, "{heat: 0.21}");
+        // One write starts the delay, and one raises the alarm. The alarm clears only at 0.3 - 0.1.
         assertThat(bench.writes()).isEqualTo(2);
 
         bench.act(5_500, Kind.SEEN, Map.of("tag", "heat")).live(6_000, "{heat: 0.2}");
@@ -169,6 +184,7 @@ class LimitRuleTest {
         for (int machine = 0; machine < 500; machine++) {
             bench.live(0, reading("p" + machine, high));
         }
+        // Each machine violates 100 limits. The machines beyond the maximum get one summary alarm each.
         int further = 500 - LimitRule.MAX_ACTIVE_ALARMS / 100;
         assertThat(bench.take("tag"))
                 .hasSize(LimitRule.MAX_ACTIVE_ALARMS + further)
@@ -187,6 +203,7 @@ class LimitRuleTest {
         assertThat(bench.takeKeys()).hasSize(100).containsOnlyOnce("cleared 3000");
     }
 
+    /** Formats the numbers 0 to 99, and joins the results. */
     private static String tags(String format, String separator) {
         return IntStream.range(0, 100).mapToObj(format::formatted).collect(Collectors.joining(separator));
     }
@@ -196,6 +213,7 @@ class LimitRuleTest {
         RuleBench bench = bench(",heat,,80\np,heat,,60").live(0, reading("p", "heat: 70"));
         bench.take();
 
+        // Both rows for p are invalid: 6O has the letter O, and 1.500 is ambiguous.
         bench.change(ALARM, HEADER + ",heat,,80\np,heat,,6O\np,speed,,1.500")
                 .live(1_000, reading("p", "heat: 70, speed: 900"));
 
@@ -248,6 +266,7 @@ class LimitRuleTest {
     }
 
     private static void compareWithACondition(Random random) {
+        // The same alarm as a condition and as a row: limit 6, hysteresis 2, delay 2.5 s.
         RuleBench condition = new RuleBench("alarm: {when: a > 6, until: a <= 4, for: 2500ms}");
         RuleBench live = bench(",a,,6,2,2.5s");
         RuleBench backlog = bench(",a,,6,2,2.5s");

@@ -8,7 +8,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests bit alarms, and rows that depend on other tags. A limit is "blind" while AION cannot check it. */
+/**
+ * Tests rows of an alarm's CSV file that watch a bit of a tag (a named machine value), or that depend on other tags. A
+ * limit is "blind" while AION cannot check it.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code live} advances the
+ * clock and delivers a kanban (a message), and {@code until} only advances it. {@code change} restarts the rule with
+ * the given settings, and {@code act} sends an operator's action. {@code take} removes and returns the outputs (or one
+ * field of each), and {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class LimitTermsTest {
 
     private static final String ALARM = "alarm: {limits: limits.csv, silence: 1m}";
@@ -17,6 +25,11 @@ class LimitTermsTest {
         return new RuleBench(ALARM).change(ALARM, csv);
     }
 
+    /**
+     * Returns "tag cause" for each blind limit. The causes are: invalid (the value is unusable), dependent (another
+     * required tag is unusable), stale (the tag stopped arriving), unreadable (the row has an error) and impossible (no
+     * value can violate the limit).
+     */
     private static List<String> blind(RuleBench bench) {
         return bench.coverage().blind().stream()
                 .map(spot -> spot.tag() + " " + spot.cause())
@@ -29,6 +42,7 @@ class LimitTermsTest {
                         "tag,text\nw.0\nw.%X15\nwords bit 17\nwords[0].1\nflags bit1\nstop\nreal.1\nwords bit 32")
                 .live(0, "{w: -32768, words: [0, 2], flags: [false, true], stop: true, real: 2.5}");
 
+        // -32768 has bit 15 set. Words have 16 bits, so bit 17 is bit 1 of the second word.
         assertThat(bench.take("alarm.text"))
                 .containsExactly("w.%X15 is true", "words bit 17 is true", "flags bit1 is true", "stop is true");
         assertThat(blind(bench)).containsExactly("real.1 invalid", "words bit 32 invalid");
@@ -62,7 +76,7 @@ class LimitTermsTest {
     }
 
     @Test
-    void aTrendFindsTheBitOfAWord() {
+    void valueAtReadsABitOfAWordByItsFullPath() {
         Map<String, Object> reading = Map.of("w", 8L, "machine", Map.of("minor", Map.of("v", 1L)));
 
         assertThat(Stream.of("w.3", "w bit 2", "machine.minor.v.0", "v.0").map(tag -> TagValues.valueAt(reading, tag)))
@@ -149,6 +163,7 @@ class LimitTermsTest {
     void mitsubishiCountsBitsInHexadecimal() {
         RuleBench bench = bench("tag,text\nD100.A\nD100.B\nW1F.f\nMotor.A").live(0, "{D100: 1024, W1F: -1, Motor: -1}");
 
+        // 1024 is bit 10 (A), and -1 has all bits set. Motor is not a Mitsubishi address.
         assertThat(bench.take("bit")).containsExactly(10L, 15L);
         assertThat(TagValues.valueAt(Map.of("D100", 1024L), "D100.A")).isEqualTo(true);
     }
@@ -191,6 +206,7 @@ class LimitTermsTest {
 
         bench.change(ALARM, start + "heat,,> 95").live(1_000, "{heat: 90}").until(40_000);
 
+        // Heat is now within its limit. The alarm of the removed row clears after 30 s.
         assertThat(bench.takeKeys()).containsExactly("cleared 1000", "cleared 30000");
     }
 

@@ -9,19 +9,33 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests that rules keep machines apart, for each kind of source. */
+/**
+ * Tests that rules keep machines apart, for each kind of source. A reader is a connector that polls a machine, and a
+ * unit is a Modbus device behind it, named like "m1/left". The rule under test is the microservice "a".
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message) from the sender m1, and {@code until} only advances
+ * it. {@code change} restarts the rule with the given settings, and {@code act} sends an operator's action.
+ * {@code take} removes and returns the outputs (or one field of each), and {@code takeKeys} gives each as routing key
+ * and time, such as "raised 3000".
+ */
 class MachineIdTest {
 
     private static final String LIMITS = "alarm: {limits: limits.csv}";
     private static final String WHEN = "alarm: {when: heat > 80, for: 3s}";
+    /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "tag,high,delay\nheat,80,3s\n";
     private static final String UNITS = reader("m1", ", units: [{unit: 1, name: left}, {unit: 2, name: right}]");
 
+    /** Returns the YAML of a Modbus reader that sends to the rule. {@code more} is appended to its settings. */
     static String reader(String name, String more) {
         return "\n  " + name + ":\n    readyMade: {modbus: {host: plc, read: {heat: 40001 REAL}" + more
                 + "}}\n    nextService: {default: [{name: a}]}";
     }
 
+    /**
+     * Sends a reading of each unit every second for 5 s. The right unit has a heat of 50, and the left the given one.
+     */
     private static RuleBench feedUnits(RuleBench bench, long from, int left) {
         for (long time = from; time < from + 5_000; time += 1_000) {
             bench.live(time, "{heat: 50, machine: {unit: right}}");
@@ -86,6 +100,7 @@ class MachineIdTest {
 
     @Test
     void storedAlarmWithoutAMachineMovesToTheHotUnitAndStaysAcknowledged() throws Exception {
+        // State that an earlier release wrote, keyed by the rule's settings.
         Path written =
                 Path.of(getClass().getResource("unit-alarms-04ca906f.json").toURI());
         RuleBench.json(Files.readString(written)).forEach((rule, entries) -> {

@@ -7,7 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests that {@code aionctl check} warns of each stateful rule that mixes values from several origins. */
+/**
+ * Tests that {@code aionctl check} warns of each stateful rule that mixes values from several origins. An origin is a
+ * machine, camera or MQTT device. The warning suggests grouping with {@code by}, or allowing the mix with
+ * {@code combine: yes}.
+ *
+ * <p>The rule under test is the microservice "a", and the helpers return the YAML of its senders.
+ */
 class MixingWarningTest {
 
     private static final String SILENCE = "alarm: {silence: 30s}";
@@ -19,6 +25,7 @@ class MixingWarningTest {
 
     private static final String READER = "modbus: {host: h, read: {heat: 40001}}";
     private static final String MACHINES = "modbus: {machines: {p1: {host: a}, p2: {host: b}}, read: {heat: 40001}}";
+    /** Stands for a user's own program in a chain. */
     private static final String PROGRAM = "";
 
     /** Returns a chain of microservices that starts with {@code name} and sends to {@code next}. */
@@ -34,18 +41,22 @@ class MixingWarningTest {
         return yaml.toString();
     }
 
+    /** Returns one chain to the rule. Its microservices are called m, m1, m2 and so on. */
     private static String from(String... readyMades) {
         return chain("m", "a", readyMades);
     }
 
+    /** Returns two equal chains to the rule. */
     private static String twice(String... readyMades) {
         return from(readyMades) + chain("n", "a", readyMades);
     }
 
+    /** Returns an MQTT connector that subscribes to the space-separated topic filters. */
     private static String mqtt(String filters) {
         return "mqtt: {url: 'mqtt://broker', subscribe: ['" + filters.replace(" ", "', '") + "']}";
     }
 
+    /** Returns the warnings about the rule, or "[]" if there are none. */
     private static String warning(String yaml) {
         ParsedServices parsed = RuleBench.parse(yaml);
         assertThat(parsed.file()).as("%s", parsed.faults()).isPresent();
@@ -55,7 +66,10 @@ class MixingWarningTest {
                 .toString();
     }
 
-    /** Asserts that only these rules get a warning, and that each suggested setting removes the warning. */
+    /**
+     * Asserts that only the given rules get a warning, which contains the advice {@code by}, and that each suggested
+     * setting removes the warning. If no rules are given, none may get a warning.
+     */
     private static void assertWarns(String senders, String by, String... warnedRules) {
         for (String rule : RULES) {
             if (!List.of(warnedRules).contains(rule)) {

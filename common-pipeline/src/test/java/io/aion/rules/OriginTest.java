@@ -11,17 +11,29 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests that two origins never share a rule's state without a warning. testing/alarms tests whole pipelines. */
+/**
+ * Tests that two origins (machines, cameras or MQTT devices) never share a rule's state without a warning.
+ * {@code mixing} returns that warning at run time, and {@code faults} returns those for the file. testing/alarms tests
+ * whole pipelines.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code live} advances the
+ * clock and delivers a kanban (a message) from the sender m1, and {@code until} only advances it. {@code change}
+ * restarts the rule with the given settings, and {@code act} sends an operator's action. {@code take} removes and
+ * returns the outputs (or one field of each), and {@code takeKeys} gives each as routing key and time, such as
+ * "raised 3000".
+ */
 class OriginTest {
 
     private static final String WHEN = "alarm: {when: heat > 80, for: 3s}";
     private static final String LIMITS = "alarm: {limits: limits.csv}";
     private static final String WINDOW = "window: {every: 1s, fields: {heat: [mean]}}";
     private static final String KEEP = "compute: {keep: {heat: null}}";
+    /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "machine,tag,high,delay\n,heat,80,3s\n";
     private static final String TOPIC = "mqtt: {topic: plant/NAME/values, levels: {press: NAME}}";
     private static final String PRESSES = mqtt("plant/{press}/values");
 
+    /** Returns the YAML of an MQTT connector that sends to the rule. */
     private static String mqtt(String filter) {
         return "\n  m1:\n    readyMade: {mqtt: {url: 'mqtt://broker', subscribe: ['" + filter
                 + "']}}\n    nextService: {default: [{name: a}]}";
@@ -35,6 +47,10 @@ class OriginTest {
         return rule.replaceFirst("\\{", "{combine: yes, ");
     }
 
+    /**
+     * Sends a reading of p2 (heat 20) and of p1 (the given heat) every second for 5 s. {@code origin} has the fields
+     * that identify a device, with NAME for its name.
+     */
     private static RuleBench feed(RuleBench bench, String origin, long from, int heat) {
         for (long time = from; time < from + 5_000; time += 1_000) {
             bench.live(time, "{heat: 20, " + origin.replace("NAME", "p2") + "}");

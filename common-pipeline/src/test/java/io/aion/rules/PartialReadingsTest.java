@@ -8,12 +8,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests windows and {@code check} behind a machine with a {@code deadband}, whose readings omit unchanged tags. */
+/**
+ * Tests windows and {@code aionctl check} behind a machine with a {@code deadband}, whose partial readings omit
+ * unchanged tags (named values).
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after its start. {@code live} advances the
+ * clock and delivers a kanban (a message), and {@code until} only advances it. {@code change} restarts the rule with
+ * the given settings. {@code take} removes and returns the outputs (or one field of each).
+ */
 class PartialReadingsTest {
 
     private static final String WINDOW = """
             window: {every: 10s, fields: {v: [min, max, mean, count, timeMean, last], n: [increase, rate], m.runs: [seconds]}}""";
+    /** Completes a reading that has all tags. */
     private static final String FULL = "machine: {partial: false}}";
+    /** Completes a reading that has only the changed tags. */
     private static final String PARTIAL = "machine: {partial: true}}";
 
     @Test
@@ -22,6 +31,8 @@ class PartialReadingsTest {
         RuleBench partial = new RuleBench(WINDOW);
         List<String> before = List.of();
         for (int second = 0; second < 45; second++) {
+            // The tags change at different times: v is a measurement with a short dropout, n a counter, and m.runs a
+            // state.
             String v = second >= 31 && second < 34 ? "null" : Integer.toString(second / 14);
             List<String> tags =
                     List.of("v: " + v + ", ", "n: " + second / 4 + ", ", "m: {runs: " + (second < 7) + "}, ");
@@ -49,6 +60,7 @@ class PartialReadingsTest {
                 .live(2_000, "{" + PARTIAL);
 
         assertThatThrownBy(() -> bench.live(3_000, "{w: 1, " + FULL)).hasMessageContaining("no field v");
+        // The reading at 1_000, and the one at 2_000 that implies the same value.
         assertThat(bench.until(11_000).take("v.count")).containsExactly(2L);
     }
 
@@ -78,6 +90,7 @@ class PartialReadingsTest {
 
     @Test
     void checkLooksThroughAComputeAndAcceptsTheFixes() {
+        // Closes the first rule, and routes it to an alarm that needs heat.
         String hot = "}, nextService: {default: [{name: hot}]}}\n  hot: {readyMade: {alarm: {when: heat > 80}";
 
         assertThat(warnings("compute: {set: {a: 1}}" + hot))
@@ -113,6 +126,7 @@ class PartialReadingsTest {
                 .contains("may mix");
     }
 
+    /** Returns "line:column message; hint" for each finding about "next", a built-in microservice behind the PLC. */
     private static List<String> warnings(String readyMade) {
         String file = """
                 microservices:

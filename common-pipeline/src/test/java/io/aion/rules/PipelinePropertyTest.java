@@ -16,8 +16,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Properties of all chains of rules. They compare two runs of one pipeline, and so need no reference model.
- * {@code -Daion.seeds=10000} tries more pipelines.
+ * Tests properties of random chains of rules (r0, r1 and so on) that end in alarms. They compare two runs of one
+ * pipeline, and so need no reference model. {@code -Daion.seeds=10000} tries more pipelines.
+ *
+ * <p>In each step, the origins (machines) "a" and "b" may send a reading with two tags, heat and pressure. {@code HOT}
+ * violates the limits, and {@code COLD} does not. An alarm is identified by its position in the chain.
  */
 class PipelinePropertyTest {
 
@@ -64,6 +67,7 @@ class PipelinePropertyTest {
             }
             int start = STEPS / 3;
             int end = start + 1 + random.nextInt(STEPS / 2);
+            // Origin, heat, pressure, and the connector's report of the fault.
             Reading bad = List.of(
                             new Reading("a", null, COLD, Map.of("faults", Map.of("heat", "illegal data address"))),
                             new Reading("a", COLD, COLD, Map.of("faults", Map.of("heat", "it is uncertain"))),
@@ -90,17 +94,17 @@ class PipelinePropertyTest {
     void pipelinesUseEveryRuleKeyAndMostRaiseAnAlarm() {
         Random random = new Random(1);
         Set<String> used = new HashSet<>();
-        int ringing = 0;
+        int raisedCount = 0;
         for (int i = 0; i < 1_000; i++) {
             GeneratedPipeline pipeline = new GeneratedPipeline(random);
             used.addAll(pipeline.usedKeys);
             if (i < 30) {
                 Run run = pipeline.run(_ -> List.of(reading("a", true, false)));
-                ringing += run.activeAt(pipeline.alarms().getFirst(), STEPS - 1);
+                raisedCount += run.activeAt(pipeline.alarms().getFirst(), STEPS - 1);
             }
         }
 
-        assertThat(ringing).isGreaterThan(15);
+        assertThat(raisedCount).isGreaterThan(15);
         for (String rule : List.of("alarm", "compute", "window")) {
             assertThat(ReadyMadeKeys.schema(rule).child("properties").keywords().keySet())
                     .as("teach GeneratedPipeline each new key of %s", rule)

@@ -9,6 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests windows and schedules in local time, and the time-based results of windows. {@code timeMean} is the
+ * time-weighted mean, {@code seconds} the time spent at each value, and {@code soFar} the interval of interim results.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code act} sends an operator's action, and {@code erase} deletes stored values that
+ * contain a text. {@code take} removes and returns the outputs (or one field of each).
+ */
 class PlantTimeTest {
 
     private static final String BERLIN = "\ntimeZone: Europe/Berlin";
@@ -17,15 +26,16 @@ class PlantTimeTest {
     @Test
     void aLocalDayMayHave23Or25Hours() {
         RuleBench bench = new RuleBench("window: {cron: 0 0 * * *, fields: {v: [count]}}" + BERLIN)
-                .live(at("2026-03-28T23:00:00Z"), "{v: 1}")
-                .live(at("2026-10-25T22:59:00Z"), "{v: 1}");
+                .live(millisAt("2026-03-28T23:00:00Z"), "{v: 1}")
+                .live(millisAt("2026-10-25T22:59:00Z"), "{v: 1}");
 
-        assertThat(bench.until(at("2026-11-01T00:00:00Z")).take("window"))
+        assertThat(bench.until(millisAt("2026-11-01T00:00:00Z")).take("window"))
                 .containsExactly(
                         json(
                                 "{start: '2026-03-28T23:00:00.000Z', end: '2026-03-29T22:00:00.000Z', day: '2026-03-29', seconds: 82800}"),
                         json(
                                 "{start: '2026-10-24T22:00:00.000Z', end: '2026-10-25T23:00:00.000Z', day: '2026-10-25', seconds: 90000}"));
+        // The night shift is an hour longer when summer time ends.
         assertThat(RuleBench.rule("window: {cron: '0 6,14,22 * * *', fields: {v: [count]}}" + BERLIN)
                         .maxDelayMillis())
                 .isEqualTo(9 * HOUR);
@@ -33,7 +43,7 @@ class PlantTimeTest {
 
     @Test
     void localTimesAreParsedInARepeatedHourAndInAnOlderFile() {
-        long now = at("2026-11-01T00:00:00Z");
+        long now = millisAt("2026-11-01T00:00:00Z");
         RuleBench bench = new RuleBench("window: {every: 1h, time: at, fields: {at: [count]}}" + BERLIN, now);
         List.of("2026/10/25 2:10", "2026-10-25 02:50:00", "2026-10-25T02:10:00.5", "2026/1/5 9:00")
                 .forEach(time -> bench.old(now, "{at: '" + time + "'}"));
@@ -49,6 +59,7 @@ class PlantTimeTest {
                 .live(7_500, "{v: 4}")
                 .live(22_000, "{v: null}");
 
+        // The first time-weighted mean is (-20 * 7.5 + 4 * 2.5) / 10.
         assertThat(bench.until(41_000).take("v"))
                 .containsExactly(
                         json("{timeMean: -14.0, seconds: {'-20': 7.5, '4': 2.5}, list: [-20, 4], sum: -16}"),
@@ -87,11 +98,13 @@ class PlantTimeTest {
         RuleBench bench = new RuleBench("schedule: {cron: 0 10 * * *}\n    nextService: {default: [{name: b}]}\n"
                 + "  b: {readyMade: {sql: {url: 'sqlite:/a.db', query: select 1}}}" + BERLIN);
 
+        // 10:00 in Berlin is an hour after the start. A schedule that triggers a query fires 5 s late.
         assertThat(bench.until(HOUR + 4_999).take()).isEmpty();
         assertThat(bench.until(HOUR + 5_000).take("schedule.time")).containsExactly("2026-03-02T09:00:00.000Z");
     }
 
-    private static long at(String time) {
+    /** Converts an instant to the bench's time. */
+    private static long millisAt(String time) {
         return Instant.parse(time).toEpochMilli() - RuleBench.ZERO;
     }
 }

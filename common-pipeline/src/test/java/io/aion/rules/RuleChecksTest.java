@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the errors and warnings that {@code apply} reports for rules. The settings start in line 4. */
+/**
+ * Tests the errors and warnings that {@code aionctl apply} reports for the settings of rules, AION's built-in computing
+ * steps. The settings start in line 4 of the generated services.yml.
+ */
 class RuleChecksTest {
 
     @Test
@@ -43,8 +46,10 @@ class RuleChecksTest {
     @Test
     void settingsThatContradictOneAnotherAreErrors() {
         assertThat(faults("alarm: {silence: 5s, for: 1s}").toString()).contains("'for' of alarm needs 'when'");
+        // An empty window, a field that both groups and is aggregated, and 'counterBits' for another field.
         assertThat(faults("window: {every: 0s, by: v, fields: {v: [sum]}, counterBits: {w: 16}}"))
                 .hasSize(3);
+        // A duration without a unit, and an unknown function.
         assertThat(faults("window: {every: 10, fields: {v: [avg], w: [sum]}}")).hasSize(2);
         assertThat(faults("window: {every: 1s, fields: {}}").toString()).contains("'fields' is empty");
     }
@@ -86,6 +91,7 @@ class RuleChecksTest {
                 .contains("unknown key 'filter' in 'compute'", "where");
     }
 
+    /** Returns "line:column message; hint" for each error and warning about the rule, which is the microservice "a". */
     private static List<String> faults(String readyMade) {
         return RuleBench.parse(readyMade).faults().stream()
                 .map(fault -> fault.line() + ":" + fault.column() + " " + fault.message() + "; " + fault.hint())

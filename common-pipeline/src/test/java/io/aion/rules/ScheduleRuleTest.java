@@ -8,6 +8,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the rule {@code schedule}, which sends a kanban (a message) at the times of a cron expression. The simulated
+ * clock starts at {@code RuleBench.ZERO}, 2026-03-02T08:00Z, and all expected times are in UTC.
+ */
 class ScheduleRuleTest {
 
     private static final long HOUR = 3_600_000;
@@ -17,6 +21,7 @@ class ScheduleRuleTest {
         RuleRunner run = new RuleRunner(
                 RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
 
+        // 06:00 in Tokyo is 21:00 UTC.
         assertThat(run.advance(run.nextDueTime().orElseThrow() - 1)).isEmpty();
         assertThat(run.advance(run.nextDueTime().orElseThrow()))
                 .extracting(output -> output.metadata().toString())
@@ -38,6 +43,7 @@ class ScheduleRuleTest {
 
     @Test
     void summerTimeNeitherSkipsNorRepeatsATime() {
+        // Berlin skips 02:30 on 29 March, and has it twice on 25 October.
         assertThat(times("30 2 * * *", "2026-03-28T12:00:00Z"))
                 .containsExactly("2026-03-29T01:00:00Z", "2026-03-30T00:30:00Z", "2026-03-31T00:30:00Z");
         assertThat(times("30 2 * * *", "2026-10-24T12:00:00Z"))
@@ -56,6 +62,7 @@ class ScheduleRuleTest {
                 .containsExactly("2028-02-29T00:10:00Z", "2028-02-29T00:50:00Z", "2032-02-29T00:10:00Z");
     }
 
+    /** Returns the next three times after {@code from} of a schedule in Berlin. */
     private static List<String> times(String cron, String from) {
         Rule rule = RuleBench.rule("schedule: {cron: '" + cron + "', timeZone: Europe/Berlin}");
         RuleRunner run = new RuleRunner(rule, Map.of(), Instant.parse(from).toEpochMilli());

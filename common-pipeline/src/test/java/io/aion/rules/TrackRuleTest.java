@@ -17,8 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the rule {@code track}, which follows detected objects across camera frames and counts them at lines and in
+ * zones. Coordinates run from 0,0 (top left) to 1,1, and an object's position is the bottom centre of its box.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings, {@code act} sends an
+ * operator's action, and {@code clock} sets the error of the device's clock. {@code take} removes and returns the
+ * outputs (or one field of each).
+ */
 class TrackRuleTest {
 
+    /** A horizontal door line at y = 0.6, where moving down counts as "in", and a zone at the lower right. */
     private static final String SHOP =
             "track: {label: person, lines: {door: '0.3,0.6 0.7,0.6'}," + " zones: {press: '0.7,0.4 1,0.4 1,1 0.7,1'}}";
 
@@ -78,9 +89,11 @@ class TrackRuleTest {
         walk(0.5, 0.5, 0.5);
         frame(weak);
 
+        // A track starts at a score of 0.4, and continues at 0.2.
         assertThat(bench.take("boxes.0.id")).containsExactly(null, 1L, 1L, 1L);
     }
 
+    /** An object has left a zone when it has not been seen there for 1.2 s. */
     @Test
     void missingDetectionsForASecondDoNotEndAStay() {
         walk(0.8, 1, 1, 1);
@@ -127,6 +140,7 @@ class TrackRuleTest {
         assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
     }
 
+    /** The camera sends nothing for a minute, twice. Only frames without the person clear the alarm. */
     @Test
     void aBlindCameraClearsNoAlarm() {
         RuleBench alarm = new RuleBench("alarm: {when: press.seconds >= 1}");
@@ -164,6 +178,7 @@ class TrackRuleTest {
         assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
     }
 
+    /** The interval is in milliseconds. Fewer than two frames a second are too few. */
     @ParameterizedTest
     @CsvSource({"500, false", "1000, true", "30000, true"})
     void aSlowCameraRaisesAHealthAlert(long interval, boolean isRaised) {
@@ -220,6 +235,7 @@ class TrackRuleTest {
                     .mapToObj(i -> box("person", 0.9, i / 300.0, y, 0.002, 0.01))
                     .toArray(String[]::new));
         }
+        // The rule keeps at most twice as many tracks as a frame may have boxes.
         assertThat((List<?>) bench.state.value("a").get("tracks")).hasSize(600);
     }
 
@@ -241,6 +257,7 @@ class TrackRuleTest {
         assertThat(faults.getFirst().column()).isEqualTo(column);
     }
 
+    /** Sends one frame for each y, with a person at that x and y. */
     private void walk(double x, double... ys) {
         for (double y : ys) {
             frame(person(x, y));
@@ -251,10 +268,12 @@ class TrackRuleTest {
         IntStream.range(0, frames).forEach(_ -> frame());
     }
 
+    /** Sends the next frame of the camera "a", 200 ms after the previous one. */
     private void frame(String... boxes) {
         bench.live(time += 200, "{camera: a, boxes: [" + String.join(", ", boxes) + "]}");
     }
 
+    /** Returns a field of the latest output. */
     private @Nullable Object last(String path) {
         return Metadata.get(bench.take().getLast().metadata(), path);
     }

@@ -9,6 +9,15 @@ import java.math.BigInteger;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the rule {@code window}, which aggregates fields over tumbling time windows, separately for each value of the
+ * field {@code by}. A window closes 1 s after its end, so that slightly late input still counts.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), {@code old} delivers one without advancing it, and
+ * {@code until} only advances it. {@code change} restarts the rule with the given settings. {@code take} removes and
+ * returns the outputs (or one field of each).
+ */
 class WindowRuleTest {
 
     private static final String SUM = "window: {every: 10s, fields: {v: [sum]}}";
@@ -47,6 +56,7 @@ class WindowRuleTest {
                 .live(1, "{m: b, v: 2, at: '2026-03-01 08:00:01Z'}")
                 .live(2, "{m: b, v: 4, at: " + (RuleBench.ZERO - 86_395_000) + "}");
 
+        // Machine b's timestamps lag by a day (86_400_000 ms), and both fall in one window.
         assertThat(bench.until(11_000).take("v.sum")).containsExactly(6L, 1L);
         assertThatThrownBy(() -> bench.old(0, "{m: a, v: 1, at: '2026-03-02T17:00:00'}"))
                 .hasMessageContaining("with an offset");
@@ -75,6 +85,7 @@ class WindowRuleTest {
     void aCounterRisesAcrossWindowsWrapsAndRestarts() {
         RuleBench bench =
                 new RuleBench("window: {every: 10s, fields: {a: [increase], b: [increase]}, counterBits: {a: 16}}");
+        // Only a is declared as 16 bits wide, so 65_530 to 4 is a wrap for a and a reset for b.
         long[] values = {65_000, 65_530, 4, 20_000, 3};
         for (int i = 0; i < values.length; i++) {
             bench.live(i * 10_000L, "{a: %d, b: %<d}".formatted(values[i]));

@@ -9,6 +9,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the limits on what one kanban (a message) may cost in a {@code compute} rule: 4 MiB of extra output, 5,000,000
+ * evaluation steps, and the size of an expression's values. {@code split: parts} makes an output for each element of
+ * that list, and copies all other fields into it.
+ */
 class WorkBudgetTest {
 
     @Test
@@ -60,11 +65,12 @@ class WorkBudgetTest {
                 .containsExactly(30_000_000L);
     }
 
+    /** Passes the kanban to a rule with these settings. {@code take} then returns the outputs, or one field of each. */
     private static RuleBench run(String settings, Kanban kanban) {
         return new RuleBench("compute: {" + settings + "}").old(0, kanban);
     }
 
-    /** Returns a kanban with the given number of tags and a list of 1,000 numbers. */
+    /** Returns a kanban with the given number of numeric fields (tags), and a list {@code parts} of 1,000 numbers. */
     private static Kanban wide(int tags) {
         Map<String, Object> fields = new HashMap<>();
         IntStream.range(0, tags).forEach(i -> fields.put("t" + i, i));

@@ -8,13 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that rules keep working when the clock of the device or of a machine jumps. An error of {@code -RuleBench.ZERO}
+ * puts the clock in 1970.
+ *
+ * <p>{@code RuleBench} runs a rule on a simulated clock, in milliseconds after {@code ZERO} (2026-03-02T08:00Z).
+ * {@code live} advances the clock and delivers a kanban (a message), and {@code until} only advances it. {@code clock}
+ * sets the error of the device's clock. {@code take} removes and returns the outputs (or one field of each), and
+ * {@code takeKeys} gives each as routing key and time, such as "raised 3000".
+ */
 class WrongClockTest {
 
     private static final long MINUTE = 60_000;
     private static final long YEARS = 3 * 365 * 1_440 * MINUTE;
 
     @Test
-    void anAlarmJudgesEachLiveReadingAndKeepsItsDelay() {
+    void alarmChecksEachLiveReadingAndKeepsItsDelayWhenTheClockJumps() {
         RuleBench bench = new RuleBench("alarm: {when: hot, for: 3s}");
         long time = 0;
         for (long error : new long[] {0, -30 * MINUTE, YEARS, 0, -RuleBench.ZERO, 0}) {
@@ -55,18 +64,20 @@ class WrongClockTest {
         bench.clock(-RuleBench.ZERO).live(MINUTE, "{v: 11}").clock(0).live(2 * MINUTE, "{v: 13}");
         bench.live(61 * MINUTE, "{v: 14}").clock(-5 * MINUTE).live(62 * MINUTE, "{v: 20}");
 
+        // From 10 to 13 in the first hour, and on to 20 in the second.
         assertThat(bench.until(200 * MINUTE).take("v.increase")).containsExactly(3L, 7L);
     }
 
     @Test
     void readingWithAWrongZoneDoesNotAffectLaterReadings() {
-        RuleBench window = new RuleBench("window: {every: 10m, time: at, fields: {v: [count]}}").live(0, at(0));
-        RuleBench silence = new RuleBench("alarm: {silence: 10m, time: at}").live(0, at(0));
+        RuleBench window = new RuleBench("window: {every: 10m, time: at, fields: {v: [count]}}").live(0, stamped(0));
+        RuleBench silence = new RuleBench("alarm: {silence: 10m, time: at}").live(0, stamped(0));
 
-        assertThatThrownBy(() -> window.live(1, at(540 * MINUTE))).hasMessageContaining("in the future");
-        assertThat(window.live(2, at(2)).until(11 * MINUTE).take("v.count")).containsExactly(2L);
-        assertThat(silence.live(1, at(540 * MINUTE))
-                        .live(2, at(2))
+        // 540 minutes is a zone error of 9 hours.
+        assertThatThrownBy(() -> window.live(1, stamped(540 * MINUTE))).hasMessageContaining("in the future");
+        assertThat(window.live(2, stamped(2)).until(11 * MINUTE).take("v.count")).containsExactly(2L);
+        assertThat(silence.live(1, stamped(540 * MINUTE))
+                        .live(2, stamped(2))
                         .until(11 * MINUTE)
                         .takeKeys())
                 .containsExactly("raised 600002");
@@ -74,13 +85,13 @@ class WrongClockTest {
 
     @Test
     void aMachineWhoseClockWasSetBackIsFollowedAfterFiveSeconds() {
-        RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}").live(0, at(0).replace("v: 1", "v: 0"));
+        RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}").live(0, stamped(0).replace("v: 1", "v: 0"));
         for (long time : new long[] {1_000, 5_000}) {
-            assertThatThrownBy(() -> bench.live(time, at(time - 60 * MINUTE)))
+            assertThatThrownBy(() -> bench.live(time, stamped(time - 60 * MINUTE)))
                     .hasMessageContaining("the kanban is late");
         }
 
-        assertThat(bench.live(6_000, at(6_000 - 60 * MINUTE)).raised()).hasSize(1);
+        assertThat(bench.live(6_000, stamped(6_000 - 60 * MINUTE)).raised()).hasSize(1);
     }
 
     @Test
@@ -91,6 +102,7 @@ class WrongClockTest {
 
     @Test
     void aScheduleDoesNotRepeatItsLastTime() {
+        // 08:10 is minute 10, and minute 1_450 on the next day.
         assertThat(sent("10 8 * * *", 10 * MINUTE, 0, 10 * MINUTE, -RuleBench.ZERO, 20 * MINUTE, 1_450 * MINUTE))
                 .containsExactly(10 * MINUTE, 1_450 * MINUTE);
     }
@@ -112,7 +124,8 @@ class WrongClockTest {
         return sent;
     }
 
-    private static String at(long time) {
+    /** Returns a reading with its own timestamp. */
+    private static String stamped(long time) {
         return "{v: 1, at: " + (RuleBench.ZERO + time) + "}";
     }
 }

@@ -10,6 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
+/**
+ * Tests the warnings for a services.yml in which a camera ("gate") feeds an object detector ("eyes"), whose boxes go to
+ * a rule. The model ssd.tflite has capitalized labels, such as Person and Car, and {@code track} needs 2 frames a
+ * second and {@code minScore: 20}.
+ */
 class DetectorChecksTest {
 
     private static final String FILE = """
@@ -88,6 +93,7 @@ class DetectorChecksTest {
         assertThat(forModel(FILE.formatted("alarm: {when: $count(boxes) > 0}"))).isEqualTo("{}");
     }
 
+    /** Returns, as JSON, what the running detector is told about the rules behind it. */
     private static String forModel(String text) {
         ServicesFile file = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -97,6 +103,7 @@ class DetectorChecksTest {
                         new DetectorUse(file).forModel(file.microservice("eyes").orElseThrow()));
     }
 
+    /** Returns each error and warning, preceded by its line number. */
     private static List<String> warnings(String file) {
         return ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml").faults().stream()
                 .map(fault -> fault.line() + " " + fault)

@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests masking secrets in log text. The masker hides the known secrets that it is given, and also unknown ones that it
+ * recognizes by their position, such as a URL's password.
+ */
 class MaskerTest {
 
     private static String mask(String text, String... secrets) {
@@ -47,6 +51,7 @@ class MaskerTest {
 
     @Test
     void masksUnknownSecretsUpToTheEndOfTheirField() {
+        // Pairs of a text and its masked form.
         Map.of(
                         "{\"path\":\"/orders?sortkey=due\",\"status\":500}",
                         "{\"path\":\"/orders?sortkey=***\",\"status\":500}",

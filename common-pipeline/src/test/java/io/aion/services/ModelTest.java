@@ -18,51 +18,55 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the keys of services.yml map to the model, including every default. */
+/**
+ * Tests how the keys of services.yml map to the {@code Microservice} record, including every default. "The original" is
+ * aion-core, AION's predecessor.
+ */
 class ModelTest {
 
     @Test
     void omittedKeysGetTheirDefaults() {
         assertThat(serviceA("microservices:\n  a:\n"))
                 .isEqualTo(new Microservice(
-                        "a",
-                        List.of(),
-                        false,
-                        false,
-                        false,
-                        1,
-                        false,
-                        1,
-                        4,
-                        Optional.empty(),
-                        Map.of(),
-                        Map.of(),
-                        List.of(),
+                        "a", // name
+                        List.of(), // command
+                        false, // fromFolder
+                        false, // startup
+                        false, // always
+                        1, // scale
+                        false, // multiple
+                        1, // minInstances
+                        4, // maxInstances
+                        Optional.empty(), // interval
+                        Map.of(), // env
+                        Map.of(), // nextService
+                        List.of(), // ports
                         Network.CLUSTER_IP,
-                        "latest",
+                        "latest", // tag
                         Position.RUNTIME,
-                        "a",
-                        List.of(),
-                        false,
-                        "default",
-                        false,
-                        "",
+                        "a", // directoryPath
+                        List.of(), // volumeMountPathList
+                        false, // privileged
+                        "default", // serviceAccount
+                        false, // withoutKanban
+                        "", // targetNode
                         new Resources(Map.of(), Map.of()),
-                        "",
-                        0,
-                        List.of(),
+                        "", // runtimeClass
+                        0, // gpu
+                        List.of(), // supplementalGroups
                         Order.NORMAL,
-                        false,
-                        false,
-                        Optional.empty(),
-                        false,
-                        "",
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        2));
+                        false, // fast
+                        false, // inMemory
+                        Optional.empty(), // cycle
+                        false, // traced
+                        "", // renamedFrom
+                        false, // dropsOldest
+                        Optional.empty(), // personalData
+                        Optional.empty(), // readyMade
+                        2)); // line in the file
     }
 
+    /** The input is the sample file "every-key" in {@code src/test/resources/services/right}. */
     @Test
     void everyKeyIsReadIntoTheModel() {
         Microservice all = file(new String(
@@ -76,47 +80,47 @@ class ModelTest {
                 .orElseThrow();
         assertThat(all)
                 .isEqualTo(new Microservice(
-                        "sensor",
-                        List.of("python3", "-u", "main.py"),
-                        false,
-                        true,
-                        true,
-                        2,
-                        false,
-                        1,
-                        4,
-                        Optional.empty(),
-                        Map.of("LEVEL", "debug"),
+                        "sensor", // name
+                        List.of("python3", "-u", "main.py"), // command
+                        false, // fromFolder
+                        true, // startup
+                        true, // always
+                        2, // scale
+                        false, // multiple
+                        1, // minInstances
+                        4, // maxInstances
+                        Optional.empty(), // interval
+                        Map.of("LEVEL", "debug"), // env
                         Map.of(
                                 "default", List.of(new Next("watch", Pattern.SAME, "")),
                                 "far", List.of(new Next("watch", Pattern.FIRST, "device-002", true))),
                         List.of(new Port("web", "TCP", 8080, 0)),
                         Network.CLUSTER_IP,
-                        "1.2",
+                        "1.2", // tag
                         Position.RUNTIME,
-                        "sensors/one",
+                        "sensors/one", // directoryPath
                         List.of(
                                 new VolumeMount("/dev", "/dev", ""),
                                 new VolumeMount("/data", "/var/lib/aion/Data/shared", "Bidirectional")),
-                        true,
-                        "controller",
-                        false,
-                        "",
+                        true, // privileged
+                        "controller", // serviceAccount
+                        false, // withoutKanban
+                        "", // targetNode
                         new Resources(Map.of("memory", "64Mi", "cpu", "100m"), Map.of("memory", "128Mi", "cpu", "1")),
-                        "nvidia",
-                        1,
-                        List.of(104L),
+                        "nvidia", // runtimeClass
+                        1, // gpu
+                        List.of(104L), // supplementalGroups
                         Order.STRICT,
-                        true,
-                        true,
-                        Optional.of(new Cycle(2_500, 99.9)),
-                        false,
-                        "probe",
-                        true,
+                        true, // fast
+                        true, // inMemory
+                        Optional.of(new Cycle(2_500, 99.9)), // microseconds, percent on time
+                        false, // traced
+                        "probe", // renamedFrom
+                        true, // dropsOldest
                         Optional.of(new PersonalData(
                                 Optional.of(Duration.ofHours(12)), List.of("frames", "day/raw"), List.of("person.id"))),
-                        Optional.empty(),
-                        16));
+                        Optional.empty(), // readyMade
+                        16)); // line in the file
     }
 
     @Test
@@ -181,6 +185,7 @@ class ModelTest {
         assertThat(file.suggestionFor("report")).isEmpty();
     }
 
+    /** A program may name its own RabbitMQ queues in environment variables, instead of using AION's routing. */
     @Test
     void namedQueuesAreReadFromTheEnvironment() {
         Microservice a = serviceA("""

@@ -39,6 +39,7 @@ class SavedFormsTest {
 
     @Test
     void everyValidFileParsesTheSameInEachEncodingAndLineEnding() {
+        // The folder "right" has the valid examples of services.yml.
         for (Sample sample : SampleFiles.in("right")) {
             String text = new String(sample.content(), UTF_8).replace("\uFEFF", "");
             ParsedServices plain = ServicesParser.parse(text.getBytes(UTF_8), "f");
@@ -49,6 +50,7 @@ class SavedFormsTest {
         }
     }
 
+    /** Returns the text in each saved form, by the form's description. */
     private static Map<String, byte[]> forms(String text) {
         Map<String, byte[]> forms = new LinkedHashMap<>();
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
@@ -73,6 +75,7 @@ class SavedFormsTest {
         assertThat(error(FILE.getBytes(Charset.forName("Shift_JIS")))).contains("f:1:3", "not UTF-8");
     }
 
+    /** Returns the only error for this content. It starts with "f:line:column". */
     private static String error(byte[] content) {
         ParsedServices parsed = ServicesParser.parse(content, "f");
         assertThat(parsed.file()).isEmpty();
@@ -112,6 +115,7 @@ class SavedFormsTest {
         }
     }
 
+    /** Returns the messages for an unknown key in a group, which is one kind of mapping in services.yml. */
     private static String suggested(Shape.Group group, String written) {
         Faults faults = new Faults("f");
         ScalarNode value = new ScalarNode(Tag.STR, "x", null, null, ScalarStyle.PLAIN);

@@ -7,6 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests masking passwords and tokens before settings or output are shown. {@code mask} takes a key and its value, or
+ * free text. A {@code ${secret:name}} is only a reference, and stays visible.
+ */
 class SecretsTest {
 
     @Test

@@ -16,7 +16,10 @@ import java.util.regex.Matcher;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the parser returns a {@link ParsedServices} in bounded time for any input. */
+/**
+ * Checks that the parser of services.yml returns a {@code ParsedServices} in bounded time for any input. The inputs are
+ * random mutations of the valid ("right") and invalid ("wrong") sample files.
+ */
 @Tag("more")
 class ServicesParserPropertyTest {
 
@@ -35,6 +38,7 @@ class ServicesParserPropertyTest {
                 wrong.incrementAndGet();
             }
         });
+        // Both outcomes must occur: 10 % to 99 % of the mutated files are invalid.
         if (runs > 1) {
             assertThat(wrong.get()).as("mutations that are wrong").isBetween(runs / 10, runs - runs / 100);
         }
@@ -65,6 +69,7 @@ class ServicesParserPropertyTest {
         }
     }
 
+    /** Makes one random edit: removes, copies, indents or changes a line, inserts another sample, or changes a byte. */
     private static byte[] mutated(byte[] content, List<Sample> samples, Random random) {
         String text = new String(content, StandardCharsets.UTF_8);
         List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));

@@ -17,6 +17,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+/**
+ * Tests the parser of services.yml. The sample files in the folders "right" (valid) and "wrong" (invalid) start with
+ * comments that announce their expected faults, which are errors and warnings. The parser lists at most 500 faults of
+ * each severity, and counts the rest in one more.
+ */
 class ServicesParserTest {
 
     @TestFactory
@@ -43,6 +48,7 @@ class ServicesParserTest {
                 }));
     }
 
+    /** The original is aion-core, AION's predecessor, whose programs name their queues in environment variables. */
     @Test
     void aFileInTheStyleOfTheOriginalIsReadWithoutAnError() throws IOException {
         Path file = Path.of("src/test/resources/services/named-queues.yml");
@@ -118,6 +124,7 @@ class ServicesParserTest {
         }
     }
 
+    /** Asserts that the parser reports exactly the faults that the sample announces. */
     private static void assertExpectedFaults(Sample sample, ParsedServices parsed) {
         for (Fault fault : parsed.faults()) {
             assertThat(sample.expected()).as("announced: %s", fault).anyMatch(expected -> expected.announces(fault));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the fuzzy matching behind "did you mean" hints for unknown keys in services.yml. */
 class SpellingTest {
 
     @Test

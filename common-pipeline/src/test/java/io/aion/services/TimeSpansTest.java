@@ -10,16 +10,21 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the spellings of durations in services.yml. The second argument of {@code tryParse} is the unit of a bare
+ * number.
+ */
 class TimeSpansTest {
 
+    /** Settings that take a duration in place of %s. Tests refer to them by index. */
     private static final List<String> KEYS = List.of(
-            "interval: %s",
-            "cycle: %s",
-            "personalData: {keep: %s}",
-            "readyMade: {s7: {host: p, read: {a: MW0}, every: %s}}",
-            "readyMade: {alarm: {when: a > 1, for: %s}}",
-            "readyMade: {window: {every: %s, fields: {a: [mean]}}}",
-            "readyMade: {sql: {url: 'sqlite:a.db', table: t, keep: %s}}");
+            "interval: %s", // 0
+            "cycle: %s", // 1
+            "personalData: {keep: %s}", // 2
+            "readyMade: {s7: {host: p, read: {a: MW0}, every: %s}}", // 3
+            "readyMade: {alarm: {when: a > 1, for: %s}}", // 4
+            "readyMade: {window: {every: %s, fields: {a: [mean]}}}", // 5
+            "readyMade: {sql: {url: 'sqlite:a.db', table: t, keep: %s}}"); // 6
 
     @Test
     void everyKeyAcceptsEverySpelling() {
@@ -33,6 +38,7 @@ class TimeSpansTest {
     @Test
     void aBareNumberNeedsTheUnitOfItsKey() {
         assertThat(TimeSpans.tryParse("1.5", "s")).contains(Duration.ofMillis(1_500));
+        // Only 'interval' and the S7 connector's 'every' have a default unit.
         assertThat(KEYS).filteredOn(key -> parse(key, "90").isPresent()).containsExactly(KEYS.get(0), KEYS.get(3));
     }
 
@@ -47,7 +53,7 @@ class TimeSpansTest {
     }
 
     @Test
-    void aConnectorGetsASpellingThatItReads() {
+    void connectorGetsADurationInSecondsUnlessItsSpellingIsPlain() {
         ReadyMade spelledOut =
                 parse(KEYS.get(6), "1.5 days").orElseThrow().readyMade().orElseThrow();
         ReadyMade plain = parse(KEYS.get(6), "24h").orElseThrow().readyMade().orElseThrow();
@@ -56,6 +62,7 @@ class TimeSpansTest {
         assertThat(plain.toJson(plain.scalarValues())).contains("\"keep\":\"24h\"");
     }
 
+    /** Returns a microservice with the text as the setting's duration, or empty if the parser rejects it. */
     private static Optional<Microservice> parse(String key, String text) {
         String yaml = "microservices: {a: {" + key.formatted("'" + text + "'") + "}}";
         return ServicesParser.parse(yaml.getBytes(UTF_8), "services.yml")

@@ -7,6 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which microservices decide when a rule sends: its "timing sources". The pipeline is a PLC reader ("press")
+ * followed by two rules ("first" and "second"). A filter passes only some readings, and a window sends on its own
+ * clock.
+ */
 class TimingSourcesTest {
 
     private static final String CONVERT = "compute: {set: {w: kw * 1000}}";
@@ -22,6 +27,7 @@ class TimingSourcesTest {
         assertThat(sourcesBehind(CONVERT, WINDOW)).containsExactly("second");
     }
 
+    /** Returns the timing sources of the second rule, given the settings of both rules. */
     private static Stream<String> sourcesBehind(String first, String second) {
         ServicesFile file = ServicesParser.parse(
                         """

@@ -17,6 +17,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the section {@code pages} of services.yml, which defines web pages. A page with {@code show} is a screen, a
+ * dashboard that AION generates. Its entries name a field as {@code microservice.field}, such as a tag (a named value)
+ * of a PLC.
+ *
+ * <p>Each test appends its pages to {@code SERVICES}. A kanban is a message, and {@code faults} are errors and
+ * warnings.
+ */
 class UserPageTest {
 
     private static final String SERVICES = """
@@ -55,21 +63,21 @@ class UserPageTest {
         List<String> none = List.of();
         assertThat(file("  desk: {port: 8100}").pages().values())
                 .containsExactly(new UserPage(
-                        "desk",
-                        "desk",
-                        8100,
-                        "127.0.0.1",
-                        0,
-                        "",
+                        "desk", // name
+                        "desk", // folder
+                        8100, // port
+                        "127.0.0.1", // listen
+                        0, // nodePort
+                        "", // certificate
                         Access.SCREEN,
-                        none,
-                        none,
-                        none,
-                        none,
-                        20,
-                        10_000_000,
-                        "desk",
-                        List.of()));
+                        none, // sends
+                        none, // follows
+                        none, // reads
+                        none, // writes
+                        20, // maxRate
+                        10_000_000, // maxSize
+                        "desk", // title
+                        List.of())); // show
     }
 
     @Test
@@ -136,11 +144,11 @@ class UserPageTest {
                 .isEqualTo(List.of(
                         new ShowItem.Reading(
                                 new FieldPath("line.press", "bar"),
-                                true,
-                                "Pressure",
-                                "bar",
-                                Optional.of(new BigDecimal("180.5")),
-                                OptionalInt.of(1)),
+                                true, // curve
+                                "Pressure", // label
+                                "bar", // unit
+                                Optional.of(new BigDecimal("180.5")), // limit
+                                OptionalInt.of(1)), // decimals
                         new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", "", false),
                         new ShowItem.Button(
                                 "Call",

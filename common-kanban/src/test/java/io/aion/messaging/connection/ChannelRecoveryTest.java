@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests aborting AMQP channels, and replacing them after a failure, on a real RabbitMQ. */
 @OnRabbitMq
 class ChannelRecoveryTest {
 
@@ -60,7 +61,7 @@ class ChannelRecoveryTest {
                 BrokerConnection connection = BrokerConnection.open(new BrokerAddress(host.amqp()), "test")) {
             List<Channel> channels = new CopyOnWriteArrayList<>();
             List<String> reasons = new CopyOnWriteArrayList<>();
-            CountDownLatch third = new CountDownLatch(1);
+            CountDownLatch thirdChannelInUse = new CountDownLatch(1);
             CountDownLatch stopped = new CountDownLatch(1);
             Backoff backoff = new Backoff(Duration.ofMillis(1), Duration.ofMillis(1), 2);
             ChannelRecovery recovery =
@@ -71,7 +72,7 @@ class ChannelRecoveryTest {
                             if (channels.size() < 3) {
                                 throw new OutOfMemoryError("using it");
                             }
-                            third.countDown();
+                            thirdChannelInUse.countDown();
                             stopped.await();
                             return true;
                         }
@@ -82,11 +83,12 @@ class ChannelRecoveryTest {
                             throw new OutOfMemoryError("saying so");
                         }
                     });
-            assertThat(third.await(BrokerScene.SOON.toSeconds(), TimeUnit.SECONDS))
+            assertThat(thirdChannelInUse.await(BrokerScene.SOON.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             recovery.stop();
             stopped.countDown();
             assertThat(reasons).containsExactly("using it", "using it");
+            // The two channels whose use failed were closed.
             assertThat(channels.stream().map(Channel::isOpen)).containsExactly(false, false, true);
         }
     }

@@ -7,13 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the URL of RabbitMQ's management API yields the endpoint and the Basic credentials. */
 class ManagementAddressTest {
 
     @Test
-    void aPasswordMayHaveAPlusSign() {
-        assertThat(user("http://me:a+b@host:1")).isEqualTo("me:a+b");
-        assertThat(user("http://m%20e:a%2Bb%3A@host:1")).isEqualTo("m e:a+b:");
-        assertThat(user("http://host:1")).isEqualTo("guest:guest");
+    void credentialsArePercentDecodedKeepPlusSignsAndDefaultToGuest() {
+        assertThat(credentials("http://me:a+b@host:1")).isEqualTo("me:a+b");
+        assertThat(credentials("http://m%20e:a%2Bb%3A@host:1")).isEqualTo("m e:a+b:");
+        assertThat(credentials("http://host:1")).isEqualTo("guest:guest");
     }
 
     @Test
@@ -27,7 +28,7 @@ class ManagementAddressTest {
         return new ManagementAddress(URI.create(url)).apiUrl().toString();
     }
 
-    private static String user(String url) {
+    private static String credentials(String url) {
         String header = new ManagementAddress(URI.create(url)).authorization();
         assertThat(header).startsWith("Basic ");
         return new String(Base64.getDecoder().decode(header.substring(6)), StandardCharsets.UTF_8);

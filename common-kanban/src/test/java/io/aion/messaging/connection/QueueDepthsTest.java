@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Reads queue depths from a dedicated RabbitMQ. */
+/**
+ * Tests reading queue depths from a dedicated RabbitMQ. RabbitMQ also reports an unresponsive queue as empty, so a
+ * doubtful reply must yield no result. A {@code Depth} counts the ready messages and the consumers.
+ */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
@@ -36,6 +39,7 @@ class QueueDepthsTest {
                 Connection connection = host.connect();
                 Channel channel = connection.createChannel()) {
             channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
+            // A connection counts as new for its first 2 s.
             assertThat(depths.read(channel, QUEUE)).isEmpty();
             clockOffset.set(Duration.ofSeconds(2).toNanos());
             BrokerScene.soon().until(() -> depths.read(channel, QUEUE).equals(Optional.of(new Depth(0, 0))));
@@ -47,6 +51,7 @@ class QueueDepthsTest {
             channel.basicPublish("", QUEUE, MessageProperties.PERSISTENT_BASIC, new byte[1]);
             channel.waitForConfirmsOrDie(20_000);
             BrokerScene.soon().until(() -> depths.read(channel, QUEUE).equals(Optional.of(new Depth(1, 0))));
+            // The queue holds one message, but does not respond within this block.
             try (SilentQueue silent = new SilentQueue(host, QUEUE)) {
                 assertThat(channel.messageCount(QUEUE))
                         .as("what RabbitMQ says of %s", silent)

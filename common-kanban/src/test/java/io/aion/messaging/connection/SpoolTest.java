@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the store for prefetched message bodies. It keeps them on the heap up to a limit in bytes (the constructor's
+ * first argument), and beyond that in unlinked temporary files. In the tests with a limit of 1, the first body fills
+ * the heap.
+ */
 class SpoolTest {
     private static final int MIB = 1 << 20;
 
@@ -22,6 +27,7 @@ class SpoolTest {
         Spool spool = new Spool(2 * MIB, folder);
         List<Spool.SpooledBody> kept =
                 IntStream.range(0, 12).mapToObj(i -> spool.store(body(i))).toList();
+        // Two bodies fit on the heap. The other ten need two files, because a file takes 8 MiB.
         assertThat(openFiles(folder)).isEqualTo(2);
         assertThat(folder).isEmptyDirectory();
 
@@ -69,12 +75,14 @@ class SpoolTest {
         assertThat(spool.store(second).bytes()).isSameAs(second);
     }
 
+    /** Returns 1 MiB filled with the given byte. */
     private static byte[] body(int fill) {
         byte[] body = new byte[MIB];
         Arrays.fill(body, (byte) fill);
         return body;
     }
 
+    /** Counts this process's open files in the folder, including unlinked ones. */
     private static long openFiles(Path folder) throws IOException {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
             return descriptors.filter(link -> leadsInto(link, folder)).count();

@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the marker files that count how often a process crashed while it handled a kanban (a message). "a" and "b" are
+ * message ids, and a mark that was not removed counts as a crash.
+ */
 class CrashMarksTest {
 
     @TempDir

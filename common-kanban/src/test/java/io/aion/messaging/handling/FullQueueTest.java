@@ -32,13 +32,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a full queue slows the sender and loses nothing. Two queues are bound to the exchange, and one of them has
- * a size limit.
+ * Tests that a full queue slows the sender and loses no kanban (messages). Two queues are bound to the output exchange
+ * of the service "s", and one of them has a size limit. Other tests fill the dead-letter queue, {@code dead}.
+ *
+ * <p>{@code scene.before} declares an instance's input queue, {@code after} and {@code behind} bind a queue to a
+ * service's outputs, and {@code fill} publishes numbered kanban with the ids k0, k1 and so on. {@code parked} counts
+ * dead letters.
  */
 @OnRabbitMq
 class FullQueueTest {
 
     private static final int KANBAN_COUNT = 400;
+    /** The size limit of the full queue, in bytes. */
     private static final int LIMIT = 20_000;
     private static final String TEXT = "x".repeat(500);
 
@@ -97,6 +102,7 @@ class FullQueueTest {
                         ServiceScene.NO_PAYLOADS,
                         CLOCK,
                         Duration.ZERO)) {
+            // All but k0 and k1, which the handler rejects.
             soon().until(() -> receiver.stats().handled() == 98);
             // A rejected kanban is redelivered on the new connection, at first on its own.
             scene.host.closeConnections();
@@ -170,6 +176,7 @@ class FullQueueTest {
         }
     }
 
+    /** Limits the dead-letter queue, and publishes to it until RabbitMQ rejects a message. */
     private void fillDead() throws Exception {
         scene.host.policy("dead", "^dead$", Map.of("max-length", 1, "overflow", "reject-publish"));
         scene.channel.confirmSelect();
@@ -197,6 +204,7 @@ class FullQueueTest {
         assertThat(scene.host.countMessages(fullQueue)).isLessThan(KANBAN_COUNT);
     }
 
+    /** Sends until the limited queue rejects kanban, then consumes it and asserts that both queues got every kanban. */
     private SenderStats sendWhileFull(SenderSettings settings) throws Exception {
         List<Long> taken = BrokerScene.shared();
         SenderSettings quick = settings.withPauses(Duration.ofMillis(5), Duration.ofMillis(20));
@@ -230,6 +238,7 @@ class FullQueueTest {
         return new ArrayList<>(seen);
     }
 
+    /** Consumes up to 20 kanban from the limited queue, and records their numbers. */
     private void take(List<Long> taken) throws Exception {
         for (int i = 0; i < 20; i++) {
             GetResponse one = scene.channel.basicGet(fullQueue, true);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the one-line description of a message handler's exception, and the hints for fixing it. The second argument of
+ * {@code describe} is the class that called the handler.
+ */
 class HandlerFailuresTest {
 
     @Test
@@ -29,7 +33,7 @@ class HandlerFailuresTest {
     }
 
     @Test
-    void aLongMessageLeavesRoomForTheLine() {
+    void longMessageIsShortenedAndKeepsTheSourceLine() {
         Throwable failure = thrownThrough("x".repeat(9_000), "java.lang.Integer", "Watch");
 
         assertThat(HandlerFailures.describe(failure, KanbanReceiver.class))
@@ -71,6 +75,7 @@ class HandlerFailuresTest {
         assertThat(HandlerFailures.hint(new IllegalStateException())).isEmpty();
     }
 
+    /** Returns an exception with one frame, {@code run(A.java:7)}, for each class. The innermost class comes first. */
     private static Throwable thrownThrough(String message, String... classes) {
         Throwable failure = new IllegalStateException(message);
         failure.setStackTrace(Stream.of(classes)

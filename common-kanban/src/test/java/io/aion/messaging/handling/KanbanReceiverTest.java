@@ -40,8 +40,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests how a receiver passes kanban (messages) to a handler, sends the outputs, retries, dead-letters and
+ * acknowledges. The handler sends an output with {@code work.finish}.
+ *
+ * <p>The receiver is instance 1 of the service "b" on a real RabbitMQ. It reads {@code queue}, and {@code finished}
+ * collects its outputs. {@code scene.fill(queue, 0, 3)} publishes the kanban numbered 0 to 2 with the ids k0 to k2, and
+ * {@code scene.drain} waits for a number of messages and removes them.
+ */
 class KanbanReceiverTest extends ServiceScene {
 
+    /** Three attempts, with pauses of 5 to 10 ms. */
     private static final ReceiverSettings SETTINGS =
             ReceiverSettings.of("b", 1).withAttempts(3, Duration.ofMillis(5), Duration.ofMillis(10));
 
@@ -84,8 +93,10 @@ class KanbanReceiverTest extends ServiceScene {
             work.finish(work.kanban().withConnectionKey("right"));
         })) {
             List<GetResponse> out = scene.drain(finished, 200);
+            // The routing key is the connection key and the instance number.
             assertThat(numbersWithKey(out, "left.1")).isEqualTo(BrokerScene.upTo(100));
             assertThat(numbersWithKey(out, "right.1")).isEqualTo(BrokerScene.upTo(100));
+            // The trail holds a kanban's ids and times. This is the second output (index 1) of k1.
             Trail trail = TrailHeaders.read(out.get(3).getProps(), CLOCK);
             assertThat(trail.id()).isEqualTo(KanbanId.derive("k1", "b", 1, 1));
             assertThat(trail.flow()).isEqualTo("k1");
@@ -99,6 +110,7 @@ class KanbanReceiverTest extends ServiceScene {
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
+    /** A receipt tells AION's log which kanban were handled without an output. */
     @Test
     void kanbanWithoutOutputsAreReportedInBatchedReceipts() throws Exception {
         scene.fill(queue, 0, 500);
@@ -133,6 +145,7 @@ class KanbanReceiverTest extends ServiceScene {
             soon().until(() -> receiver.stats().handled() == 1);
         }
         List<GetResponse> out = scene.drain(finished);
+        // The output, and far fewer than the 100 reports.
         assertThat(out).hasSizeBetween(2, 50);
         assertThat(Names.isProgressKey(out.getFirst().getEnvelope().getRoutingKey()))
                 .isTrue();
@@ -175,6 +188,7 @@ class KanbanReceiverTest extends ServiceScene {
                         m -> Names.isProgressKey(m.getEnvelope().getRoutingKey())));
         assertThat(BrokerScene.numbers(byIsReport.getOrDefault(false, List.of())))
                 .containsExactly(0L, 1L, 2L);
+        // An empty text reports the end of the outage.
         assertThat(byIsReport.getOrDefault(true, List.of()).stream().map(m -> Progress.read(m.getBody())))
                 .allMatch(report -> report.kanban().equals(Progress.OUTAGE))
                 .extracting(Progress::text)
@@ -270,6 +284,7 @@ class KanbanReceiverTest extends ServiceScene {
         try (KanbanReceiver receiver = receiver(SETTINGS, _ -> {})) {
             soon().until(() -> sender.stats().sent() == 1 && sender.stats().connects() > 1);
             assertThat(receiver.stats()).matches(stats -> stats.handled() == 0 && stats.inHand() == 1);
+            // Declares the deleted exchange again, so that the pending receipt is confirmed.
             scene.after("b");
             soon().until(() -> receiver.stats().handled() == 1);
         }
@@ -345,6 +360,7 @@ class KanbanReceiverTest extends ServiceScene {
             opened.complete(receiver);
             soon().until(() -> acknowledged.size() == 10);
         }
+        // When the handler got kanban n, n kanban had been acknowledged.
         assertThat(acknowledged).isEqualTo(BrokerScene.upTo(10));
     }
 

@@ -31,7 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Lowers RabbitMQ's maximum message size, as version 4.0 did. An oversized message must not block later ones. */
+/**
+ * Lowers RabbitMQ's maximum message size, as version 4.0 did. An oversized message must not block later ones. Kanban
+ * (message) 0 was queued before the change and is too large for the dead-letter queue, and the handler answers kanban
+ * 20 with an oversized output.
+ */
 @OnRabbitMq
 @ResourceLock(BrokerScene.OWN_BROKER)
 @Tag("more")
@@ -40,6 +44,7 @@ class LoweredLimitTest {
     private static final int LIMIT = 500_000;
     private static final Kanban LARGE = Kanban.of(Map.of("i", 0, "text", "x".repeat(LIMIT)));
 
+    /** Erlang code that remembers RabbitMQ's limit, so that the test can restore it. */
     private static final String SAVE_LIMIT =
             "{ok, Limit} = application:get_env(rabbit, max_message_size), persistent_term:put(aion_test, Limit), ";
     private static final String SAVED_LIMIT = "persistent_term:get(aion_test)";
@@ -65,8 +70,9 @@ class LoweredLimitTest {
                 soon().until(() -> {
                     scene.drain(finished)
                             .forEach(m -> received.add(BrokerScene.number(KanbanCodec.fromJson(m.getBody()))));
-                    return received.size() == 39;
+                    return received.size() == 39; // kanban 1 to 40, except 20
                 });
+                // "Parked" counts dead letters.
                 soon().until(() -> receiver.stats().parked() == 2);
                 dead = scene.drain(Names.DEAD).stream()
                         .collect(Collectors.toMap(m -> m.getProps().getMessageId(), m -> m, (first, copy) -> first));
@@ -87,6 +93,7 @@ class LoweredLimitTest {
         }
     }
 
+    /** Returns the Erlang code that sets RabbitMQ's maximum message size. */
     private static String setLimit(String bytes) {
         return "application:set_env(rabbit, max_message_size, %1$s), persistent_term:put(max_message_size, %1$s)"
                 .formatted(bytes);

@@ -24,7 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Tests failures to send the receipt for kanban that were handled without an output. */
+/**
+ * Tests failures to send a receipt, which tells AION's log that kanban (messages) were handled without an output. The
+ * receiver reads kanban with the ids k0, k1 and so on from {@code queue}, and {@code finished} collects its receipts.
+ */
 class ReceiptSenderTest extends ServiceScene {
 
     private static final int KANBAN_COUNT = 20;
@@ -85,6 +88,7 @@ class ReceiptSenderTest extends ServiceScene {
             assertThat(receiver.stats().inHand()).isZero();
         }
         assertThat(failures).as("receipts that could not be sent").hasValue(1);
+        // The kanban of the failed receipt were redelivered.
         assertThat(calls.get()).as("what it was about came again").isGreaterThan(KANBAN_COUNT + 1);
         assertThat(reportedNumbers(scene.drain(finished)))
                 .as("the log knows of each once")
@@ -92,6 +96,7 @@ class ReceiptSenderTest extends ServiceScene {
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
+    /** Fills the queue, and opens a receiver as instance 1 of the service "b". */
     private KanbanReceiver receiver(BrokerConnection receiving, KanbanSender sender, Handler handler)
             throws InterruptedException {
         scene.fill(queue, 0, KANBAN_COUNT);

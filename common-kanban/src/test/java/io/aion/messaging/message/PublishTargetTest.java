@@ -7,6 +7,10 @@ import io.aion.kanban.Kanban;
 import io.aion.messaging.KanbanRefused;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the routing key of an output: connection key, instance number (here 2) and, for a remote target,
+ * {@code device.NAME}. The exchange {@code after.a} takes the outputs of the service "a".
+ */
 class PublishTargetTest {
 
     private static final Kanban KANBAN = Kanban.empty().withProcessNumber(2);
@@ -34,6 +38,7 @@ class PublishTargetTest {
         assertThat(key("d".repeat(1_000), "d".repeat(1_000))).isEqualTo("default.2");
     }
 
+    /** Returns the routing key of an output that {@code localDevice} addresses to {@code device}. */
     private static String key(String device, String localDevice) {
         return PublishTarget.forOutput("after.a", KANBAN.withNextDeviceName(device), localDevice)
                 .routingKey();

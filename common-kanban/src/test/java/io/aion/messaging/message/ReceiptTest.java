@@ -11,8 +11,14 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the JSON of a receipt, which tells AION's log that kanban (messages) were handled without an output. Each entry
+ * is a {@code Trail}: id, flow, parent ids, service, instance number, the times sent, entered and left, and
+ * traceparent.
+ */
 class ReceiptTest {
 
+    /** The properties of a receipt that instance 2 of the service "b" sent at the time 900. */
     private static final AMQP.BasicProperties FROM_B = TrailHeaders.toProperties("b", 2, 900, Receipt.CONTENT_TYPE);
 
     @Test

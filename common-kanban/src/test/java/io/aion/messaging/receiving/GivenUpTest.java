@@ -20,7 +20,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a reader moves kanban to the dead-letter queue, which reason it records, and how they are resent. */
+/**
+ * Tests how a reader moves kanban (messages) to the dead-letter queue, which reason it records, and how they are
+ * resent. {@code scene.before} declares the input queue of a service's instance, {@code scene.publish} takes the queue,
+ * content type, id and body, and {@code parked} counts dead letters.
+ */
 class GivenUpTest extends SharedScene {
 
     /** RabbitMQ closes the channel of a client that publishes with another user's id, so the copy must omit it. */
@@ -87,7 +91,7 @@ class GivenUpTest extends SharedScene {
                         .isEqualTo(deep));
     }
 
-    /** AMQP requires all headers to fit in one frame. */
+    /** AMQP requires all headers to fit in one frame of 128 KiB. */
     @Test
     void deadLetterDropsLargeHeadersToMakeRoomForTheReason() throws Exception {
         String queue = scene.before("headers", 1);

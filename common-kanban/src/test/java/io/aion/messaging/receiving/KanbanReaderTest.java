@@ -16,6 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a reader delivers kanban (messages) from a real RabbitMQ: order, duplicates, acknowledgements and recovery.
+ *
+ * <p>{@code scene.before} declares the input queue of a service's instance, and {@code scene.publish} takes the queue,
+ * content type, id and body. {@code scene.fill(queue, 0, 3)} publishes the kanban numbered 0 to 2, and
+ * {@code handedOut} returns the numbers of deliveries.
+ */
 class KanbanReaderTest extends SharedScene {
 
     @Test
@@ -70,6 +77,7 @@ class KanbanReaderTest extends SharedScene {
         for (int handled = 0; handled < 4; handled++) {
             List<Delivery> received = BrokerScene.shared();
             KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, received::add);
+            // The default prefetch is 64, and each acknowledgement admits one more kanban.
             soon().until(() -> received.size() == 64);
             received.getFirst().acknowledge();
             soon().until(() -> received.size() == 65);
@@ -202,6 +210,7 @@ class KanbanReaderTest extends SharedScene {
         }
     }
 
+    /** A foreign body is JSON without any field of a kanban. */
     @Test
     void aForeignBodyIsPresentedAsMetadata() throws Exception {
         String queue = scene.before("foreign", 1);

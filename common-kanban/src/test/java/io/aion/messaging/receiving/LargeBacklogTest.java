@@ -17,12 +17,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that a reader does not keep all unacknowledged kanban (messages) on the heap. The reader runs in a child JVM.
+ */
 class LargeBacklogTest extends SharedScene {
     private static final int KANBAN_COUNT = 150;
 
     /** The bodies total 30 MB, and several times that when decoded. The reader's JVM has a 24 MB heap. */
     @Test
     void aReaderHoldsMoreUnsettledKanbanThanItsHeapHasRoomFor(@TempDir Path folder) throws Exception {
+        // Declares the input queue of instance 1 of the service "waves".
         String queue = scene.before("waves", 1);
         String samples = "123456789,".repeat(20_000);
         for (int i = 0; i < KANBAN_COUNT; i++) {

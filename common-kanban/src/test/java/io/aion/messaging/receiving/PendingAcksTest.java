@@ -11,6 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how settled (finished) AMQP delivery tags are combined into acknowledgements. {@code Ack(3, true)} acknowledges
+ * all tags up to 3, and {@code Ack(5, false)} only tag 5.
+ */
 class PendingAcksTest {
 
     @Test
@@ -39,6 +43,7 @@ class PendingAcksTest {
             for (long tag = 1; tag <= 200; tag++) {
                 order.add(tag);
             }
+            // Tags are settled out of order within blocks of 32.
             for (int from = 0; from < order.size(); from += 32) {
                 Collections.shuffle(order.subList(from, Math.min(order.size(), from + 32)), random);
             }

@@ -7,6 +7,10 @@ import io.aion.topology.Names;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests finding the service and instance number in the name of an input queue, {@code before.SERVICE.NUMBER}. Any other
+ * name yields an empty instance, unless the reader's settings name one.
+ */
 class QueueOwnerTest {
 
     @Test

@@ -13,6 +13,11 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that closing one reader does not disturb another on the same RabbitMQ connection: the remaining reader never
+ * has to subscribe again. {@code scene.before} declares an input queue, and {@code scene.fill(queue, 0, 1)} publishes
+ * message number 0.
+ */
 class SharedConnectionTest extends SharedScene {
 
     /** Consumers run on the thread that reads RabbitMQ's replies, so a blocked consumer simulates a slow RabbitMQ. */

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A reader stops by closing its channel instead of cancelling its subscription. This returns its unacknowledged kanban
- * to the head of the queue.
+ * Tests that stopping a reader keeps the order of ten queued kanban (messages), numbered 0 to 9. A reader stops by
+ * closing its channel instead of cancelling its subscription. This returns its unacknowledged kanban to the head of the
+ * queue.
  */
 @OnRabbitMq
 class StoppingTest {
@@ -44,6 +45,7 @@ class StoppingTest {
         soon().until(() -> received.size() == 4);
         received.getFirst().acknowledge();
         soon().until(() -> received.size() == 5);
+        // The first reader holds kanban 1 to 4. The queue has a single active consumer, so the second waits.
         try (KanbanReader standby = reader(4, next)) {
             soon().until(() -> standby.stats().subscriptions() == 1);
             reader.close(Duration.ZERO);

@@ -24,7 +24,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the client when it is told that RabbitMQ has several nodes. */
+/**
+ * Tests the client when it is told that RabbitMQ has several nodes, by the second argument of {@code BrokerAddress}.
+ * {@code scene.after(name)} declares the exchange {@code after.NAME}, and returns a queue that collects its kanban
+ * (messages).
+ */
 @Tag("more")
 class ClusterSenderTest extends SharedScene {
 
@@ -33,6 +37,7 @@ class ClusterSenderTest extends SharedScene {
 
     private final AtomicBoolean hasDroppedConfirm = new AtomicBoolean();
 
+    /** A TCP proxy between the sender and RabbitMQ drops the first publisher confirm. */
     @Test
     void aKanbanWhoseConfirmNeverComesIsSentAgain() throws Exception {
         String queue = scene.after("overdue");
@@ -88,7 +93,7 @@ class ClusterSenderTest extends SharedScene {
         AtomicBoolean isCluster = new AtomicBoolean();
         var factory = new BrokerAddress(scene.address.uri(), isCluster::get).factory();
         Connection first = factory.newConnection();
-        assertThat(first.getHeartbeat()).isEqualTo(20);
+        assertThat(first.getHeartbeat()).isEqualTo(20); // seconds
 
         isCluster.set(true);
 

@@ -27,6 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a sender publishes kanban (messages) to a real RabbitMQ, and how it reports failures.
+ *
+ * <p>{@code scene.after(name)} declares a service's output exchange, and returns a queue that collects its messages.
+ * {@code onAfterExchange} addresses it by service, connection key and instance number. The dead-letter queue serves as
+ * a target that always exists.
+ */
 class KanbanSenderTest extends SharedScene {
 
     @Test
@@ -34,21 +41,22 @@ class KanbanSenderTest extends SharedScene {
         String queue = scene.after("trail");
         Clock clock = Clock.fixed(Instant.parse("2026-01-02T03:04:05.678901Z"), ZoneOffset.UTC);
         Trail trail = new Trail(
-                "id-1",
-                "flow-1",
-                List.of("p-1", "p-2"),
-                "trail",
-                2,
-                0,
-                5,
-                6,
+                "id-1", // id
+                "flow-1", // flow
+                List.of("p-1", "p-2"), // parents
+                "trail", // service
+                2, // instance number
+                0, // send time, which the sender sets
+                5, // start of the handler
+                6, // end of the handler
                 "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
         try (KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, clock)) {
             BrokerScene.confirmed(
                     sender.send(PublishTarget.onAfterExchange("trail", "alert", 2), BrokerScene.numbered(7), trail));
             GetResponse message = scene.drain(queue, 1).getFirst();
+            // The fixed clock's time in epoch microseconds.
             assertThat(TrailHeaders.read(message.getProps(), clock)).isEqualTo(trail.withSent(1_767_323_045_678_901L));
-            assertThat(message.getProps().getDeliveryMode()).isEqualTo(2);
+            assertThat(message.getProps().getDeliveryMode()).isEqualTo(2); // persistent
             assertThat(message.getProps().getContentType()).isEqualTo("application/json");
             assertThat(message.getEnvelope().getRoutingKey()).isEqualTo("alert.2");
             assertThat(KanbanCodec.fromJson(message.getBody())).isEqualTo(BrokerScene.numbered(7));
@@ -186,6 +194,7 @@ class KanbanSenderTest extends SharedScene {
         return KanbanSender.open(scene.address, settings, CLOCK);
     }
 
+    /** Returns the headers of a kanban that starts a flow and has this id. */
     private static Trail trail(String id) {
         return Trail.first(id, "source", 1, 0);
     }

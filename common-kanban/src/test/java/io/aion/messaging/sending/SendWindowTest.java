@@ -13,7 +13,11 @@ import io.aion.testing.OnRabbitMq;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests races in the sender that its public API cannot reproduce reliably. */
+/**
+ * Tests races in the sender that its public API cannot reproduce reliably. {@code SendWindow} tracks the unconfirmed
+ * kanban (messages) of the current channel. The numbers 1 and 2 are channel epochs, and {@code acquire(0)} takes the
+ * right to write without waiting.
+ */
 @OnRabbitMq
 class SendWindowTest {
 

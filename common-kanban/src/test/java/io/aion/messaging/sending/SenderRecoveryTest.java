@@ -18,7 +18,11 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Closes a sender's connection. Unconfirmed kanban must be resent in order and with the same ids. */
+/**
+ * Tests a sender whose connection RabbitMQ closes three times. Unconfirmed kanban (messages) must be resent in order
+ * and with the same ids. {@code scene.after("s")} declares the exchange {@code after.s}, and returns a queue that
+ * collects its messages.
+ */
 @OnRabbitMq
 @Tag("more")
 class SenderRecoveryTest {

@@ -13,11 +13,18 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the sender's bookkeeping of messages (kanban) that RabbitMQ has not confirmed, without a broker. The
+ * constructor's flag says whether to resend unroutable messages. {@code onAck} and {@code onNack} take a sequence
+ * number and AMQP's flag "multiple", and the argument of {@code stats} is an irrelevant channel count.
+ */
 class UnconfirmedMessagesTest {
 
+    /** Four messages in flight, three confirms to regain full speed, and pauses that grow tenfold from 50 ms to 5 s. */
     private static final SendPace.PaceLimits LIMITS =
             new SendPace.PaceLimits(4, 3, Duration.ofMillis(50), Duration.ofSeconds(5));
 
+    /** The sequence number of the latest send or resend, from 1. */
     private long sequence;
 
     @Test
@@ -116,11 +123,11 @@ class UnconfirmedMessagesTest {
     @Test
     void queueThatIsFullForAMinuteCausesAtMostFifteenCopies() {
         SendPace pace = LIMITS.initialState().afterNack();
-        Duration at = Duration.ZERO;
+        Duration elapsed = Duration.ZERO;
         int copies = 1;
         pace = ((SendPace.Draining) pace).afterDrain();
-        while (at.compareTo(Duration.ofSeconds(60)) < 0) {
-            at = at.plus(((SendPace.OneAtATime) pace).pause());
+        while (elapsed.compareTo(Duration.ofSeconds(60)) < 0) {
+            elapsed = elapsed.plus(((SendPace.OneAtATime) pace).pause());
             copies++;
             pace = pace.afterNack();
         }
@@ -189,6 +196,8 @@ class UnconfirmedMessagesTest {
             List<OutgoingMessage> all = new ArrayList<>();
             for (int step = 0; step < 200 || !messages.isEmpty(); step++) {
                 boolean finishing = step >= 200;
+                // Chooses among a send, a resend, a lost channel, a nack and an ack. After 200 steps, only resends and
+                // acks remain.
                 int action = random.nextInt(10);
                 if (!finishing && messages.hasCapacity() && action < 5) {
                     all.add(send(messages, "t" + random.nextInt(2)));

@@ -21,9 +21,14 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests state and timers beyond the conformance cases. */
+/**
+ * Tests a handler's persistent state and timers, beyond the conformance cases that all client libraries share. A
+ * {@code Simulation} runs a handler on a simulated clock: {@code hand} delivers a kanban (a message), and
+ * {@code advance} fires the due timers. Both return the outputs.
+ */
 class StoredStateTest {
 
+    /** A handler that sends the highest pressure ("bar") 10 s after the first reading. */
     private static void peak(Work work) {
         Object peak = work.state().get("peak");
         if (!work.timer().isEmpty()) {
@@ -63,6 +68,7 @@ class StoredStateTest {
         for (Object wrong : List.of(Double.NaN, new Object())) {
             Handling handling =
                     Handling.of(Kanban.empty()).by(work -> work.state().set("v", wrong));
+            // The reason for which the kanban would be dead-lettered.
             assertThat(handling.givenUp()).contains("the state entry 'v'");
         }
     }
@@ -72,8 +78,10 @@ class StoredStateTest {
         StoredState stored = new StoredState(new StateJournal(folder));
         StateChanges first = new StateChanges(Map.of(), "", Instant.EPOCH);
         first.setTimer("t", Instant.ofEpochMilli(5_000));
+        // Input id, flow, traceparent, the handler's start and end times, and the outputs.
         UnsentOutputs open = new UnsentOutputs("open", "f", "", 1, 2, List.of(new StoredOutput("default.1", "{}")));
         stored.commit(first.toRecord(false).withHandled("", open));
+        // Writes 2.5 MB in total to one entry.
         for (int n = 0; n < 2_500; n++) {
             stored.commit(JournalRecord.of(Map.of("n", "\"%1000d\"".formatted(n)), Map.of())
                     .withHandled("id" + n, null));
@@ -83,6 +91,7 @@ class StoredStateTest {
         assertThat(reopened.entries()).isEqualTo(stored.entries());
         assertThat(reopened.nextDueTimer(5_000)).isPresent().isEqualTo(stored.nextDueTimer(5_000));
         assertThat(reopened.unsent()).containsExactly(open);
+        // Only the last 2,000 ids are remembered.
         assertThat(List.of(reopened.wasHandled("id500"), reopened.wasHandled("id499")))
                 .containsExactly(true, false);
     }

@@ -9,6 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests which microservices must adopt an edit of services.yml together: a changed rule (a built-in computing step),
+ * and a changed program that gets its outputs directly or through other rules.
+ */
 class CoupledChangesTest {
 
     /** Two rules in a row feed two programs in a row. The rule {@code apart} has no receiver. */
@@ -38,6 +42,7 @@ class CoupledChangesTest {
         assertThat(coupled.programs()).hasToString(programs);
     }
 
+    /** Returns the file with a changed setting in each microservice that {@code edited} names. */
     private static ServicesFile file(String edited) {
         Object[] settings = Stream.of("first", "second", "near", "far", "apart")
                 .map(name -> edited.contains(name) ? 1 : 0)

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/** Tests appending a microservice to the text of a services.yml without changing any existing byte. */
 class MicroserviceAppenderTest {
 
+    /** Valid names, several of which YAML would read as a number or boolean without quotes. */
     private static final List<String> NAMES =
             List.of("new-one", "3d", "1e3", "yes", "On", "12", "0x1F", "1.5", "n", "a.b_C");
 
@@ -22,6 +24,7 @@ class MicroserviceAppenderTest {
                 MicroserviceAppender.toYamlKey(name) + ":", "  command: [./run]", "  nextService:", "    default: []");
     }
 
+    /** Returns the file with the microservice "b" appended, or empty if the appender declines. */
     private static Optional<String> added(String file) {
         return MicroserviceAppender.append(file.getBytes(StandardCharsets.UTF_8), "b", List.of("b:", "  always: yes"))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
@@ -31,6 +34,7 @@ class MicroserviceAppenderTest {
     @Test
     void appendingKeepsTheExistingContent() {
         int appended = 0;
+        // The folder "right" has the valid examples of services.yml.
         for (Sample sample : SampleFiles.in("right")) {
             ServicesFile before =
                     ServicesParser.parse(sample.content(), "f").file().orElseThrow();

@@ -11,11 +11,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests which changes of the routes in services.yml must wait, so that no queued message is lost or delivered twice.
+ * AION then holds back the new messages of the sources until the intermediate microservices have drained.
+ *
+ * <p>A pipeline is written as words, one for each microservice: its letter, the letters of its targets, and after a
+ * slash its former name. So "ab bc c" means that a sends to b, and b to c.
+ */
 class MovedEdgesTest {
 
     /**
-     * Each row has the pipeline before, the pipeline after, and the expected result. A word is a microservice: its
-     * letter, the letters of its targets, and after a slash its former name.
+     * Each row has the pipeline before, the pipeline after, and the expected result. "[a] [b]" holds back a until b has
+     * drained. "room after [a]" waits only while a receiver of a has a full queue. "at once" does not wait.
      */
     private static final String CASES = """
             ab bc c      | abc b c      | [a] [b]
@@ -38,6 +45,10 @@ class MovedEdgesTest {
         CASES.lines().map(line -> line.split(" *\\| ", -1)).forEach(row -> check(row[0], row[1], row[2]));
     }
 
+    /**
+     * Each row has the pipeline before and after, a microservice with a backlog, the reason, and the result as "[held
+     * sources] [microservices not waited for]". SPILLED means that the backlog is in a disk buffer.
+     */
     @Test
     void noSourceIsHeldForABacklogThatCannotShrink() {
         """
@@ -57,6 +68,7 @@ class MovedEdgesTest {
                 .isEqualTo(row[4]));
     }
 
+    /** The connector b is bypassed. The change waits (true) if b answers a's messages, but not if b starts its own. */
     @Test
     void aReadyMadeIsASourceOnlyIfItsSettingsMakeItOne() {
         Map.of(
@@ -81,6 +93,7 @@ class MovedEdgesTest {
                 });
     }
 
+    /** The sender is a. An empty name stands for a full queue that no local microservice reads. */
     @ParameterizedTest(name = "from {0} to {1}, with a full queue at {2}")
     @CsvSource({
         "abc b c, afc fb b c, b, false",

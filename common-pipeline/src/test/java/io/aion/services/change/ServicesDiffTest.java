@@ -10,6 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the list of changes between two versions of services.yml. A line starts with + (added), - (removed) or ~
+ * (changed), and {@code a -(key)-> b} is the route from a to b for that routing key. Also tests the warnings for
+ * changes that lose a rule's stored state.
+ */
 class ServicesDiffTest {
 
     private static final String BEFORE = """
@@ -101,6 +106,7 @@ class ServicesDiffTest {
     @Test
     void reusedNameIsNoLongerAFormerName() {
         ServicesFile renamed = file("microservices: {b: {renamedFrom: a}}");
+        // withRenamesOf carries over the rename history of the previous file.
         ServicesFile both = file("microservices: {a: {}, b: {}}").withRenamesOf(renamed);
 
         assertThat(file("microservices: {b: {}}").withRenamesOf(both).servicesByFormerName())
@@ -133,6 +139,7 @@ class ServicesDiffTest {
         assertThat(loss(keep.replace("a: {", "b: {renamedFrom: a, "), keep)).isEmpty();
     }
 
+    /** Returns the warnings about lost state when the only microservice changes from one definition to the other. */
     private static List<String> loss(String before, String after) {
         return StateLoss.warnings(file("microservices:\n  " + before), file("microservices:\n  " + after)).stream()
                 .map(Fault::message)

@@ -10,6 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that the parser rejects a file that is not a complete services.yml, and says what it seems to be. Accepting
+ * such a file as empty would stop all microservices. {@code parseAccepted} is the lenient parser for stored revisions.
+ */
 class ForeignFileDetectorTest {
 
     private static final String DEPLOYMENT = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: camera\n";

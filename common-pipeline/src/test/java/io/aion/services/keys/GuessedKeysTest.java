@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests unknown keys that users may guess, such as {@code if} or {@code schedule}. */
+/**
+ * Tests unknown keys in services.yml that users may guess, such as {@code if} or {@code schedule}. Most unknown keys
+ * get a warning, but these are errors, because ignoring them would change what the user meant. An error leaves
+ * {@code file()} empty.
+ */
 class GuessedKeysTest {
 
     @Test
@@ -56,6 +60,7 @@ class GuessedKeysTest {
                 .isPresent();
     }
 
+    /** A stored revision must stay readable, also when it is split into a file for each device (worker). */
     @Test
     void acceptedRevisionWithAGuessedKeyStillParsesAndSplits() {
         byte[] content = file("targetNode: press\n    schedule: 0 6 * * *");
@@ -67,6 +72,7 @@ class GuessedKeysTest {
                 .isPresent();
     }
 
+    /** Returns a services.yml whose microservice "a" has this entry. */
     private static byte[] file(String entry) {
         return ("microservices:\n  a:\n    " + entry + "\n  b: {always: yes}\n").getBytes(UTF_8);
     }

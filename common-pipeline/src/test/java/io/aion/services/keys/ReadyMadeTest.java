@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the key {@code readyMade}, and the schemas of the built-in microservices that define it. */
+/**
+ * Tests the key {@code readyMade} of services.yml, which selects a built-in microservice, and the JSON schemas that
+ * define the settings of each. A kanban is a message, and a tag list is a CSV file of PLC variables.
+ */
 class ReadyMadeTest {
 
     private static final Path FOLDER = Path.of("..", "microservices");
@@ -60,6 +63,7 @@ class ReadyMadeTest {
     @Test
     void durationAcceptsAUnitAndReachesTheProgramAsANumber() throws IOException {
         String file = file("s7: {host: plc, every: 1.5s, maxAge: 2m, read: {a: MW0}, write: {a: MW0}}");
+        // The program takes 'every' in milliseconds, and 'maxAge' in seconds.
         assertThat(service(file).readyMade().orElseThrow().toJson(Map.of()))
                 .contains("\"every\":1500,", "\"maxAge\":120,");
         assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(file, InputFormat.YAML))
@@ -228,6 +232,7 @@ class ReadyMadeTest {
 
     @Test
     void settingsThatWouldFailEveryStartAreRejected() {
+        // The FX5 series numbers its inputs and outputs in octal, so X18 and Y1A are invalid.
         String plc = "mitsubishi: {host: h, port: 1, series: %s, read: {a: X18, b: X17 BOOL}, write: {c: Y1A}}";
         assertThat(faults(file(plc.formatted("FX5")))).hasSize(2).allMatch(fault -> fault.contains("are octal"));
         assertThat(faults(file(plc.formatted("Q")))).isEmpty();
@@ -254,6 +259,7 @@ class ReadyMadeTest {
                 .containsExactly("good", "models/dino");
     }
 
+    /** Returns a services.yml with one built-in microservice, "a", whose settings start in line 4. */
     private static String file(String readyMade) {
         return "microservices:\n  a:\n    readyMade:\n      " + readyMade + "\n";
     }
@@ -266,6 +272,7 @@ class ReadyMadeTest {
         return parse(file).file().orElseThrow().microservice("a").orElseThrow();
     }
 
+    /** Returns "line message; hint" for each error and warning. */
     private static List<String> faults(String file) {
         return parse(file).faults().stream()
                 .map(fault -> fault.line() + " " + fault.message() + "; " + fault.hint())

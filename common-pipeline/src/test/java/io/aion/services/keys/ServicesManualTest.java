@@ -32,7 +32,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Checks that the tables in {@code docs/reference/services-yml.md} match the parser's keys, and that the parser reads
- * every services.yml example in the docs.
+ * every services.yml example in the docs. {@code Generated.part} compares the named section of a page with the given
+ * text. A {@code Group} is a mapping with fixed keys, and a ready-made is a built-in microservice.
  */
 class ServicesManualTest {
 
@@ -56,6 +57,7 @@ class ServicesManualTest {
         }
     }
 
+    /** Checks the table for a key's nested settings, and those of deeper levels. */
     private static void checkSettingsTables(Path page, Key key) throws IOException {
         if ((key.shape() instanceof ListOf list ? list.itemShape() : key.shape()) instanceof Group group) {
             Generated.part(page, group.title(), table(group));
@@ -113,6 +115,7 @@ class ServicesManualTest {
         return table.toString();
     }
 
+    /** Returns the text of the column "value" for a key's type. */
     private static String describeShape(Shape shape) {
         return switch (shape) {
             case Bool bool -> "yes or no";

@@ -20,6 +20,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+/**
+ * Tests that the JSON schema for editors agrees with the parser of services.yml. The sample files are valid ("right")
+ * or invalid ("wrong"), and list the messages that the parser gives for them.
+ */
 class ServicesSchemaTest {
 
     private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
@@ -71,6 +75,7 @@ class ServicesSchemaTest {
         return SampleFiles.in("right").stream()
                 .filter(sample -> !NOT_FOR_EDITORS.contains(sample.name()))
                 .map(sample -> dynamicTest(sample.name(), () -> {
+                    // The schema rejects two things of which the parser only warns.
                     boolean marked = sample.expected().stream()
                             .anyMatch(e ->
                                     e.text().contains("unknown key") || e.text().contains("is in quotes"));
@@ -90,6 +95,7 @@ class ServicesSchemaTest {
                         sample.name(), () -> assertThat(errors(sample)).isNotEmpty()));
     }
 
+    /** {@code ${value:name}} stands for a value that differs from device to device. */
     @Test
     void devicePlaceholderIsAllowedOnlyWhereAionSubstitutesIt() {
         assertThat(errors("""

@@ -7,6 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests listing the container images that a services.yml needs on all its devices. Built-in microservices
+ * ({@code readyMade}) share one image, unless they have their own {@code command}. {@code ${value:v}} stands for each
+ * device's value of v.
+ */
 class ServiceImagesTest {
 
     @Test
@@ -24,7 +29,7 @@ class ServiceImagesTest {
     }
 
     @Test
-    void aTagThatNoDeviceHasIsAnError() {
+    void imageTagWithAValueThatNoDeviceDefinesIsAnError() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> images("microservices: {press: {tag: '${value:v}'}}"))
                 .withMessageContaining("'press'");

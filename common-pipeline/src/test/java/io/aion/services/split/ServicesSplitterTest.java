@@ -19,7 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a master splits its services.yml into one part for each worker. */
+/**
+ * Tests how a master device splits its services.yml into one part for each worker, a device that it manages.
+ * {@code targetNode} selects the workers of a microservice, and {@code ${value:name}} stands for each worker's own
+ * value. A kanban is a message.
+ */
 class ServicesSplitterTest {
 
     private static final List<Worker> PLANT = List.of(worker("press-1"), worker("press-2"), worker("Pack_1"));
@@ -138,6 +142,7 @@ class ServicesSplitterTest {
 
     @Test
     void missingValueOrSecretFailsOnlyThatWorkersPart() {
+        // A worker without the secret "plc". The file has no values for it either.
         Worker bare = new Worker("press-3", "a2V5", new MasterAddress("hq", "10.0.0.1", 11_012), Set.of(), false);
 
         SplitFile split =
@@ -187,6 +192,7 @@ class ServicesSplitterTest {
                   pack: {targetNode: Pack_1}
                 """, PLANT);
 
+        // Name, address, SSH port, user, password, home, AION's port, rate limit, allowed receivers and public key.
         assertThat(part(split, "press-1").file().devices().get("Pack_1"))
                 .isEqualTo(new Device(
                         "Pack_1", "10.0.5.1", 22, "", "", "/var/lib/aion", 11_012, 0, List.of(), "keyPack1"));
@@ -246,11 +252,15 @@ class ServicesSplitterTest {
         assertThat(errors(split("[targetNode]", PLANT))).isNotEmpty();
     }
 
+    /**
+     * Returns a worker that knows its master as "hq", has the secret "plc", and has a public key such as "keypress1".
+     */
     private static Worker worker(String name) {
         String key = "key" + name.replaceAll("[-_]", "");
         return new Worker(name, key, new MasterAddress("hq", "10.0.0.1", 11_012), Set.of("plc"), false);
     }
 
+    /** Splits the file. The device "old-1" is paired with the master, but is not a worker. */
     private static SplitFile split(String text, List<Worker> workers) {
         return ServicesSplitter.split(
                 text.getBytes(StandardCharsets.UTF_8), "services.yml", workers, Set.of("old-1"), () -> parse(text));
@@ -269,6 +279,7 @@ class ServicesSplitterTest {
         return Objects.requireNonNull(split.workerParts().get(worker), split.faults()::toString);
     }
 
+    /** Returns each error as "line: message". */
     private static List<String> errors(SplitFile split) {
         return split.faults().stream()
                 .filter(fault -> fault.severity() == Fault.Severity.ERROR)
