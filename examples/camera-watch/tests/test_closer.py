@@ -1,3 +1,10 @@
+"""Tests CroppingModel, which finds small people by running a detection model again on crops in which something moves.
+
+`CroppingModel(model, n)` examines up to n crops per frame. `look(picture, min_score)` returns boxes, with coordinates as fractions of the
+picture. `detect_next` also takes the time in seconds, and returns the boxes and the examined regions. `ObjectCounter` takes labels,
+debounce seconds and a minimum score.
+"""
+
 import unittest
 from dataclasses import replace
 
@@ -69,14 +76,15 @@ class CloserTest(unittest.TestCase):
 
     def test_person_detected_well_only_in_crops_still_counts_when_standing_still(self) -> None:
         """Also holds for three people, although each frame's single crop shows only one of them."""
+        # Seconds between frames, and the x position of each person.
         for pause, places in ((0.2, [900]), (1.0, [200, 900, 1600])):
-            model, counting, numbers = CroppingModel(Faint(), 1), ObjectCounter(["person"], 0, 0.4), []
+            model, counting, totals = CroppingModel(Faint(), 1), ObjectCounter(["person"], 0, 0.4), []
             for number in range(60):
                 picture = np.max([street(x + 5 * min(number, 10), 120) for x in places], axis=0) if number < 30 else street(None)
-                boxes, parts = model.detect_next(picture, 0.25, number * pause)
-                numbers.append(counting.update(without_dropped(boxes), number * pause, parts).counts["person"])
-            self.assertEqual([len(places)] * 20, numbers[10:30])
-            self.assertEqual(0, numbers[-1])
+                boxes, regions = model.detect_next(picture, 0.25, number * pause)
+                totals.append(counting.update(without_dropped(boxes), number * pause, regions).counts["person"])
+            self.assertEqual([len(places)] * 20, totals[10:30])
+            self.assertEqual(0, totals[-1])
 
     def test_constant_motion_does_not_monopolise_the_crop(self) -> None:
         """The picture has a busy road at the bottom, and a small person above it who stops after two seconds."""
@@ -88,24 +96,25 @@ class CloserTest(unittest.TestCase):
         self.assertGreaterEqual(sum(found[30:]), 4)
 
     def test_fast_frames_alternate_picture_and_crop_and_slow_frames_get_both(self) -> None:
+        # Seconds between frames, expected model runs, and expected frames that get both the whole picture and a crop.
         for pause, looks, both in ((0.2, 20, 0), (1.0, 39, 19)):
             bright = Bright()
             model = CroppingModel(bright, 1)
-            parts = [model.detect_next(street(1000 + 20 * number), 0.3, number * pause)[1] for number in range(20)]
-            self.assertEqual((looks, True, both), (bright.looks, any(parts), sum(WHOLE_FRAME in some for some in parts)))
+            regions = [model.detect_next(street(1000 + 20 * number), 0.3, number * pause)[1] for number in range(20)]
+            self.assertEqual((looks, True, both), (bright.looks, any(regions), sum(WHOLE_FRAME in some for some in regions)))
 
     def test_small_people_are_counted_at_a_low_frame_rate(self) -> None:
         """Three people are far apart, so each frame's single crop must move from one to the next."""
-        model, counting, numbers = CroppingModel(Bright(), 1), ObjectCounter(["person"], 0, 0.5), []
+        model, counting, totals = CroppingModel(Bright(), 1), ObjectCounter(["person"], 0, 0.5), []
         for number in range(30):
             picture = np.max([street(x + 5 * number) for x in (200, 900, 1600)], axis=0)
-            boxes, parts = model.detect_next(picture, 0.3, number)
-            numbers.append(counting.update(without_dropped(boxes), number, parts).counts["person"])
-        self.assertEqual([3] * 20, numbers[10:])
+            boxes, regions = model.detect_next(picture, 0.3, number)
+            totals.append(counting.update(without_dropped(boxes), number, regions).counts["person"])
+        self.assertEqual([3] * 20, totals[10:])
         for number in range(30, 50):
-            boxes, parts = model.detect_next(street(None), 0.3, number)
-            numbers.append(counting.update(without_dropped(boxes), number, parts).counts["person"])
-        self.assertEqual(0, numbers[-1])
+            boxes, regions = model.detect_next(street(None), 0.3, number)
+            totals.append(counting.update(without_dropped(boxes), number, regions).counts["person"])
+        self.assertEqual(0, totals[-1])
 
     def test_small_standing_person_is_found_at_any_position(self) -> None:
         for x in range(1000, 1060, 6):
@@ -115,6 +124,7 @@ class CloserTest(unittest.TestCase):
             self.assertEqual([1] * 5, found[5:], x)
 
     def test_crop_has_the_aspect_ratio_of_the_model(self) -> None:
+        # The motion in each cell of a grid over the picture.
         moving = np.ones((18, 32))
         for width, height, ratio in ((1920, 1080, 960 / 544), (1080, 1920, 960 / 544), (1920, 1080, 0.5), (640, 480, 1)):
             [(_, _, wide, high)] = best_crops(moving, width, height, 1, ratio)

@@ -1,3 +1,12 @@
+"""Tests ObjectCounter, which turns a model's boxes into debounced counts of the objects in an area or across a line.
+
+`ObjectCounter` takes labels, debounce seconds and a minimum score. `update` takes a frame's boxes, its time in seconds, and optionally the crops
+(left, top, width, height) that were examined instead of the whole picture. Its `changes` map a label to (old count, new count).
+
+Coordinates are fractions of the picture. `at` is the frame number, so `at / 5` is the time at 5 frames per second. An object counts only after it was
+detected in three frames.
+"""
+
 import unittest
 
 from watch.boxes import Box, is_inside
@@ -5,7 +14,7 @@ from watch.counting import ObjectCounter
 
 
 def person(x: float, score: float = 0.8, label: str = "Person", y: float = 0.5) -> Box:
-    """Returns the box of a person who stands at x, y."""
+    """Returns the box of a person, or of another object with this label, that stands at x, y."""
     return Box(label, score, x - 0.05, y - 0.2, x + 0.05, y)
 
 
@@ -49,6 +58,7 @@ class CountingTest(unittest.TestCase):
         self.assertEqual({"person": 0}, seen.counts)
 
     def test_car_that_replaces_a_long_parked_car_is_a_change(self) -> None:
+        # The first car leaves at 300 s, visibly or at once, and the second arrives from 390 s. An x of 2.0 is outside the picture.
         for seen_leaving, expected in ((True, [(0, 1), (1, 0), (0, 1)]), (False, [(0, 1), (1, 2), (2, 1)])):
             counting, changes = ObjectCounter(["car"], debounce_seconds=3, min_score=0.5), []
             for at in range(5 * 450):
@@ -89,11 +99,13 @@ class CountingTest(unittest.TestCase):
             x = 0.2 + 0.035 * at
             seen = counting.update([person(x, label="Car")] if x < 1 else [], at / 5, [(0.3, 0.2, 0.4, 0.6)] if at % 2 else [])
             changes += [(round(x, 3), seen.changes, len(seen.boxes))] if seen.changes else []
+        # The first position beyond the line, the change, and the number of boxes.
         self.assertEqual([(0.515, {"car": (0, 1)}, 1)], changes)
 
     def test_area_change_is_reported_only_in_a_fully_inspected_frame(self) -> None:
         counting, part = ObjectCounter(["person"], 1, 0.5), [(0.3, 0.2, 0.4, 0.6)]
         changes = [at for at in range(40) if counting.update([person(0.5)], at / 5, [] if at % 4 == 2 else part).changes]
+        # Only frames 2, 6, 10 and so on are examined whole. Frame 10 is the first of them after the debounce time.
         self.assertEqual([10], changes)
 
     def test_detection_in_only_two_frames_is_not_counted(self) -> None:

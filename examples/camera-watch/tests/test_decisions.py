@@ -1,3 +1,8 @@
+"""Tests debouncing a count, detecting a silent camera, backpressure on frames, and zones in a picture.
+
+Times are in seconds.
+"""
+
 import tempfile
 import unittest
 from pathlib import Path
@@ -9,6 +14,8 @@ from watch.silence import SilenceDetector
 
 
 class SettledTest(unittest.TestCase):
+    """A count changes only after the observed number has differed from it for the whole period, here 3 s."""
+
     def test_debounced_count_is_the_minimum_over_the_whole_period(self) -> None:
         settled = DebouncedCount(3)
         self.assertEqual([False, False, False, True], [settled.update(number, at) for at, number in enumerate([2, 3, 2, 4])])
@@ -20,14 +27,18 @@ class SettledTest(unittest.TestCase):
 
 
 class SilenceTest(unittest.TestCase):
+    """A camera is "there" while frames arrive, and "silent" after 60 s without one."""
+
     def test_silence_and_its_end_are_each_reported_once(self) -> None:
         silence = SilenceDetector(60, 0)
         frames = {0, 1, 2, 200, 201}
-        told = [(state, now) for now in range(300) if (state := silence.update(now in frames, now))]
-        self.assertEqual([("there", 0), ("silent", 62), ("there", 200), ("silent", 261)], told)
+        reports = [(state, now) for now in range(300) if (state := silence.update(now in frames, now))]
+        self.assertEqual([("there", 0), ("silent", 62), ("there", 200), ("silent", 261)], reports)
 
 
 class TurnTest(unittest.TestCase):
+    """A camera may send its next frame once the detector has marked the last one as taken, or after a timeout."""
+
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -51,10 +62,13 @@ class TurnTest(unittest.TestCase):
             if self.turn.may_send(now):
                 self.turn.record_sent(str(now), now)
                 sent_at.append(now)
+        # The timeout starts at 10 s, and doubles up to 60 s.
         self.assertEqual([0, 10, 30, 70, 130, 190, 250], sent_at)
 
 
 class PlacesTest(unittest.TestCase):
+    """`zones.points` takes "x,y" fractions of the picture, the setting's name, and the minimum and maximum count."""
+
     def test_a_wrong_point_is_named(self) -> None:
         for text, said in {"0.1,0.2 0.3": "'0.3'", "0.1,0.2 3,4": "'3,4'", "0.1,0.2": "has 1 points"}.items():
             with self.assertRaisesRegex(ValueError, f"LINE.*{said}"):

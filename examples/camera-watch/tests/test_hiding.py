@@ -1,3 +1,10 @@
+"""Tests PersonBlurrer, which pixelates faces or whole people in a frame.
+
+A `Box` is label, score, left, top, right and bottom, in fractions of the picture. `update` takes a frame's boxes, its
+time in seconds, the examined crops (left, top, width, height) and the boxes that a crop cut off. It returns the boxes
+to blur.
+"""
+
 import unittest
 from dataclasses import replace
 
@@ -5,13 +12,15 @@ import numpy as np
 from watch.boxes import Box
 from watch.hiding import PersonBlurrer
 
+# In the picture of 640 x 480, this box covers rows 96 to 384 and columns 256 to 320. The head is its top quarter,
+# down to row 168.
 PERSON = Box("Person", 0.8, 0.4, 0.2, 0.5, 0.8)
 NOISE = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
 
 
-def changed(what: str, *boxes: Box) -> np.ndarray:
+def changed(mode: str, *boxes: Box) -> np.ndarray:
     """Blurs the boxes in a picture of noise, and returns a mask of the changed pixels."""
-    picture, hiding = NOISE.copy(), PersonBlurrer(what)
+    picture, hiding = NOISE.copy(), PersonBlurrer(mode)
     hiding.blur(picture, hiding.update(boxes, 1))
     return (picture != NOISE).any(axis=2)
 
@@ -26,8 +35,8 @@ class HidingTest(unittest.TestCase):
         self.assertGreater(changed("faces", Box("person", 0.8, 0.2, 0.1, 0.8, 1))[48:310, 128:512].mean(), 0.95)
 
     def test_whole_person_and_face_boxes_are_blurred_to_their_bottom_edge(self) -> None:
-        for what, box in (("people", PERSON), ("faces", Box("Face", 0.8, 0.4, 0.2, 0.5, 0.8))):
-            self.assertGreater(changed(what, box)[96:384, 256:320].mean(), 0.95)
+        for mode, box in (("people", PERSON), ("faces", Box("Face", 0.8, 0.4, 0.2, 0.5, 0.8))):
+            self.assertGreater(changed(mode, box)[96:384, 256:320].mean(), 0.95)
 
     def test_mode_none_blurs_nothing_and_cars_are_never_blurred(self) -> None:
         self.assertFalse(changed("none", PERSON).any() or changed("faces", Box("Car", 0.8, 0.4, 0.2, 0.5, 0.8)).any())
@@ -59,9 +68,9 @@ class HidingTest(unittest.TestCase):
 
     def test_uninspected_area_is_blurred_entirely(self) -> None:
         """A person may have entered that area since the previous frame."""
-        for what, hidden in (("faces", True), ("people", True), ("none", False)):
+        for mode, hidden in (("faces", True), ("people", True), ("none", False)):
             picture = NOISE.copy()
-            PersonBlurrer(what).blur(picture, [], [(0.25, 0.5, 0.5, 0.25)])
+            PersonBlurrer(mode).blur(picture, [], [(0.25, 0.5, 0.5, 0.25)])
             same = (picture == NOISE).all(axis=2)
             self.assertTrue(same[240:360, 160:480].all())
             same[240:360, 160:480] = False

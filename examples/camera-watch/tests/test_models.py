@@ -1,3 +1,9 @@
+"""Tests how the outputs of ONNX detection models are decoded into boxes, using generated models that return a fixed output.
+
+A YOLO v5 row is centre x, centre y, width, height, objectness and one score per class. A v8 row has no objectness, and the output is transposed.
+A v10 row is left, top, right, bottom, score and class number. All are in pixels of the 320 x 320 input.
+"""
+
 import tempfile
 import unittest
 import warnings
@@ -38,6 +44,7 @@ class OwnModelTest(unittest.TestCase):
         ]
 
     def test_each_yolo_generation_gives_the_same_boxes(self) -> None:
+        # The edges are fractions of the 320 x 240 picture. The other rows are duplicates, or score below the minimum of 0.3.
         expected = [("car", 0.81, [0.25, 0.5, 0.75, 1.0])]
         boxes = {
             "v5": rows(6300, [160, 180, 160, 120, 0.9, 0.1, 0, 0.9], [162, 180, 160, 120, 0.8, 0, 0, 0.9], [9, 9, 9, 9, 0.2, 1, 0, 0]),
@@ -50,16 +57,16 @@ class OwnModelTest(unittest.TestCase):
 
     def test_dynamic_shape_and_float16_exports_are_supported(self) -> None:
         """The dimension names are those of Ultralytics' exporter, which also uses `anchors` for an output of 300 boxes with 6 numbers."""
-        eight = rows(2100, [160, 180, 160, 120, 0.1, 0, 0.81]).transpose(0, 2, 1)
-        ten = rows(300, [80, 120, 240, 240, 0.81, 2])
+        v8_output = rows(2100, [160, 180, 160, 120, 0.1, 0, 0.81]).transpose(0, 2, 1)
+        v10_output = rows(300, [80, 120, 240, 240, 0.81, 2])
         facts = {**NAMES, "imgsz": "[320, 320]"}
         for output, sides in (
-            (eight, ("batch", 7, "anchors")),
-            (eight, ("batch", "Concatoutput0_dim_1", "anchors")),
+            (v8_output, ("batch", 7, "anchors")),
+            (v8_output, ("batch", "Concatoutput0_dim_1", "anchors")),
             (rows(6300, [160, 180, 160, 120, 0.9, 0, 0, 0.9]), ("batch", "anchors", 8)),
-            (ten, ("batch", 300, 6)),
-            (ten, ("batch", 300, "anchors")),
-            (ten, ("batch", "Concatoutput0_dim_1", "anchors")),
+            (v10_output, ("batch", 300, 6)),
+            (v10_output, ("batch", 300, "anchors")),
+            (v10_output, ("batch", "Concatoutput0_dim_1", "anchors")),
         ):
             for kind in (np.float32, np.float16):
                 with self.subTest(sides, kind=kind):
@@ -119,13 +126,14 @@ class OwnModelTest(unittest.TestCase):
             open_model(self.folder / "none.onnx", threads=1)
 
     def test_peoplenet_and_trafficcamnet_outputs_are_decoded(self) -> None:
+        # These models give a score and four box edges per class and grid cell. PeopleNet has 3 classes, and TrafficCamNet has 4.
         for classes, labels in ((3, ["Person", "Face"]), (4, ["Car", "Person"])):
-            sure, sides = np.zeros((1, classes, 34, 60), np.float32), np.zeros((1, 4 * classes, 34, 60), np.float32)
+            scores, sides = np.zeros((1, classes, 34, 60), np.float32), np.zeros((1, 4 * classes, 34, 60), np.float32)
             for number in (0, 2):
-                sure[0, number, 10, 30] = 0.9  # this cell is at 480.5, 160.5 of 960 x 544
+                scores[0, number, 10, 30] = 0.9  # this cell is at 480.5, 160.5 of 960 x 544
                 sides[0, 4 * number : 4 * number + 4, 10, 30] = 1, 2, 1, 3  # left, top, right, bottom, in units of 35 pixels
-            sure[0, 0, 10, 31], sides[0, :4, 10, 31] = 0.8, (1.5, 2, 0.5, 3)  # the next cell detects the same object
-            outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": sure}
+            scores[0, 0, 10, 31], sides[0, :4, 10, 31] = 0.8, (1.5, 2, 0.5, 3)  # the next cell detects the same object
+            outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": scores}
             model = open_model(onnx_file.write(self.folder / "model.onnx", (544, 960), outputs, {}), threads=1)
             found = model.look(np.zeros((1080, 1920, 3), np.uint8), 0.4)
             self.assertEqual(labels, sorted((box.label for box in found), key=labels.index))
@@ -133,14 +141,14 @@ class OwnModelTest(unittest.TestCase):
                 np.testing.assert_allclose([box.left * 960, box.top * 544, box.right * 960, box.bottom * 544], [445.5, 90.5, 515.5, 265.5], 1e-3)
 
     def test_large_people_do_not_push_out_a_small_one(self) -> None:
-        sure, sides = np.zeros((1, 3, 34, 60), np.float32), np.zeros((1, 12, 34, 60), np.float32)
+        scores, sides = np.zeros((1, 3, 34, 60), np.float32), np.zeros((1, 12, 34, 60), np.float32)
         for left in (1, 13, 25, 37):  # each of these people is seen by 120 cells
             for row in range(2, 14):
                 for column in range(left, left + 10):
-                    sure[0, 0, row, column] = 0.9
+                    scores[0, 0, row, column] = 0.9
                     x, y = column * 16 + 0.5, row * 16 + 0.5
                     sides[0, :4, row, column] = (x - left * 16) / 35, (y - 20) / 35, (left * 16 + 160 - x) / 35, (240 - y) / 35
-        sure[0, 0, 30, 55], sides[0, :4, 30, 55] = 0.5, (0.2, 0.5, 0.2, 0.5)
-        outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": sure}
+        scores[0, 0, 30, 55], sides[0, :4, 30, 55] = 0.5, (0.2, 0.5, 0.2, 0.5)
+        outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": scores}
         model = open_model(onnx_file.write(self.folder / "model.onnx", (544, 960), outputs, {}), threads=1)
         self.assertEqual([0.9] * 4 + [0.5], [round(box.score, 2) for box in model.look(np.zeros((544, 960, 3), np.uint8), 0.4)])

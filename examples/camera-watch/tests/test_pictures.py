@@ -1,3 +1,5 @@
+"""Tests the decoding and scaling of camera pictures for a detection model."""
+
 import unittest
 
 import cv2
@@ -16,6 +18,8 @@ def height(wide: int, high: int, side: float, kind: str = ".jpg") -> int:
 
 class PicturesTest(unittest.TestCase):
     def test_large_jpeg_is_decoded_at_the_smallest_size_that_the_model_can_use(self) -> None:
+        # A JPEG is reduced by 2, 4 or 8 as long as its shorter side keeps `side` pixels. A side of 0 keeps the
+        # full size.
         self.assertEqual([1080, 540, 540, 270], [height(1920, 1080, side) for side in (0, 540, 300, 270)])
         self.assertEqual([576, 288, 480], [height(768, 576, 300), height(768, 576, 288), height(270, 480, 300)])
         self.assertEqual(1080, height(1920, 1080, 300, ".png"))
@@ -35,4 +39,6 @@ class PicturesTest(unittest.TestCase):
     def test_cropping_model_needs_a_larger_picture(self) -> None:
         model = InspectableModel()
         model.name, model.useful_side_pixels = "any", 300
+        # `looks` is the number of crops per frame. A crop is half as high as the picture, and needs 90 % of the
+        # model's 300 pixels.
         self.assertEqual([300, 540], [CroppingModel(model, looks).useful_side_pixels for looks in (0, 1)])

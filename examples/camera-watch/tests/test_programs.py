@@ -1,3 +1,11 @@
+"""Tests the message handlers of the pipeline camera -> detector -> counter -> alert.
+
+`hand` calls a handler with one message (a kanban) or its metadata, and returns the outputs. The JPEG travels beside the message, as the
+payload "frame". `Detector` takes a model and a minimum score, and `ObjectCounter` takes labels, debounce seconds and a minimum score.
+`Page` holds the picture for the live view, and is never started. A camera's state is "there" while it sends frames, and otherwise
+"silent".
+"""
+
 import asyncio
 import errno
 import shutil
@@ -71,6 +79,7 @@ class ProgramsTest(unittest.TestCase):
         self.enterContext(mock.patch("watch.page.OPEN_SECONDS", 60))  # a busy machine needs longer between frames
 
     def detect(self, data: bytes, age: float = 0.0):
+        """Passes a JPEG that was captured `age` seconds ago to a new detector, and returns the outcome."""
         taken = Kanban(data_path=str(self.folder), metadata=frames.create_metadata("camera-001", 1e9, time.monotonic() - age))
         return hand(Detector(self.model, 0.3).handle, taken, id="the frame", payloads={"frame": data})
 
@@ -112,6 +121,7 @@ class ProgramsTest(unittest.TestCase):
 
     def test_counter_passes_on_only_the_frame_that_changes_a_count(self) -> None:
         counter = Counter(ObjectCounter(["person"], 1, 0.5), PersonBlurrer("faces"), Page(1), [])
+        # One frame per second. The person counts from the third frame (age 7), and the change is debounced for one more second.
         [(age, output)] = [
             (age, output) for age in range(9, 0, -1) for output in hand(counter.handle, frame(age), payloads={"frame": jpeg()}).outputs
         ]
@@ -119,6 +129,7 @@ class ProgramsTest(unittest.TestCase):
 
     def test_faces_are_blurred_in_the_stored_frame(self) -> None:
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
+        # Blurring makes neighbouring pixels similar. `most` bounds their median difference in the head's area.
         for what, most in (("faces", 20), ("none", 256)):
             counter = Counter(ObjectCounter(["person"], 0, 0.5), PersonBlurrer(what), Page(1), [])
             outcomes = [hand(counter.handle, frame(age), payloads={"frame": pictures.encode(noise)}) for age in (3, 2, 1)]
@@ -164,6 +175,7 @@ class ProgramsTest(unittest.TestCase):
             outputs = hand(counter.handle, {**facts, "parts": parts if new else []}, payloads={"frame": data})
         kept, shown = pictures.decode(outputs.payloads[0]["frame"]), pictures.decode(page.picture())
         assert kept is not None and shown is not None
+        # The differences between neighbouring pixels outside the crop (blurred) and inside it (sharp).
         elsewhere, there = (np.abs(np.diff(kept[130:220, left : left + 150].astype(int), axis=1)) for left in (100, 330))
         self.assertEqual((True, True), (np.median(elsewhere) < 3, np.median(there) > 20))
         self.assertLess(shown[130:220].mean(), 20)
@@ -181,11 +193,13 @@ class ProgramsTest(unittest.TestCase):
         with socket.create_server(("127.0.0.1", 0)) as server:
             port = server.getsockname()[1]  # closed from here on
         here = aion.Environment("amqp://nowhere", "test", redis_host="127.0.0.1", redis_port=port)
+        # A reference to a payload in the Redis cache, which is unreachable.
         gone = {"in": "cache", "of": "camera_1", "key": "0191e0a0-0000-7000-8000-000000000001", "bytes": 3, "readers": 1}
         facts = {**frame(), "changes": {"person": {"before": 0, "now": 1}}, "aion-payloads": {"frame": gone}}
         read = Store(here, aion.Cache(here), lambda: 0).read
 
         def outputs(handle: aion.Handler, attempt: int) -> int:
+            """Runs the handler for this delivery attempt, and returns the number of messages that it sends."""
             kanban = Kanban(data_path=str(self.folder), metadata=facts)
             work = aion.Work(kanban, Trail(id="a", flow="a"), attempt, False, False, here, about("a", "a"), lambda *_: None, read)
             done = handle(work)
@@ -239,6 +253,7 @@ class ProgramsTest(unittest.TestCase):
             len(hand(Alert(self.folder).handle, {"camera": "c", "state": state, "at": 0}, id=id).outputs)
             for state, id in (("silent", "a"), ("silent", "a"), ("silent", "b"), ("there", "c"), ("there", "d"))
         ]
+        # Each message goes to a new Alert. A redelivered message (the same id) repeats its alert, but an unchanged state does not.
         self.assertEqual([1, 1, 0, 1, 0], alerts)
 
     def test_camera_alerts_continue_on_a_full_disk(self) -> None:

@@ -1,3 +1,9 @@
+"""Tests the replay tool, which runs a recorded clip through detector and counter, and shows why each box was counted or dropped.
+
+The clip lasts 2 s, which gives 10 frames. A fake model returns the same six boxes for each. One run counts only in the left half (AREA), and a
+second run overrides AREA to count everywhere.
+"""
+
 import os
 import tempfile
 import unittest
@@ -33,12 +39,13 @@ class ReplayTest(unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ))
 
     def test_replay_names_the_rule_that_drops_each_box_and_shows_the_effect_of_an_override(self) -> None:
-        ways = replay.create_runs(self.settings, {"AREA": ""})
+        runs = replay.create_runs(self.settings, {"AREA": ""})
         boxes: list[str] = []
         pictures: list[np.ndarray] = []
-        number = replay.run(self.clip, ways, True, lambda _, box: boxes.append(box.drop_reason), pictures.append)
-        self.assertEqual((10, 10, 60), (number, len(pictures), len(boxes)))
-        self.assertEqual([["1.4 s: person 0 -> 1"], ["1.4 s: person 0 -> 2"]], [way.changes for way in ways])
+        frame_count = replay.run(self.clip, runs, True, lambda _, box: boxes.append(box.drop_reason), pictures.append)
+        self.assertEqual((10, 10, 60), (frame_count, len(pictures), len(boxes)))
+        self.assertEqual([["1.4 s: person 0 -> 1"], ["1.4 s: person 0 -> 2"]], [clip_run.changes for clip_run in runs])
+        # (label, reason): the number of boxes in the first run and in the second.
         counted = {
             ("person", "counts"): (3, 6),
             ("person", "counts, not settled yet"): (5, 10),
@@ -49,12 +56,12 @@ class ReplayTest(unittest.TestCase):
             ("person", "below LEAST_SCORE"): (10, 10),
             ("others", "not in COUNT"): (10, 10),
         }
-        self.assertEqual(counted, {row: tuple(way.rows.get(row, replay.RowTotals()).box_count for way in ways) for row in counted})
-        self.assertRegex(replay.format_table(ways), r"person +outside AREA +0 +8\n")
+        self.assertEqual(counted, {row: tuple(clip_run.rows.get(row, replay.RowTotals()).box_count for clip_run in runs) for row in counted})
+        self.assertRegex(replay.format_table(runs), r"person +outside AREA +0 +8\n")
 
     def test_a_wrong_setting_is_named(self) -> None:
-        for text, said in {"sure=3": "did you mean SURE_SCORE", "AREA": "did you mean AREA", "x=1": "it takes MODEL"}.items():
-            with self.assertRaisesRegex(ValueError, said):
+        for text, message in {"sure=3": "did you mean SURE_SCORE", "AREA": "did you mean AREA", "x=1": "it takes MODEL"}.items():
+            with self.assertRaisesRegex(ValueError, message):
                 replay.parse_overrides([text])
 
     def test_settings_come_from_services_yml(self) -> None:

@@ -1,3 +1,8 @@
+"""Tests the video source against a local RTSP server.
+
+`take(seconds)` waits for the newest frame, and returns None on timeout.
+"""
+
 import signal
 import socket
 import subprocess
@@ -19,6 +24,7 @@ class RtspTest(unittest.TestCase):
             self.port = free.getsockname()[1]
 
     def serve(self, *login: str) -> subprocess.Popen[str]:
+        """Starts the camera server, optionally with a user name and a password."""
         command = [sys.executable, str(Path(__file__).with_name("rtsp_server.py")), str(self.port), *login]
         server = self.enterContext(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
         self.addCleanup(server.kill)
@@ -27,6 +33,7 @@ class RtspTest(unittest.TestCase):
         return server
 
     def source(self, path: str = "/stream", login: str = "") -> Source:
+        """Opens the server's stream at up to 10 frames per second."""
         return self.enterContext(Source(f"rtsp://{login}127.0.0.1:{self.port}{path}", 10))
 
     def test_frames_resume_after_a_camera_restart(self) -> None:
@@ -44,6 +51,7 @@ class RtspTest(unittest.TestCase):
 
     def test_frames_resume_after_a_network_outage(self) -> None:
         server = self.serve()
+        # ANSWER is the timeout for the camera's response, in milliseconds.
         with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.ANSWER", 1000):
             source = self.source()
             self.assertIsNotNone(source.take(20))

@@ -1,3 +1,5 @@
+"""Runs the example's default detection model on a frame of its sample video, with a minimum score of 0.4."""
+
 import unittest
 from pathlib import Path
 

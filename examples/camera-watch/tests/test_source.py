@@ -1,3 +1,8 @@
+"""Tests Source, which reads a video file or camera on its own thread and keeps only the newest frame.
+
+`Source` takes an address and a maximum frame rate. `take(seconds)` waits for a frame, and returns None on timeout.
+"""
+
 import errno
 import tempfile
 import time
@@ -98,6 +103,7 @@ class SourceTest(unittest.TestCase):
         first, end = source.take(10), time.monotonic() + 2
         frames = [frame for _ in range(20) if (frame := source.take(max(0.0, end - time.monotonic())))]
         self.assertIsNotNone(first)
+        # 2 s at 4 frames per second, plus one at the boundary.
         self.assertLessEqual(len(frames), 9)
 
     def test_missing_camera_is_logged_and_found_later(self) -> None:
@@ -128,10 +134,10 @@ class SourceTest(unittest.TestCase):
             self.assertEqual(shape, frame.picture.shape)
 
     def test_unusable_usb_camera_is_logged_with_advice(self) -> None:
-        for fault, told in ((errno.ENOENT, "plugged in"), (errno.EACCES, "log in again"), (errno.EBUSY, "another program")):
+        for fault, advice in ((errno.ENOENT, "plugged in"), (errno.EACCES, "log in again"), (errno.EBUSY, "another program")):
             with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.os.open", side_effect=OSError(fault, "")):
                 wait_for_line(log, self.source("/dev/video9999"))
-            self.assertIn(told, log.output[0])
+            self.assertIn(advice, log.output[0])
             self.assertNotIn("password", log.output[0])
 
     def test_each_camera_stop_is_logged(self) -> None:

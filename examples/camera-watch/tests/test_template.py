@@ -1,3 +1,5 @@
+"""Tests the project template "detector", whose manifest `files` lists a source and a target path on each line."""
+
 import os
 import shutil
 import subprocess

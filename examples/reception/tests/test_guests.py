@@ -1,4 +1,9 @@
-"""Tests the refusals that the browser test can't trigger."""
+"""Tests when the reception desk refuses to remember or greet a guest.
+
+The browser test can't trigger these cases. `hand` calls the message handler once, and returns its
+outputs. "the text" is the consent text that a guest must send back. The static kanban (a key-value
+service) has no address here, so storing a guest fails.
+"""
 
 import os
 import tempfile
@@ -16,6 +21,8 @@ from guests import Guests
 
 
 class OneFace:
+    """A fake face model that finds the same face in every frame."""
+
     name, limit = "one face", 1.0
 
     def embeddings(self, jpeg):
@@ -28,11 +35,14 @@ class GuestsTest(unittest.TestCase):
         self.guests = Guests(GuestFiles(self.folder, StaticKanban("")), "the text")
 
     def frame(self):
+        """Sends a camera frame, and returns the resulting greetings."""
         outcome = hand(self.guests.handle, {"at": time.time(), "clock": 1}, payloads={"frame": b"jpeg"})
         self.assertIsNone(outcome.failure)
         return [output.metadata for output in outcome.outputs]
 
     def refusal(self, name="a guest", seconds_ago=0):
+        """Sends a guest's consent, checks that nothing was stored, and returns why it was refused."""
+        # A message's ID encodes its time, in microseconds here.
         flow = ids.first_id(int((time.time() - seconds_ago) * 1e6))
         [answer] = hand(self.guests.handle, {"guest": name, "consent": "the text"}, id=flow).outputs
         self.assertEqual(list(self.folder.iterdir()), [])
@@ -59,6 +69,7 @@ class GuestsTest(unittest.TestCase):
         self.guests.model = OneFace()
         (self.folder / "1.json").write_text('{"guest": "old", "model": "another", "embedding": [1]}')
         (self.folder / "2.json").write_text('{"guest": "cut')
+        # A greeting needs the same face in two consecutive frames.
         self.assertEqual(self.frame() + self.frame(), [])
         (self.folder / "3.json").write_text('{"guest": "known", "model": "one face", "embedding": [1]}')
         self.assertEqual(self.frame() + self.frame(), [{"guest": "known"}])

@@ -1,3 +1,9 @@
+"""Tests which guest a face matches, and when the reception desk greets that guest.
+
+A face is an embedding, here a point in a plane, and 0.7 is the maximum distance for a match. A greeting starts
+after two consecutive frames, is repeated every 10 s, and ends (None) 3 s after the guest was last seen.
+"""
+
 import unittest
 
 from recognition import Greeting, Guest, recognise
@@ -6,7 +12,7 @@ GUESTS = [Guest("first", [0, 0]), Guest("second", [1, 0])]
 
 
 def greetings(names):
-    """Feeds one frame per second, and returns the greetings sent to the page, keyed by second."""
+    """Feeds one recognised name (or None) per second, and returns the greetings sent, keyed by second."""
     greeting = Greeting()
     return {second: greeting.name for second, name in enumerate(names) if greeting.update(name, 100 + second)}
 

@@ -1,4 +1,7 @@
-"""Runs OpenCV's face code on two small networks with the inputs and outputs that face_detect.cpp and face_recognize.cpp expect."""
+"""Tests face detection (YuNet), face embeddings (SFace) and the download of both models.
+
+OpenCV's face code runs on two small fake networks with the inputs and outputs that face_detect.cpp and face_recognize.cpp expect.
+"""
 
 import functools
 import hashlib
@@ -22,6 +25,7 @@ LANDMARKS = [-0.3, 0.2, 1.3, 0.2, 0.5, 1, -0.2, 1.6, 1.2, 1.6]  # in cells, from
 
 
 def save(file, side, nodes, constants, outputs):
+    """Writes an ONNX model with a square input of `side` pixels. `outputs` maps names to shapes."""
     def tensor(name, shape):
         return make_tensor_value_info(name, onnx.TensorProto.FLOAT, shape)
 
@@ -52,6 +56,7 @@ def write_models(folder):
 
 
 def frame(*faces, width=480):
+    """Returns a black JPEG with one square for each given colour, which the fake detector takes for a face."""
     picture, file = Image.new("RGB", (width, 360)), io.BytesIO()
     for place, colour in enumerate(faces):
         picture.paste(colour, (64 + 256 * place, 96, 96 + 256 * place, 128))
@@ -60,6 +65,8 @@ def frame(*faces, width=480):
 
 
 class Hub(http.server.SimpleHTTPRequestHandler):
+    """Serves a folder in place of the Hugging Face Hub, without an access log."""
+
     def log_message(self, *_):
         pass
 
@@ -77,6 +84,7 @@ class SFaceTest(unittest.TestCase):
         model = SFace(self.folder)
         both = sorted(model.embeddings(frame("red", "yellow")))
         np.testing.assert_allclose(both, [[0.707, 0.707, 0], [1, 0, 0]], atol=0.02)
+        # A face is near if it spans a tenth of the picture's width: 64 pixels suffice for 640, but not for 800.
         self.assertEqual(len(model.embeddings(frame("red", width=640))), 1)
         for nobody in (frame(), frame("red", width=800), b"no picture"):
             self.assertEqual(model.embeddings(nobody), [])

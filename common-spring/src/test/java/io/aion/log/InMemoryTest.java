@@ -35,7 +35,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a microservice {@code b} that sends the key {@code default} in memory, and {@code alert} persistently. */
+/**
+ * Tests that messages (kanban) that are sent in memory, without persistence, still reach the log stream, in batches.
+ * The microservice {@code b} sends the routing key {@code default} in memory, and {@code alert} persistently. A routing
+ * key ends with the instance number, as in {@code default.1}.
+ */
 @OnRabbitMq
 @Tag("more")
 class InMemoryTest {
@@ -75,7 +79,7 @@ class InMemoryTest {
     @Test
     void logRecordsEachKanbanUnchangedInFewBatches() throws Exception {
         bindLog();
-        fill(300);
+        fillInputQueue(300);
         try (MicroserviceClient client = client()) {
             client.receive(work -> work.finish(work.kanban()));
             soon().until(() -> client.received().orElseThrow().handled() == 300);
@@ -87,12 +91,14 @@ class InMemoryTest {
 
         assertThat(sent.stream().map(message -> number(message.getBody())))
                 .isEqualTo(LongStream.range(0, 302).boxed().toList());
+        // AMQP's delivery mode is 1 for transient and 2 for persistent.
         assertThat(sent).allMatch(message -> message.getProps().getDeliveryMode() == 1);
         assertThat(logged.stream().map(entry -> TrailHeaders.read(entry.properties(), CLOCK)))
                 .isEqualTo(sent.stream().map(InMemoryTest::trail).toList());
         assertThat(logged.stream().map(entry -> number(entry.body())))
                 .isEqualTo(LongStream.range(0, 302).boxed().toList());
         assertThat(logged).allMatch(entry -> (entry.exchange() + " " + entry.routingKey()).equals("after.b default.1"));
+        // The kanban of one batch share an offset.
         assertThat(logged.stream().map(LogEntry::offset).distinct().count()).isLessThan(100);
     }
 
@@ -118,7 +124,7 @@ class InMemoryTest {
     /** A kill before that point then causes a redelivery, so the log misses nothing. */
     @Test
     void aKanbanIsAcknowledgedOnlyWhenTheLogHasItsOutput() throws Exception {
-        fill(1);
+        fillInputQueue(1);
         try (MicroserviceClient client = client()) {
             client.receive(work -> work.finish(work.kanban()));
             soon().until(() -> client.sent().confirmed() == 1);
@@ -136,6 +142,7 @@ class InMemoryTest {
                 List.of("", "{}\n{}\n", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}", "{\"key\":\"a.1\",\"id\":\"x\"}\n{}\n")) {
             channel.basicPublish("after.b", Names.batchKey(1), null, body.getBytes(UTF_8));
         }
+        // Only the last body is a valid batch. The others are returned as they are, under the batch's key.
         assertThat(read(new LogStart.Oldest(), 4))
                 .extracting(LogEntry::routingKey)
                 .containsExactly("kanban.batch.1", "kanban.batch.1", "kanban.batch.1", "a.1");
@@ -158,6 +165,7 @@ class InMemoryTest {
         return MicroserviceClient.connect(InstanceEnvironment.of(variables), SenderSettings.DEFAULT, CLOCK);
     }
 
+    /** Reads the log until it has returned at least {@code count} entries. */
     private List<LogEntry> read(LogStart start, int count) throws Exception {
         List<LogEntry> entries = new ArrayList<>();
         try (LogReader reader = new LogReader(new BrokerAddress(host.amqp()), "test", READING);
@@ -167,7 +175,7 @@ class InMemoryTest {
         return entries;
     }
 
-    private void fill(int count) throws Exception {
+    private void fillInputQueue(int count) throws Exception {
         try (KanbanSender sender = KanbanSender.open(new BrokerAddress(host.amqp()), SenderSettings.DEFAULT, CLOCK)) {
             for (int i = 0; i < count; i++) {
                 sender.send(PublishTarget.forQueue(queue), numbered(i), Trail.first("k" + i, "source", 1, 0));
@@ -175,6 +183,7 @@ class InMemoryTest {
         }
     }
 
+    /** Waits until the next microservice's queue holds the expected number of messages, and takes them all. */
     private List<GetResponse> drain(int expected) throws Exception {
         soon().until(() -> host.countMessages(NEXT) >= expected);
         List<GetResponse> all = new ArrayList<>();

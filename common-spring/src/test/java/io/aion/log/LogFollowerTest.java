@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests where a follower starts on a real stream, and how it resumes after failures. */
+/**
+ * Tests where a follower (a reader of the message log) starts on a real RabbitMQ stream, and how it resumes after
+ * failures. Messages, called kanban, are numbered, and each range {@code from, to} excludes its end.
+ */
 @OnRabbitMq
 class LogFollowerTest {
 
@@ -166,6 +169,7 @@ class LogFollowerTest {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
+    /** Publishes one message for each number in the range, with IDs such as "k0". */
     private void publish(int from, int to) throws Exception {
         publish(from, to, new byte[] {1});
     }
@@ -179,7 +183,8 @@ class LogFollowerTest {
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 
-    private static LogReaderSettings settings(Duration firstAnswer) {
+    private static LogReaderSettings settings(Duration firstEntryTimeout) {
+        // Stream, prefetch, read delay, entries and bytes per batch, linger, timeout, first and maximum backoff
         return new LogReaderSettings(
                 Names.LOG_STREAM,
                 64,
@@ -187,7 +192,7 @@ class LogFollowerTest {
                 100,
                 1 << 20,
                 Duration.ZERO,
-                firstAnswer,
+                firstEntryTimeout,
                 Duration.ofMillis(50),
                 Duration.ofMillis(200));
     }

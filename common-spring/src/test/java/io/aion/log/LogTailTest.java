@@ -11,9 +11,15 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the buffer that passes the newest entries of the message log from one shared consumer to several readers
+ * (followers). A follower joins at the last offset that it has read, and gets a listener. A listener that falls too far
+ * behind is detached, and then returns null.
+ */
 class LogTailTest {
 
     private static final Duration NONE = Duration.ZERO;
+    /** Only the batch limits matter here: 3 entries, or 1 MiB. */
     private static final LogReaderSettings SETTINGS =
             new LogReaderSettings("log", 64, NONE, 3, 1 << 20, NONE, NONE, NONE, NONE);
 
@@ -24,9 +30,9 @@ class LogTailTest {
         append(0, 4, 1);
         TailListener listener = join(1);
         append(4, 6, 1);
-        assertThat(next(listener)).containsExactly(2L, 3L, 4L);
-        assertThat(next(listener)).containsExactly(5L);
-        assertThat(next(listener)).isEmpty();
+        assertThat(nextOffsets(listener)).containsExactly(2L, 3L, 4L);
+        assertThat(nextOffsets(listener)).containsExactly(5L);
+        assertThat(nextOffsets(listener)).isEmpty();
     }
 
     @Test
@@ -49,7 +55,7 @@ class LogTailTest {
 
         append(end, end + 2, 1);
 
-        assertThat(next(join(end - 1))).containsExactly(end, end + 1);
+        assertThat(nextOffsets(join(end - 1))).containsExactly(end, end + 1);
     }
 
     @Test
@@ -57,7 +63,7 @@ class LogTailTest {
         append(0, 1, 1);
         TailListener slow = join(0);
         append(1, 1 + LogTail.MAX_BACKLOG_ENTRIES, 1);
-        assertThat(next(slow)).containsExactly(1L, 2L, 3L);
+        assertThat(nextOffsets(slow)).containsExactly(1L, 2L, 3L);
         append(1 + LogTail.MAX_BACKLOG_ENTRIES, 5 + LogTail.MAX_BACKLOG_ENTRIES, 1);
         assertThat(slow.next(NONE)).isNull();
     }
@@ -69,7 +75,7 @@ class LogTailTest {
         TailListener fast = join(0);
         for (long offset = 1; offset <= 5; offset++) {
             append(offset, offset + 1, (int) LogTail.MAX_BACKLOG_BYTES / 4);
-            assertThat(next(fast)).containsExactly(offset);
+            assertThat(nextOffsets(fast)).containsExactly(offset);
         }
         assertThat(slow.next(NONE)).isNull();
     }
@@ -84,6 +90,7 @@ class LogTailTest {
         assertThat(tail.join(position(1), SETTINGS)).isNull();
     }
 
+    /** Appends the entries with offsets from {@code from} to {@code to} (exclusive), each with a body of this size. */
     private void append(long from, long to, int bytes) {
         byte[] body = new byte[bytes];
         tail.handle(LongStream.range(from, to)
@@ -107,7 +114,8 @@ class LogTailTest {
         return new LogPosition(offset, "k" + offset);
     }
 
-    private static List<Long> next(TailListener listener) throws Exception {
+    /** Returns the offsets in the listener's next batch. */
+    private static List<Long> nextOffsets(TailListener listener) throws Exception {
         return requireNonNull(listener.next(NONE)).stream()
                 .map(LogEntry::offset)
                 .toList();

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests what a reader concludes when it resumes a RabbitMQ stream: it asks for the entry at its stored position (offset
+ * and message ID), and compares that position with the first entry that it gets.
+ */
 class ResumeResultTest {
 
     private static final LogPosition STORED = new LogPosition(100, "k100");
@@ -17,6 +21,7 @@ class ResumeResultTest {
 
     @Test
     void laterOffsetGivesTheNumberOfTrimmedEntries() {
+        // The stored entry was already read, so only the offsets strictly between the two count as missed.
         assertThat(ResumeResult.classify(STORED, entry(101, "k101"))).isEqualTo(new ResumeResult.Trimmed(0));
         assertThat(ResumeResult.classify(STORED, entry(150, "k150"))).isEqualTo(new ResumeResult.Trimmed(49));
     }

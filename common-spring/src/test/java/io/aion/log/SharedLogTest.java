@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests two followers that share one consumer of a real stream. After any failure, each follower must get every entry
- * once and in order, and both must return to the shared consumer.
+ * Tests two followers (readers of the message log) that share one consumer of a real RabbitMQ stream. After any
+ * failure, each follower must get every entry once and in order, and both must return to the shared consumer.
  */
 @OnRabbitMq
 @Tag("more")
@@ -40,6 +40,7 @@ class SharedLogTest {
     private static final Duration SHORT = Duration.ofMillis(5);
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Clock CLOCK = Clock.systemUTC();
+    /** Prefetches 64 messages, and hands over batches of up to 100 messages (kanban) or 1 MiB. */
     private static final LogReaderSettings SETTINGS =
             new LogReaderSettings(Names.LOG_STREAM, 64, SHORT, 100, 1 << 20, SHORT, SOON, PAUSE, PAUSE);
 
@@ -76,6 +77,7 @@ class SharedLogTest {
     void blockedFollowerDelaysNoOtherFollowerAndMissesNothing() throws Exception {
         int opened = second.opened;
         second.running.acquire();
+        // Messages of 1 MiB, four more than a follower's backlog may hold.
         publish((int) (LogTail.MAX_BACKLOG_BYTES >> 20) + 4, 1 << 20);
         first.awaitAll();
         second.running.release();
@@ -174,6 +176,7 @@ class SharedLogTest {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, Map.of("x-queue-type", "stream"));
     }
 
+    /** Publishes {@code count} messages of the given size, with consecutive IDs such as "k0". */
     private void publish(int count, int bytes) throws Exception {
         for (int i = 0; i < count; i++) {
             AMQP.BasicProperties named = new AMQP.BasicProperties.Builder()
@@ -246,6 +249,7 @@ class SharedLogTest {
             entries.addAll(batch);
         }
 
+        /** Waits until every published message has arrived, and checks that each came once and in order. */
         void awaitAll() {
             soon().until(() -> entries.size() >= published);
             assertThat(entries.stream().map(LogEntry::id))

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+/** Tests the catalog of AION's Micrometer metrics, and the limit on the number of instances that have metrics. */
 class AionMeterTest {
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
@@ -75,28 +76,30 @@ class AionMeterTest {
 
     @Test
     void meterRejectsOtherTagsOrKindThanDeclared() {
+        // IN is declared with more than one tag, and LOST as a gauge.
         assertThatThrownBy(() -> AionMeter.IN.counter(registry, "a")).hasMessageContaining("aion.kanban.in");
         assertThatThrownBy(() -> AionMeter.LOST.counter(registry)).hasMessageContaining("GAUGE");
     }
 
     @Test
     void boundedMetersFollowTheInstancesUpToTheLimit() {
+        // At most 3 instances get a gauge. The gauge aion.meters.hidden counts the others.
         BoundedMeters<Instance> meters = new BoundedMeters<>(
                 registry,
                 "test",
                 3,
                 of -> List.of(AionMeter.RUNNING.gauge(registry, () -> 1, of.service(), "" + of.number())));
         meters.update(instances(1, 2));
-        assertThat(numbers()).containsExactly("1", "2");
+        assertThat(instanceNumbersWithAGauge()).containsExactly("1", "2");
         meters.update(instances(0, 1, 2, 3, 4));
         // Existing meters stay, so that new instances do not interrupt a time series.
-        assertThat(numbers()).containsExactly("0", "1", "2");
+        assertThat(instanceNumbersWithAGauge()).containsExactly("0", "1", "2");
         assertThat(registry.get("aion.meters.hidden").gauge().value()).isEqualTo(2);
         meters.update(instances(2, 3));
-        assertThat(numbers()).containsExactly("2", "3");
+        assertThat(instanceNumbersWithAGauge()).containsExactly("2", "3");
         assertThat(registry.get("aion.meters.hidden").gauge().value()).isZero();
         meters.update(List.of());
-        assertThat(numbers()).isEmpty();
+        assertThat(instanceNumbersWithAGauge()).isEmpty();
     }
 
     private static List<Instance> instances(int... numbers) {
@@ -107,7 +110,7 @@ class AionMeterTest {
         return all;
     }
 
-    private List<String> numbers() {
+    private List<String> instanceNumbersWithAGauge() {
         return registry.getMeters().stream()
                 .filter(meter -> meter.getId().getName().equals("aion.instance.running"))
                 .map(meter -> meter.getId().getTag("number"))

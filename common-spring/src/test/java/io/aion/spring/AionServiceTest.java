@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the parsing of config/services.txt, which lists AION's own services, one per line. */
 class AionServiceTest {
 
+    /** The columns are name, image, HTTP port, Actuator port, other ports, memory limit and configuration class. */
     private static final String LINE =
             "a-b aion-ab 11083 11093 device:11011,logs:24224 320Mi io.aion.ab.AbConfiguration";
 
@@ -39,7 +41,8 @@ class AionServiceTest {
     }
 
     @Test
-    void aProcessIsReadyWhenItsServicesAre() {
+    void readinessGroupIncludesTheHealthIndicatorOfEachService() {
+        // A health indicator has the name of its service in camel case.
         assertThat(ServiceProgram.readinessProperty(
                         List.of(AionService.parseLine(LINE), AionService.named("status-kanban"))))
                 .endsWith("=readinessState,aB,statusKanban");

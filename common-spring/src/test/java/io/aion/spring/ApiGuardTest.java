@@ -14,6 +14,10 @@ import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
+/**
+ * Tests the servlet filter that checks the host, origin, token and body size of API requests. An open path needs no
+ * token: {@code /open/} is a prefix, and {@code /api/one} is an exact path.
+ */
 class ApiGuardTest {
 
     @TempDir
@@ -27,6 +31,7 @@ class ApiGuardTest {
         home = new AionHome(folder);
         guard = new ApiGuard(
                 ApiToken.readOrCreate(home),
+                // The allowed hosts besides localhost, and a body limit of 10 bytes.
                 new AionProperties.Api(List.of("device.example", "Edge-1.Example"), 10),
                 List.of(new OpenPath("/open/"), new OpenPath("/api/one")));
     }

@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+/** Tests how AION derives its URLs of RabbitMQ, Redis and MongoDB from Spring Boot's connection properties. */
 class BootConnectionsTest {
 
     static class EmptyProgram {}
@@ -84,6 +85,7 @@ class BootConnectionsTest {
         assertThatThrownBy(() -> startedWith("SPRING_RABBITMQ_ADDRESSES=a,b")).hasMessageContaining("only one");
     }
 
+    /** Starts an empty application with only these environment variables, and returns its bound properties. */
     private static AionProperties startedWith(String... variables) {
         Map<String, Object> all = new HashMap<>();
         for (String variable : variables) {

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that threads which race to create the same secret file all end up with the winner's content. */
 class CreateOnceFileTest {
 
     @TempDir
@@ -35,20 +36,21 @@ class CreateOnceFileTest {
                         return new String(CreateOnceFile.readOrCreate(file, own), StandardCharsets.UTF_8);
                     }));
                 }
-                String first = Files.readString(wait(results, file));
+                String first = Files.readString(fileAfterAllFinished(results, file));
                 for (Future<String> result : results) {
                     assertThat(result.get()).isEqualTo(first).startsWith("from ");
                 }
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                         .isEqualTo("rw-------");
             }
+            // One file per round, so no temporary file is left.
             try (var files = Files.list(folder)) {
                 assertThat(files).hasSize(50);
             }
         }
     }
 
-    private static Path wait(List<Future<String>> results, Path file) throws Exception {
+    private static Path fileAfterAllFinished(List<Future<String>> results, Path file) throws Exception {
         for (Future<String> result : results) {
             result.get();
         }

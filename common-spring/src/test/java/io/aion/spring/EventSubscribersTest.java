@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.web.MockHttpServletResponse;
 
+/** Tests the serving of server-sent events to a limited number of browser tabs. */
 @Timeout(30)
 class EventSubscribersTest {
 
@@ -24,6 +25,7 @@ class EventSubscribersTest {
         try (ExecutorService pages = Executors.newVirtualThreadPerTaskExecutor();
                 GenericApplicationContext service = new GenericApplicationContext()) {
             service.refresh();
+            // The name of the content appears in the error message.
             EventSubscribers watchers = new EventSubscribers("picks", service);
             CountDownLatch watching = new CountDownLatch(EventSubscribers.MAX_SUBSCRIBERS);
             CountDownLatch closed = new CountDownLatch(1);
@@ -56,6 +58,7 @@ class EventSubscribersTest {
             service.refresh();
             MockHttpServletResponse response = new MockHttpServletResponse();
             AtomicInteger number = new AtomicInteger();
+            // The subscriber already has the value 0. The supplier returns 0, and then 1, which also ends the stream.
             new EventSubscribers("numbers", service)
                     .serveChanges(
                             response,
@@ -67,6 +70,7 @@ class EventSubscribersTest {
                                 return number.getAndIncrement();
                             },
                             (events, newest) -> events.send("", new byte[] {(byte) ('0' + newest)}));
+            // The stream opens with an empty comment line, ":".
             assertThat(response.getContentAsString()).isEqualTo(":\n\ndata: 1\n\n");
         }
     }

@@ -11,6 +11,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
+/** Tests the startup check that rejects misspelt {@code aion.*} properties and environment variables. */
 class KnownPropertiesTest {
 
     @Test
@@ -35,6 +36,7 @@ class KnownPropertiesTest {
 
     @Test
     void onlyVariablesWithThePrefixOfARunningServiceAreChecked() {
+        // The known properties show that status-kanban is the only service in this process.
         Set<String> known = Set.of("aion.home", "aion.status-kanban.grpc.port", "aion.status-kanban.file-every");
         Set<String> variables = Set.of(
                 "AION_STATUS_KANBAN_GRPC_PORT",
@@ -56,6 +58,7 @@ class KnownPropertiesTest {
                 .doesNotThrowAnyException();
     }
 
+    /** Runs the startup check on a property source with this name and content. */
     private static void check(String source, Map<String, Object> properties) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().remove(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);

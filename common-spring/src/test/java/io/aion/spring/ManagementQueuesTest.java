@@ -14,9 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Uses canned responses in RabbitMQ's format. The tests of the services that use this class query a real RabbitMQ. */
+/** Tests the reading of queue statistics from RabbitMQ's management API, with canned responses from a stub server. */
 class ManagementQueuesTest {
 
+    /** Reads the queues of the virtual host "a/b c" from a server that gives this response. */
     private static Map<String, QueueStats> read(String answer) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
@@ -38,6 +39,7 @@ class ManagementQueuesTest {
 
     @Test
     void readsCounts() throws IOException {
+        // QueueStats: has counts, ready, unacknowledged, consumed (10 + 1), single active consumer, rate, exclusive
         assertThat(read("""
             [{"name": "full", "messages_ready": 3, "messages_unacknowledged": 2, "arguments": {"x-single-active-consumer": true},
               "message_stats": {"ack": 10, "get_no_ack": 1}},

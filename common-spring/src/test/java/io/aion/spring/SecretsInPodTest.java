@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests secrets in a Kubernetes pod, where they come from both the node's folder and a mounted Secret. */
 class SecretsInPodTest {
 
     @Test
@@ -18,6 +19,7 @@ class SecretsInPodTest {
         Files.writeString(folder.resolve("plc"), "of the node");
         Files.writeString(folder.resolve("mail"), "of the node");
         Files.writeString(mount.resolve("mail"), "of the Secret");
+        // SECRETS_PLACE is the hint for a missing secret, with {} for the secret's name.
         SecretFiles secrets =
                 new SecretFiles(folder, Map.of("SECRETS_MOUNT", mount.toString(), "SECRETS_PLACE", "the key {}"));
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Tests a scheduler that runs its tasks one at a time, and passes the failures of repeated tasks to a callback. */
 @Timeout(30)
 class SerialSchedulerTest {
 
@@ -51,6 +52,7 @@ class SerialSchedulerTest {
     void waitsForTheInitialDelay() throws Exception {
         CompletableFuture<String> threadName = new CompletableFuture<>();
         long startNanos = System.nanoTime();
+        // With one duration, repeat() also waits before the first run. With two, the first is the initial delay.
         scheduler.repeat(LONG, runs::incrementAndGet);
         scheduler.runAfter(LONG, runs::incrementAndGet);
         scheduler.repeat(
@@ -115,6 +117,7 @@ class SerialSchedulerTest {
         assertThat(scheduler.submit(runs::incrementAndGet)).isCancelled();
     }
 
+    /** Starts a repeated task, and returns while its first run waits for {@code release}. */
     private void startBlockingTask() {
         scheduler.repeat(SHORT, () -> {
             runs.incrementAndGet();

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import org.junit.jupiter.api.Test;
 
+/** Tests the URL parameter {@code cacertfile}, which names the CA certificate of a MongoDB or Redis server. */
 class ServerCaTest {
 
     @Test
-    void removesOnlyItsParameter() {
+    void removesCacertfileAndKeepsOtherParameters() {
         String url = "mongodb://a:1,b:2/aion";
         assertThat(ServerCa.withoutParameter(url + "?cacertfile=/ca.crt")).isEqualTo(url);
         assertThat(ServerCa.withoutParameter(url + "?cacertfile=/ca.crt&w=1")).isEqualTo(url + "?w=1");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests the HTTP client with which AION's services call each other, against a local stub server. */
 class ServiceRequestTest {
 
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(1);
@@ -38,6 +39,7 @@ class ServiceRequestTest {
 
     @Test
     void errorResponseThrowsWithItsReason() throws IOException {
+        // The first call gets 409, which is reported with its detail. The second gets 401, which names the token file.
         String url = serve(exchange -> answer(exchange, calls.get() == 1 ? 409 : 401, "{\"detail\":\"not now\"}"));
 
         for (String reason : List.of("not now", "AION_HOME/token")) {
@@ -82,6 +84,7 @@ class ServiceRequestTest {
         assertThatThrownBy(request.readTimeout(Duration.ofHours(1))::send).isInstanceOf(SocketTimeoutException.class);
     }
 
+    /** Serves all paths with the handler, counts the requests in {@code calls}, and returns a URL on the server. */
     private String serve(HttpHandler handler) {
         server.createContext("/", exchange -> {
             calls.incrementAndGet();

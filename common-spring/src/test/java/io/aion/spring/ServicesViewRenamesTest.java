@@ -11,6 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that the read-only view of services.yml derives the former names of a microservice from the file's stored
+ * revisions. Former names are listed newest first.
+ */
 class ServicesViewRenamesTest {
 
     @TempDir
@@ -52,7 +56,9 @@ class ServicesViewRenamesTest {
         }
     }
 
+    /** Stores a new revision that has only this microservice, and reloads the view. */
     private void apply(ServicesView view, String service) throws IOException {
+        // A revision's file name is a timestamp and a content hash.
         String name = "20260101T%09dZ-000000000000.yml".formatted(revisionCount++);
         Path revision = Files.createDirectories(view.revisionsFolder()).resolve(name);
         Files.writeString(revision, "microservices: {" + service + "}");

@@ -16,6 +16,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the timeout around file I/O that may hang, as on a network volume. A call returns empty if its task timed out,
+ * or was skipped because an earlier task still hangs.
+ */
 class StallGuardTest {
 
     @Test
@@ -41,16 +45,17 @@ class StallGuardTest {
             }
         };
         try {
+            // Blocks as many virtual threads as there are carrier threads by default.
             for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
                 Thread.startVirtualThread(() -> {
                     var _ = read.get();
                 });
             }
-            Thread sender = Thread.startVirtualThread(() -> LockSupport.parkNanos(100_000_000));
+            Thread unrelatedThread = Thread.startVirtualThread(() -> LockSupport.parkNanos(100_000_000));
 
             assertThat(new StallGuard(Duration.ofMillis(200)).call(read)).isEmpty();
 
-            assertThat(sender.join(Duration.ofSeconds(30))).isTrue();
+            assertThat(unrelatedThread.join(Duration.ofSeconds(30))).isTrue();
         } finally {
             try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {
                 Files.delete(pipe);
@@ -61,13 +66,13 @@ class StallGuardTest {
     @Test
     void skipsTasksUntilTheOverdueOneHasFinished() {
         StallGuard guard = new StallGuard(Duration.ofMillis(50));
-        CompletableFuture<String> volume = new CompletableFuture<>();
+        CompletableFuture<String> hangingIo = new CompletableFuture<>();
         AtomicBoolean hasRun = new AtomicBoolean();
 
-        assertThat(guard.call(volume::join)).isEmpty();
+        assertThat(guard.call(hangingIo::join)).isEmpty();
         assertThat(guard.isStalled()).isTrue();
         guard.run(() -> hasRun.set(true));
-        volume.complete("late");
+        hangingIo.complete("late");
 
         await().until(() -> guard.call(() -> "next").isPresent());
         assertThat(hasRun).isFalse();

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
+/** Tests the extraction of Spring Boot's description of a failed start from a program's plain or JSON output. */
 class StartFailureTest {
 
     private static final String REPORT = """

@@ -27,7 +27,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Starts the whole data-sweeper service and tests it over HTTP. */
+/**
+ * Starts the whole data-sweeper service, which deletes old files in passes called sweeps, and tests it over HTTP. Its
+ * only rule deletes all files of the microservice "camera". The "original API" is the endpoint that is compatible with
+ * aion-core, AION's predecessor.
+ */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before all tests
 class ApplicationTest {
@@ -117,6 +121,7 @@ class ApplicationTest {
         assertThat(call("POST", "/api/sweeps", true).body().path("files").intValue())
                 .isZero();
         assertThat(call("DELETE", kept, true).status()).isEqualTo(200);
+        // The plan previews the next sweep, and "goes" means that the files would be deleted.
         JsonNode line =
                 call("GET", "/api/sweeps/plan", false).body().path("files").get(0);
         assertThat(line.path("goes").booleanValue()).isTrue();
@@ -134,6 +139,7 @@ class ApplicationTest {
     void apiReportsDiskUsage() throws Exception {
         Answer answer = call("GET", "/api/sweeps/disk", false);
         assertThat(answer.status()).isEqualTo(200);
+        // The default threshold for a full disk.
         assertThat(answer.body().path("fullPercent").doubleValue()).isEqualTo(80);
         JsonNode disk = answer.body().path("disks").get(0);
         assertThat(disk.path("folders").get(0).stringValue()).isEqualTo("Data");
@@ -143,6 +149,7 @@ class ApplicationTest {
         assertThat(disk.path("hoursUntilFull").isNull()).isTrue();
     }
 
+    /** Posts a request to empty a folder. HOME in the JSON stands for the home folder. */
     private static Answer callOriginalApi(boolean token, String json) throws Exception {
         return call(
                 ORIGINAL_API_PORT,
@@ -208,6 +215,7 @@ class ApplicationTest {
                 .isEqualTo(1);
         assertThat(folder.resolve("b.jpg")).doesNotExist();
         assertThat(folder.resolve("night/d.jpg")).exists();
+        // The five files that were excluded or in the subfolder before.
         assertThat(callOriginalApi(true, day + ", \"is_recursive\": true}")
                         .body()
                         .path("files")

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests how the embedded MongoDB-compatible store recovers from a damaged data file. */
 class DamagedFileTest {
 
     private static final int DOCUMENTS = 500;
@@ -51,7 +52,7 @@ class DamagedFileTest {
         Throwable failure;
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
-            assertThatThrownBy(() -> kanban(client).find().into(new ArrayList<>()))
+            assertThatThrownBy(() -> testCollection(client).find().into(new ArrayList<>()))
                     .isInstanceOf(MongoException.class);
             failure = store.awaitFailure();
         }
@@ -76,13 +77,13 @@ class DamagedFileTest {
         assertHasAll(EmbeddedStore.open(StoreOptions.inFolder(folder)));
     }
 
-    /** Returns the file of the stopped store. */
+    /** Stores the documents with an index on "flow", stops the store, and returns the content of its file. */
     private byte[] fill() throws IOException {
         Random random = new Random(1);
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inFolder(folder));
                 MongoClient client = MongoClients.create(store.url())) {
-            kanban(client).createIndex(Indexes.ascending("flow"));
-            kanban(client)
+            testCollection(client).createIndex(Indexes.ascending("flow"));
+            testCollection(client)
                     .insertMany(IntStream.range(0, DOCUMENTS)
                             .mapToObj(id -> {
                                 byte[] body = new byte[4_000];
@@ -99,21 +100,22 @@ class DamagedFileTest {
     private static void assertHasAll(EmbeddedStore opened) {
         try (EmbeddedStore store = opened;
                 MongoClient client = MongoClients.create(store.url())) {
-            assertThat(kanban(client).find().into(new ArrayList<>())).hasSize(DOCUMENTS);
-            assertThat(kanban(client).listIndexes().into(new ArrayList<>())).hasSize(2);
-            assertThat(kanban(client).countDocuments(new Document("flow", 3))).isEqualTo(DOCUMENTS / 10);
+            assertThat(testCollection(client).find().into(new ArrayList<>())).hasSize(DOCUMENTS);
+            // The indexes on _id and flow.
+            assertThat(testCollection(client).listIndexes().into(new ArrayList<>())).hasSize(2);
+            assertThat(testCollection(client).countDocuments(new Document("flow", 3))).isEqualTo(DOCUMENTS / 10);
         }
     }
 
     private static void assertStartsEmpty(EmbeddedStore opened) {
         try (EmbeddedStore store = opened;
                 MongoClient client = MongoClients.create(store.url())) {
-            kanban(client).insertOne(new Document("_id", -1));
-            assertThat(kanban(client).countDocuments()).isEqualTo(1);
+            testCollection(client).insertOne(new Document("_id", -1));
+            assertThat(testCollection(client).countDocuments()).isEqualTo(1);
         }
     }
 
-    private static MongoCollection<Document> kanban(MongoClient client) {
+    private static MongoCollection<Document> testCollection(MongoClient client) {
         return client.getDatabase("log").getCollection("kanban");
     }
 

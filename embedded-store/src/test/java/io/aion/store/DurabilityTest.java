@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests what the embedded MongoDB-compatible store keeps across kills and restarts, and how large its file grows. */
 class DurabilityTest {
 
     /** The long form of this test uses 20 kills. */
@@ -69,7 +70,10 @@ class DurabilityTest {
         assertThat(written).as("batches were written at all").isGreaterThan(KILLS * BATCH);
     }
 
-    /** Returns the stored offset. */
+    /**
+     * Checks that the stored offset covers all acknowledged writes, and that each index finds every document before it.
+     * The documents of a batch share one "flow" value. Returns the offset.
+     */
     private static int check(MongoDatabase database, int acknowledged) {
         Document position = database.getCollection("offset").find().first();
         int offset = position == null ? 0 : position.getInteger("next");
@@ -135,6 +139,7 @@ class DurabilityTest {
         return acknowledged;
     }
 
+    /** Starts the store in its own JVM, which writes its port to the file {@code ready}. */
     private Process start(Path ready) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -207,6 +212,7 @@ class DurabilityTest {
                 }
                 assertThat(large.estimatedDocumentCount()).isEqualTo(10L * start);
                 assertThat(large.find().into(new ArrayList<>())).hasSize(10 * start);
+                // Each start adds 1 MB of documents, and may add 30 % of overhead.
                 assertThat(store.fileBytes()).isLessThan(1_300_000L * start);
             }
         }

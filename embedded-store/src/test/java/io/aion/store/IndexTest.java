@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an index changes only the speed of a query, never its result. */
+/**
+ * Tests the indexes and query limits of the embedded MongoDB-compatible store. An index may change only the speed of a
+ * query, never its result.
+ */
 class IndexTest {
 
     private EmbeddedStore store;
@@ -157,9 +160,11 @@ class IndexTest {
         index(collection, file, "flow");
         index(collection, file, "service", "at");
         index(collection, file, "at");
+        // A "flow" value matches 10 documents, a "service" value 500, and an "at" value one.
         for (int i = 0; i < 1000; i++) {
             collection.addDocument(document("flow", "f" + i / 10, "service", "s" + i % 2, "at", i));
         }
+        // indexFor takes a filter and a sort order, and returns the name of the chosen index.
         assertThat(collection.indexFor(document("flow", "f7"), null)).isEqualTo("flow");
         assertThat(collection.indexFor(document("flow", "f7", "service", "s1"), document("at", -1)))
                 .isEqualTo("flow");

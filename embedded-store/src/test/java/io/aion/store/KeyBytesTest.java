@@ -11,6 +11,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests the encoding of index keys as bytes whose unsigned order must equal MongoDB's sort order of the values. */
 class KeyBytesTest {
 
     @Test
@@ -36,6 +37,7 @@ class KeyBytesTest {
 
     @Test
     void longsThatRoundToTheSameDoubleStayDistinct() {
+        // 2^53 + 1 and 2^53
         assertThat(Arrays.compareUnsigned(bytes(9_007_199_254_740_993L), bytes(9_007_199_254_740_992L)))
                 .isPositive();
         assertThat(bytes(7)).isEqualTo(bytes(7.0)).isEqualTo(bytes(7L));

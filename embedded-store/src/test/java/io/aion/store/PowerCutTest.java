@@ -18,7 +18,10 @@ import org.h2.mvstore.MVMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Simulates power cuts. A cut keeps all synced data, and any subset of the blocks written since the last sync. */
+/**
+ * Tests that the embedded store's file survives simulated power cuts. A cut keeps all synced data, and any subset of
+ * the blocks written since the last sync.
+ */
 class PowerCutTest {
 
     /** The number of live documents. The space of older ones is reused. */
@@ -70,6 +73,7 @@ class PowerCutTest {
                 byte[] bytes = new byte[random.nextInt(30_000)];
                 random.nextBytes(bytes);
                 written.add(bytes);
+                // True makes the write durable before the call returns.
                 file.write(true, () -> {
                     documents.remove(acknowledged - KEPT);
                     return documents.put(acknowledged, bytes);
@@ -91,6 +95,10 @@ class PowerCutTest {
         return disk;
     }
 
+    /**
+     * Opens the disk's content, and checks that it holds the newest documents of an unbroken series of writes. The
+     * series has {@code atLeast} writes, or one more that was in progress.
+     */
     private void check(byte[] disk, long atLeast) throws IOException {
         Path data = Files.createDirectories(folder.resolve("after the cut"));
         Files.write(data.resolve(StoreFile.FILE_NAME), disk);

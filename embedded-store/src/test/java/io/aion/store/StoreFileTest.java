@@ -24,12 +24,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the H2 MVStore file behind the embedded document store. The first argument of {@code write} says whether the
+ * write must be on disk before the call returns. Some tests override {@code sync} of the file store, whose argument is
+ * its cache size in MB.
+ */
 @Tag("more")
 class StoreFileTest {
 
     /** The number of live documents. */
     private static final int KEPT = 10;
 
+    /** The size of a document. */
     private static final int BYTES = 100_000;
 
     @TempDir
@@ -68,6 +74,7 @@ class StoreFileTest {
             for (long round = 0; round < 300; round++) {
                 replaceOne(file, documents, random, round);
             }
+            // Without reusing space, the file would have the size of 300 documents.
             assertThat(file.fileBytes()).isLessThan(100 * BYTES);
         }
     }
@@ -174,6 +181,7 @@ class StoreFileTest {
             }
             Map<String, String> facts = new HashMap<>();
             disk.populateInfo(facts::put);
+            // Without merging, each of the 2,000 commits would be a chunk.
             assertThat(facts.get("info.CHUNK_COUNT")).asInt().isLessThan(800);
             // A commit of one document takes up to 8 blocks.
             assertThat(disk.bytesWritten()).isLessThan(2 * 2_000L * 8 * OrderedFileStore.BLOCK_BYTES);
@@ -202,6 +210,7 @@ class StoreFileTest {
         }
     }
 
+    /** Durably adds the document with the key {@code round}, and removes the one that is {@code KEPT} rounds older. */
     private void replaceOne(StoreFile file, MVMap<Long, byte[]> documents, Random random, long round) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);

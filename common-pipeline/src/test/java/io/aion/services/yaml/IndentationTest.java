@@ -13,8 +13,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that the parser of services.yml reports a line that is indented wrongly, even if the YAML is still valid. A
+ * fault starts with file, line and column, and the file is named "f".
+ */
 class IndentationTest {
 
+    /** The number of spaces per level of indentation. */
     private static final int LEVEL = 2;
 
     /** Samples with unknown or empty keys, from which the parser cannot infer the intended indentation. */
@@ -29,6 +34,7 @@ class IndentationTest {
     void shiftByOneLevelChangesNothingOrIsReported() {
         List<String> unreported = new ArrayList<>();
         int shifts = 0;
+        // The folder "right" holds the valid samples.
         for (Sample sample : SampleFiles.in("right")) {
             if (WITHOUT_EVIDENCE.contains(sample.name())) {
                 continue;
@@ -194,6 +200,10 @@ class IndentationTest {
         return parse(text).faults().stream().map(Fault::toString).toList();
     }
 
+    /**
+     * Returns copies of the file in which line {@code first} has moved right or left by one level, with and without its
+     * nested lines. Only a line that starts with a key or a list item is moved.
+     */
     private static List<List<String>> shifts(List<String> lines, int first) {
         List<List<String>> shifts = new ArrayList<>();
         int end = first + 1;

@@ -8,13 +8,23 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which timestamps a request to erase a person's data covers. It covers items from before the request. In its
+ * first hour, it also covers items that are dated more than an hour ahead of the time passed to
+ * {@code includingFuture}.
+ */
 class ErasureCriteriaTest {
 
     private static final Instant REQUESTED_AT = Instant.parse("2026-12-21T10:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
+    /** Selects the person whose metadata field "id" is 4711. */
     private static final ErasureCriteria CRITERIA =
             new ErasureCriteria(Person.of("key", "4711", List.of("id")), null, REQUESTED_AT, List.of(), false);
 
+    /**
+     * Returns whether the person's data with this timestamp matches. Also checks that a message (kanban) and a log line
+     * give the same result, and that another person never matches.
+     */
     private static boolean isErased(ErasureCriteria criteria, Instant at) {
         ErasureCriteria.ItemMatcher matcher = criteria.new ItemMatcher();
         boolean kanban = matcher.matchesKanban(Map.of("id", "4711"), "camera", at);

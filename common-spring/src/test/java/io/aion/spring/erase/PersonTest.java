@@ -8,8 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the search for a person's ID in message metadata and in free text, which finds the data to erase. The search
+ * knows the ID only as a keyed hash.
+ */
 class PersonTest {
 
+    /** Returns a search for the ID. {@code fields} are the dotted metadata paths to look in; %2E is a dot in a key. */
     private static Person.Search search(String id, String... fields) {
         return Person.of("key", id, List.of(fields)).new Search();
     }
@@ -30,6 +35,7 @@ class PersonTest {
         assertThat(search.isFoundIn("seen somebody else")).isFalse();
     }
 
+    /** AION's text fields are "trouble.reason" and "alarm.text". This search lists only the first. */
     @Test
     void matchesAWordInsideTextOnlyInListedAionTextFields() {
         Person.Search search = search("4711", "badge", Person.HEALTH_ALERT_REASON);
@@ -67,6 +73,7 @@ class PersonTest {
         assertThat(search("4711", "none", "faces.id.more").isFoundIn(metadata)).isFalse();
     }
 
+    /** The values are aggregates of a time window. A "count" is a number of messages, and never an ID. */
     @Test
     void findsAnIdNestedInAListedFieldButNotInAWindowCount() {
         for (Object value :
@@ -102,6 +109,7 @@ class PersonTest {
     void idIsHiddenAndCannotBeFoundWithAnotherKey() {
         Person person = Person.of("key", "4711", List.of("id"));
         assertThat(person.toString()).doesNotContain(person.hash()).doesNotContain("4711");
+        // The same hash and ID length (4), but another hash key.
         assertThat(new Person("other", person.hash(), 4, List.of("id")).new Search().isFoundIn("4711"))
                 .isFalse();
     }

@@ -6,7 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Tests when the holder of a lease may act, given readings of the monotonic clock and the wall clock. */
+/**
+ * Tests when the holder of a lease may act, given readings of the monotonic clock and the wall clock. A term is a
+ * period of leadership, numbered from 1. {@code afterRenewal} takes the times at which the renewal was sent and
+ * confirmed.
+ */
 class HeldLeaseTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -65,6 +69,7 @@ class HeldLeaseTest {
 
     @Test
     void ageOfAnObservedLeaseUsesTheMonotonicClock() {
+        // "a" and "b" are contents of the lease. The age counts from the last change of the content.
         ObservedLease first = new ObservedLease("a", reading(0));
         assertThat(first.observe("a", reading(5)).age(reading(20))).isEqualTo(Duration.ofSeconds(20));
         assertThat(first.observe("b", reading(5)).age(reading(20))).isEqualTo(Duration.ofSeconds(15));

@@ -11,12 +11,15 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates three brokers that compete for one lease. Requests and responses are delayed or lost, processes pause,
- * machines sleep and clocks are set. Time is in milliseconds, and each step of a request is a separate event.
+ * Tests leader election by simulating three brokers that compete for one lease; a broker "acts" while it considers
+ * itself the leader. Requests and responses are delayed or lost, processes pause, machines sleep and clocks are set.
+ * Time is in milliseconds, and each step of a request is a separate event.
  */
 class OnlyOneActsPropertyTest {
 
+    /** How long a lease must be unchanged before another broker may take it. */
     private static final Duration DURATION = Duration.ofSeconds(15);
+    /** How long the leader may act after it sent its last successful renewal. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final int WORLDS = 200;
     private static final long END = 600_000;
@@ -28,7 +31,7 @@ class OnlyOneActsPropertyTest {
         for (int i = 0; i < WORLDS; i++) {
             World world = new World(new Random(seed + i), DEADLINE);
             world.run();
-            assertThat(world.overlaps).as("two acted, -Daion.seed=%d", seed + i).isZero();
+            assertThat(world.momentsWithTwoLeaders).as("two acted, -Daion.seed=%d", seed + i).isZero();
             assertThat(world.acting())
                     .as("nobody acts after a calm, -Daion.seed=%d", seed + i)
                     .isEqualTo(1);
@@ -40,17 +43,18 @@ class OnlyOneActsPropertyTest {
     /** Proves that the simulation can detect two leaders. */
     @Test
     void simulationDetectsADeadlineLongerThanTheLease() {
-        int overlaps = 0;
+        int momentsWithTwoLeaders = 0;
         for (int i = 0; i < WORLDS; i++) {
             World world = new World(new Random(i), Duration.ofSeconds(40));
             world.run();
-            overlaps += world.overlaps;
+            momentsWithTwoLeaders += world.momentsWithTwoLeaders;
         }
-        assertThat(overlaps).isPositive();
+        assertThat(momentsWithTwoLeaders).isPositive();
     }
 
     private record Event(long at, long order, Runnable action) {}
 
+    /** One simulation run. */
     private static final class World {
         private final Random random;
         private final Duration deadline;
@@ -59,7 +63,7 @@ class OnlyOneActsPropertyTest {
         private final List<Broker> brokers = new ArrayList<>();
         private long now;
         private long order;
-        private int overlaps;
+        private int momentsWithTwoLeaders;
         /** The lease consists of its holder and a version that counts the writes. */
         private String holder = "";
 
@@ -82,9 +86,9 @@ class OnlyOneActsPropertyTest {
             brokers.forEach(broker -> schedule(random.nextInt(20_000), () -> injectFault(broker)));
             for (Event next = events.poll(); next != null && next.at <= END; next = events.poll()) {
                 now = next.at;
-                overlaps += acting() > 1 ? 1 : 0;
+                momentsWithTwoLeaders += acting() > 1 ? 1 : 0;
                 next.action.run();
-                overlaps += acting() > 1 ? 1 : 0;
+                momentsWithTwoLeaders += acting() > 1 ? 1 : 0;
             }
             now = END;
         }
@@ -195,13 +199,13 @@ class OnlyOneActsPropertyTest {
                 }
                 ClockReading asked = moment();
                 transmit(() -> {
-                    boolean taken = version == seenVersion;
-                    if (taken) {
+                    boolean writeSucceeded = version == seenVersion;
+                    if (writeSucceeded) {
                         holder = name;
                         version++;
                     }
                     transmit(() -> whenAwake(() -> {
-                        if (taken) {
+                        if (writeSucceeded) {
                             heldLease = heldLease.afterRenewal(asked, moment(), deadline);
                         }
                         schedule(2_000, this::poll);

@@ -43,12 +43,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs one attempt to erase a person's kanban, while one of those kanban is still queued. */
+/**
+ * Runs one attempt to erase a person's messages (kanban) and their files, while one of those kanban is still queued.
+ * The kanban are routed to the device "far". The device "before" is listed but gets no kanban now, and "scrapped" is no
+ * longer listed.
+ */
 @OnRabbitMq
 class ErasureAttemptTest {
 
     private static final Clock CLOCK = Clock.systemUTC();
-    private static final Instant BEGIN = Instant.parse("2026-11-01T10:00:00Z");
+    private static final Instant LOG_START = Instant.parse("2026-11-01T10:00:00Z");
     private static final ServicesFile FILE = ServicesParser.parse("""
                     devices: {far: {addr: 127.0.0.1}, before: {addr: 127.0.0.1}}
                     microservices:
@@ -79,6 +83,7 @@ class ErasureAttemptTest {
         }
     };
 
+    /** Writes a file, and returns a kanban of the microservice "door" that lists it. Its ID is the file's name. */
     private Item kanban(String file) throws IOException {
         Path folder = Files.createDirectories(home.resolve("Data/door_1"));
         Files.writeString(folder.resolve(file), "12345");
@@ -113,12 +118,13 @@ class ErasureAttemptTest {
     void attemptMarksAllFoundKanbanAndDoesNotWaitForARemovedDevice() throws Exception {
         Path usb = Files.createDirectories(home.resolve("usb"));
         Files.writeString(usb.resolve("picture"), "12345");
+        // Two kanban whose files AION can't erase: one is outside Data, and one is behind a symbolic link.
         Item outside = new Item("outside", "f", "door", "default", "", usb.toString(), List.of("picture"), List.of());
         Files.createDirectories(home.resolve("Data/door_1"));
         Files.createSymbolicLink(home.resolve("Data/door_1/usb"), usb);
         Item linked = new Item("linked", "f", "door", "default", "", "door_1/usb", List.of("picture"), List.of());
         HttpServer server = startStubServices(new LogCalls.SearchResponse(
-                List.of(kanban("free"), kanban("needed"), outside, linked), "", false, BEGIN));
+                List.of(kanban("free"), kanban("needed"), outside, linked), "", false, LOG_START));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 Connection connection = host.connect();
@@ -127,6 +133,7 @@ class ErasureAttemptTest {
             for (String device : List.of("far", "before")) {
                 channel.queueDeclare(Names.deviceQueue(device), true, false, false, Map.of("x-queue-type", "quorum"));
             }
+            // An earlier attempt to erase person 4711 has notified the device "scrapped".
             Erasure asked = Erasure.of("e1", CLOCK.instant(), Erasure.HashedId.of("4711", "key"), null)
                     .withAttempt(CLOCK.instant(), Set.of("scrapped"), ErasedCounts.ZERO, List.of("more"), List.of())
                     .reopened("another reason");
@@ -144,6 +151,7 @@ class ErasureAttemptTest {
                     asked,
                     asked.toCriteria("key", List.of("person"), false));
             attempt.run(FILE);
+            // Each request is shown as its kanban IDs, and whether to remove those kanban from the log.
             assertThat(markRequests)
                     .extracting(request ->
                             request.kanban().stream().map(LogCalls.Ref::id).toList() + " " + request.remove())

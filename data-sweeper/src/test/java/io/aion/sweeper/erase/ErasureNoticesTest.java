@@ -25,9 +25,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** Tests the notices that tell other devices to erase their copies of messages (kanban) with personal data. */
 @OnRabbitMq
 class ErasureNoticesTest {
 
+    /** Returns a kanban that the service sent with this routing key. {@code toDevice} may name a target device. */
     private static Item kanban(String service, String key, String toDevice) {
         return new Item("k", "f", service, key, toDevice, "", List.of(), List.of());
     }
@@ -50,9 +52,10 @@ class ErasureNoticesTest {
                 .isEmpty();
     }
 
-    /** The test stands in for send-anything, which moves the message between the two queues unchanged. */
+    /** The test stands in for the relay between devices, which moves the message between the two queues unchanged. */
     @Test
     void receiverParsesTheNoticeThatAnotherDeviceSent() throws Exception {
+        // The erasure's ID, and the ID and flow ID of each erased kanban.
         ErasureNotices.ErasureNotice notice =
                 new ErasureNotices.ErasureNotice("e1", List.of(new Ref("k1", "f1"), new Ref("k2", "f1")));
         BlockingQueue<Delivery> received = new LinkedBlockingQueue<>();
@@ -63,6 +66,7 @@ class ErasureNoticesTest {
             String queue = Names.deviceQueue("far");
             channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
             devices.send("far", notice);
+            // This device has no queue, so its notice counts as pending.
             devices.send("gone", notice);
             assertThat(devices.devicesWithPendingNotices(List.of("far", "gone")))
                     .containsExactly("far", "gone");
@@ -70,6 +74,7 @@ class ErasureNoticesTest {
             assertThat(sent.getProps().getAppId()).isEqualTo(Names.ERASURES_QUEUE);
             assertThat(devices.devicesWithPendingNotices(List.of("far"))).isEmpty();
             devices.listen(received::add);
+            // A second call has no effect.
             devices.listen(received::add);
             channel.basicPublish("", Names.ERASURES_QUEUE, sent.getProps(), sent.getBody());
             Delivery delivery = Objects.requireNonNull(received.poll(60, TimeUnit.SECONDS));

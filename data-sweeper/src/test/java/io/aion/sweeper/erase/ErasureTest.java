@@ -10,13 +10,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the stored request to erase personal data. It holds the person's ID (4711 here) only as a keyed hash, whose key
+ * is derived from the device's secret key.
+ */
 class ErasureTest {
 
-    private static final String DEVICE = "the key of this device";
+    private static final String DEVICE_KEY = "the key of this device";
 
+    /** Returns the hashed person as it is sent to other services, to be searched in the metadata field "person". */
     private static Person personOf(Erasure erasure) {
         return Objects.requireNonNull(
-                erasure.toCriteria(DEVICE, List.of("person"), false).person());
+                erasure.toCriteria(DEVICE_KEY, List.of("person"), false).person());
     }
 
     private static Erasure erasure(String id, String key) {
@@ -25,17 +30,17 @@ class ErasureTest {
 
     @Test
     void eachErasureGivesServicesItsOwnHashKey() {
-        Erasure one = erasure("one", Erasure.hashKey("one", DEVICE));
-        Erasure two = erasure("two", Erasure.hashKey("two", DEVICE));
+        Erasure one = erasure("one", Erasure.hashKey("one", DEVICE_KEY));
+        Erasure two = erasure("two", Erasure.hashKey("two", DEVICE_KEY));
         assertThat(personOf(one).key())
-                .isNotEqualTo(DEVICE)
+                .isNotEqualTo(DEVICE_KEY)
                 .isNotEqualTo(personOf(two).key());
         assertThat(Person.of(personOf(one).key(), "4711", List.of()).hash())
                 .isNotEqualTo(personOf(two).hash());
         for (Erasure erasure : List.of(one, two)) {
             assertThat(personOf(erasure).new Search().isFoundIn(Map.of("person", 4711)))
                     .isTrue();
-            assertThat(erasure.isKeyLost(DEVICE)).isFalse();
+            assertThat(erasure.isKeyLost(DEVICE_KEY)).isFalse();
             assertThat(erasure.isKeyLost("another device")).isTrue();
         }
     }
@@ -46,18 +51,19 @@ class ErasureTest {
         Instant present = Instant.parse("2026-12-21T10:00:00Z");
         Instant ahead = present.plusSeconds(9 * 3_600);
         ServiceTimeRange span = new ServiceTimeRange("camera", present.minusSeconds(60), ahead);
-        Erasure cut = Erasure.of("one", ahead, null, span).cappedAt(present);
-        assertThat(cut.asked()).isEqualTo(present);
-        assertThat(cut.span()).isEqualTo(new ServiceTimeRange("camera", span.from(), present));
-        assertThat(cut.cappedAt(ahead)).isEqualTo(cut);
+        Erasure capped = Erasure.of("one", ahead, null, span).cappedAt(present);
+        assertThat(capped.asked()).isEqualTo(present);
+        assertThat(capped.span()).isEqualTo(new ServiceTimeRange("camera", span.from(), present));
+        assertThat(capped.cappedAt(ahead)).isEqualTo(capped);
     }
 
     @Test
     void erasureStoredByAnEarlierVersionStillFindsThePerson() {
-        Erasure earlier = erasure("one", DEVICE);
+        // Earlier versions hashed the ID with the device's key itself.
+        Erasure earlier = erasure("one", DEVICE_KEY);
         assertThat(personOf(earlier).new Search().isFoundIn(Map.of("person", "4711")))
                 .isTrue();
-        assertThat(earlier.isKeyLost(DEVICE)).isFalse();
+        assertThat(earlier.isKeyLost(DEVICE_KEY)).isFalse();
         assertThat(earlier.isKeyLost("another device")).isTrue();
     }
 }

@@ -21,9 +21,11 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests that filler messages (padding) make RabbitMQ drop expired messages (kanban) from an idle stream. */
 @OnRabbitMq
 class LogStreamCleanerTest {
 
+    /** The size of a stream segment, in bytes. */
     private static final int SEGMENT = 200_000;
 
     /**
@@ -52,13 +54,13 @@ class LogStreamCleanerTest {
                     "{\"metadata\":{\"person\":\"4711\"}}".getBytes(StandardCharsets.UTF_8));
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> cleaner.oldestSendTime().isPresent());
-            Instant asked = clock.instant();
-            assertThat(cleaner.oldestSendTime().orElseThrow()).isBefore(asked);
+            Instant beforePadding = clock.instant();
+            assertThat(cleaner.oldestSendTime().orElseThrow()).isBefore(beforePadding);
             await().atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> {
                         cleaner.pad();
-                        assertThat(cleaner.oldestSendTime().orElseThrow()).isAfterOrEqualTo(asked);
+                        assertThat(cleaner.oldestSendTime().orElseThrow()).isAfterOrEqualTo(beforePadding);
                     });
         }
     }

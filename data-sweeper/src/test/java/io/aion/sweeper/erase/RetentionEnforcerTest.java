@@ -29,7 +29,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applies the retention periods of services.yml to real files. */
+/**
+ * Applies the retention periods for personal data in services.yml to real files, with a clock that is two hours ahead.
+ * {@code Data/camera_1} is the folder of instance 1 of "camera". Without {@code folders}, an instance's whole folder
+ * expires; with an empty value, nothing does.
+ */
 class RetentionEnforcerTest {
 
     private static final String FILE = """
@@ -45,6 +49,7 @@ class RetentionEnforcerTest {
     @TempDir
     Path home;
 
+    /** The files that a queued message (kanban) still refers to. */
     private final Set<String> needed = ConcurrentHashMap.newKeySet();
 
     private final FilesInUse filesInUse = new FilesInUse() {
@@ -112,6 +117,7 @@ class RetentionEnforcerTest {
         new FormerServices(stateFile).update(before, start);
         FormerServices former = new FormerServices(stateFile);
         assertThat(former.personFields(after)).containsExactly("worker", "person.id");
+        // "trouble.reason" is the text of a health alert, which may quote an ID.
         assertThat(former.searchedFields(after)).containsExactly("worker", "person.id", "trouble.reason");
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
         former.forgetIfExpired("old", start.plusSeconds(3_599));
@@ -185,6 +191,7 @@ class RetentionEnforcerTest {
                 .containsExactly("camera", "door", "unsaid", "unsure");
         assertThat(enforcer.statuses().getLast().waits())
                 .anyMatch(reason -> reason.startsWith("all files of unsure were kept"));
+        // gone() counts what was erased, and waits() lists why expired data remains. No other AION service runs here.
         assertThat(camera.gone().files()).isEqualTo(2);
         assertThat(camera.waits())
                 .containsExactlyInAnyOrder(

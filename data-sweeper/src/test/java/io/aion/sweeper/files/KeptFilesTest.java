@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the list of files that users have protected from sweeps, the passes that delete old files. */
 class KeptFilesTest {
 
     /** Simulates a data disk that is mounted after AION has started. */

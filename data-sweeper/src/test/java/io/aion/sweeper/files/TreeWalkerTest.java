@@ -27,6 +27,7 @@ class TreeWalkerTest {
     private Path root;
     private Path outside;
     private final List<String> problems = new ArrayList<>();
+    /** The size in bytes of each deleted file. */
     private final List<Long> deleted = new ArrayList<>();
     private boolean throttled;
     private int visitedFiles;
@@ -154,6 +155,7 @@ class TreeWalkerTest {
         Files.writeString(folder.resolve("x".repeat(255)).resolve("y".repeat(255)), "xyz");
         deleteAll(entered -> {});
         assertThat(problems).isEmpty();
+        // 1,500 files of 2 bytes, the one of 3 bytes, and the one of 1 byte from prepare().
         assertThat(deleted).hasSize(1_502).contains(1L, 2L, 3L);
         assertThat(folder).isDirectoryNotContaining(Files::isRegularFile);
     }
@@ -171,6 +173,7 @@ class TreeWalkerTest {
         atFirstFile = this::writeAll;
         deleteAll(entered -> {});
         assertThat(deleted).hasSize(101);
+        // A size of 0 was read before writeAll(). The walker may read 8 files ahead.
         assertThat(deleted.stream().filter(bytes -> bytes == 0)).hasSizeLessThanOrEqualTo(8);
         assertThat(maxPendingDeletions).isLessThanOrEqualTo(8);
         assertThat(problems).isEmpty();
@@ -209,6 +212,7 @@ class TreeWalkerTest {
         return new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 
+    /** Moves the folder aside, and puts a link to the outside folder in its place. */
     private void swap(Path folder, Path aside) {
         try {
             Files.move(folder, aside);

@@ -6,12 +6,13 @@ import java.time.Instant;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
 
+/** Tests the forecast of when a disk will be full. The disk has 100 GB and a million inodes. */
 class DiskTrendTest {
 
     private static final long GB = 1_000_000_000;
 
     /** Returns the trend after one sample per minute. The functions give the free bytes and inodes at each minute. */
-    private static DiskTrend after(int minutes, IntToLongFunction free, IntToLongFunction freeInodes) {
+    private static DiskTrend trendAfter(int minutes, IntToLongFunction free, IntToLongFunction freeInodes) {
         DiskTrend trend = new DiskTrend();
         for (int minute = 0; minute <= minutes; minute++) {
             trend.add(
@@ -21,18 +22,18 @@ class DiskTrendTest {
         return trend;
     }
 
-    private static DiskTrend after(int minutes, IntToLongFunction free) {
-        return after(minutes, free, minute -> 900_000);
+    private static DiskTrend trendAfter(int minutes, IntToLongFunction free) {
+        return trendAfter(minutes, free, minute -> 900_000);
     }
 
     @Test
     void trendPredictsWhenTheDiskWillBeFull() {
         // The disk fills by 1 GB every ten minutes, which is 6 GB per hour.
-        assertThat(after(60, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
+        assertThat(trendAfter(60, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
                 .hasValue(5);
-        assertThat(after(300, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
+        assertThat(trendAfter(300, minute -> 36 * GB - minute * GB / 10).hoursUntilFull())
                 .hasValue(1);
-        assertThat(after(60, minute -> 50 * GB, minute -> 60_000 - minute * 500L)
+        assertThat(trendAfter(60, minute -> 50 * GB, minute -> 60_000 - minute * 500L)
                         .hoursUntilFull())
                 .as("inodes")
                 .hasValue(1);
@@ -40,25 +41,26 @@ class DiskTrendTest {
 
     @Test
     void trendPredictsNothingWithoutSteadyGrowth() {
-        assertThat(after(60, minute -> 50 * GB).hoursUntilFull()).isEmpty();
-        assertThat(after(5, minute -> 50 * GB - minute * GB).hoursUntilFull())
+        assertThat(trendAfter(60, minute -> 50 * GB).hoursUntilFull()).isEmpty();
+        assertThat(trendAfter(5, minute -> 50 * GB - minute * GB).hoursUntilFull())
                 .as("too few looks")
                 .isEmpty();
-        assertThat(after(60, minute -> minute < 30 ? 50 * GB : 30 * GB).hoursUntilFull())
+        assertThat(trendAfter(60, minute -> minute < 30 ? 50 * GB : 30 * GB).hoursUntilFull())
                 .as("one large copy")
                 .isEmpty();
-        assertThat(after(60, minute -> 50 * GB - minute * 10L).hoursUntilFull())
+        assertThat(trendAfter(60, minute -> 50 * GB - minute * 10L).hoursUntilFull())
                 .as("in thousands of years")
                 .isEmpty();
     }
 
     @Test
     void trendDetectsADiskThatStaysFull() {
-        assertThat(after(20, minute -> 15 * GB).staysAbove(80)).isTrue();
-        assertThat(after(20, minute -> minute == 18 ? 30 * GB : 15 * GB).staysAbove(80))
+        // With 15 GB free, the disk is 85 % full, which is above the threshold of 80 %.
+        assertThat(trendAfter(20, minute -> 15 * GB).staysAbove(80)).isTrue();
+        assertThat(trendAfter(20, minute -> minute == 18 ? 30 * GB : 15 * GB).staysAbove(80))
                 .as("a sweep has made room")
                 .isFalse();
-        assertThat(after(2, minute -> 15 * GB).staysAbove(80))
+        assertThat(trendAfter(2, minute -> 15 * GB).staysAbove(80))
                 .as("it may still be swept")
                 .isFalse();
     }

@@ -8,19 +8,26 @@ import java.time.LocalTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the keys of the original aion-core's data-sweeper.yml, which AION still accepts. */
+/**
+ * Tests the keys of data-sweeper.yml (the rules for deleting old files) that come from aion-core, AION's predecessor.
+ * They include the spelling {@code fileExtention}. A target's {@code interval} is the maximum age of its files in
+ * milliseconds.
+ */
 class OriginalKeysTest {
 
     private static RulesFile.ParseResult parse(String text) {
         return RulesFile.parse(text.getBytes(StandardCharsets.UTF_8), Duration.ofMinutes(1));
     }
 
-    private static RuleSet set(String text) {
+    private static RuleSet ruleSet(String text) {
         return new RuleSet(parse(text).rules().orElseThrow(), Duration.ofDays(7), Duration.ofMinutes(1));
     }
 
-    /** Describes the first rule that matches the file, or returns an empty string. */
-    private static String rule(RuleSet set, String folder, String name) {
+    /**
+     * Describes the first rule that matches the file, or returns an empty string. The description is the rule's name,
+     * followed by "keeps" if it protects the file, or else by the maximum age in milliseconds.
+     */
+    private static String matchingRule(RuleSet set, String folder, String name) {
         return set.rulesFor(folder).fileRules().stream()
                 .map(set.rules()::get)
                 .filter(rule -> rule.pattern().matches(name))
@@ -52,16 +59,16 @@ class OriginalKeysTest {
             database: {host: a, name: b, user: c, password: '${secret:d}'}
             """;
         assertThat(parse(file).faults()).isEmpty();
-        RuleSet set = set(file);
-        assertThat(rule(set, "Data/camera_1/x", "a.jpg")).isEqualTo("line 2: picture 500");
-        assertThat(rule(set, "Data/camera_1", "a.csv")).isEqualTo("line 5: table 86400000");
-        assertThat(rule(set, "Data/camera_1", "a.txt")).isEmpty();
-        assertThat(rule(set, "Data/front-camera_1/x", "a.jpg"))
+        RuleSet set = ruleSet(file);
+        assertThat(matchingRule(set, "Data/camera_1/x", "a.jpg")).isEqualTo("line 2: picture 500");
+        assertThat(matchingRule(set, "Data/camera_1", "a.csv")).isEqualTo("line 5: table 86400000");
+        assertThat(matchingRule(set, "Data/camera_1", "a.txt")).isEmpty();
+        assertThat(matchingRule(set, "Data/front-camera_1/x", "a.jpg"))
                 .isEqualTo("line 9: ignoreMicroservices front-camera keeps");
-        assertThat(rule(set, "Data/front-camera_1", "a.png")).isEqualTo("line 2: picture 500");
-        assertThat(rule(set, "Data/front-camera_1", "the-last.csv")).endsWith("keeps");
-        assertThat(rule(set, "Data/x_1", "front-camera-7.jpg")).endsWith("keeps");
-        assertThat(rule(set, "Data/lidar_2", "a.csv")).endsWith("keeps");
+        assertThat(matchingRule(set, "Data/front-camera_1", "a.png")).isEqualTo("line 2: picture 500");
+        assertThat(matchingRule(set, "Data/front-camera_1", "the-last.csv")).endsWith("keeps");
+        assertThat(matchingRule(set, "Data/x_1", "front-camera-7.jpg")).endsWith("keeps");
+        assertThat(matchingRule(set, "Data/lidar_2", "a.csv")).endsWith("keeps");
         assertThat(set.rules().get(set.userRuleCount() - 1).schedule())
                 .isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
     }
@@ -126,10 +133,10 @@ class OriginalKeysTest {
     @Test
     void ignoredTextMatchesAnywhereInThePath() {
         for (String text : List.of("Data/camera", "camera_1/", "camera_1/video/", "video/la")) {
-            RuleSet set = set("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]\n"
+            RuleSet set = ruleSet("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]\n"
                     + "ignoreMicroservices: [{microservice: " + text + ", fileExtention: [jpg]}]");
-            assertThat(rule(set, "Data/camera_1/video", "last.jpg")).as(text).endsWith("keeps");
-            assertThat(rule(set, "Data/lidar_1/video", "first.jpg")).as(text).isEqualTo("line 1: a 1");
+            assertThat(matchingRule(set, "Data/camera_1/video", "last.jpg")).as(text).endsWith("keeps");
+            assertThat(matchingRule(set, "Data/lidar_1/video", "first.jpg")).as(text).isEqualTo("line 1: a 1");
         }
     }
 }

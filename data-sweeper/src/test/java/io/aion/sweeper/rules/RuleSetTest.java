@@ -8,11 +8,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which deletion rules apply to a folder. {@code fileRules()} returns rule indexes: the user's rules come first,
+ * followed by three built-in ones. {@code Data/a_1} is the folder of instance 1 of the microservice "a".
+ */
 class RuleSetTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    private static RuleSet set(String rules) {
+    private static RuleSet ruleSet(String rules) {
         return new RuleSet(
                 RulesFile.parse(rules.getBytes(StandardCharsets.UTF_8), MINUTE)
                         .rules()
@@ -22,8 +26,10 @@ class RuleSetTest {
     }
 
     @Test
-    void filesThatAionNeedsMatchNoRule() {
-        RuleSet set = set("rules: [{folder: Data, olderThan: 1d}]");
+    void foldersThatAionNeedsMatchNoRuleAndBuiltInRulesMatchOnlyTheirFolders() {
+        // Rule 0 is this one. The built-in rules are 1 (payload files), 2 (rotated logs) and 3 (received files).
+        RuleSet set = ruleSet("rules: [{folder: Data, olderThan: 1d}]");
+        // These hold the sweeper's state, dead letters, in-flight markers and handler state. True means "needed".
         for (String folder : List.of(
                 "Data/.sweeper",
                 "Data/a_1/dead",
@@ -38,6 +44,7 @@ class RuleSetTest {
                 .as("its own rule only")
                 .containsExactly(1);
         assertThat(set.rulesFor("Data/a_1/payload/x").fileRules()).isEmpty();
+        // The files that arrive with a message (kanban) from another device get a folder named after its UUID.
         String kanban = "/received/11111111-2222-8333-8444-555555555555";
         assertThat(set.rulesFor("Data/a_1" + kanban).fileRules()).containsExactly(0, 3);
         assertThat(set.rulesFor("Data/a_1" + kanban + "/day").fileRules()).containsExactly(0, 3);
@@ -58,7 +65,7 @@ class RuleSetTest {
 
     @Test
     void serviceRuleMatchesTheFolderOfEachInstance() {
-        RuleSet set = set("rules: [{service: cam, olderThan: 1d}, {folder: Data/cam_1/x, olderThan: 1d}]");
+        RuleSet set = ruleSet("rules: [{service: cam, olderThan: 1d}, {folder: Data/cam_1/x, olderThan: 1d}]");
         assertThat(set.rulesFor("Data/cam_1").fileRules()).containsExactly(0);
         assertThat(set.rulesFor("Data/cam_12/x/y").fileRules()).containsExactly(0);
         assertThat(set.rulesFor("Data/cam_1/x").fileRules()).containsExactly(0, 1);

@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+/** Tests the parsing of data-sweeper.yml, whose rules say which old files to delete. */
 class RulesFileTest {
 
-    private static final Duration GRACE = Duration.ofMinutes(1);
+    private static final Duration MIN_AGE = Duration.ofMinutes(1);
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
     private static RulesFile.ParseResult parse(String text) {
-        return RulesFile.parse(text.getBytes(StandardCharsets.UTF_8), GRACE);
+        return RulesFile.parse(text.getBytes(StandardCharsets.UTF_8), MIN_AGE);
     }
 
     @Test
@@ -55,6 +56,8 @@ class RulesFileTest {
                 unusedFor: 12h
             """);
         assertThat(parsed.faults()).isEmpty();
+        // SweepRule: name, scope, pattern, limits, minimum age, whenFull, schedule (10 minutes by default), dryRun.
+        // Limits: maximum age, maxFiles, maxSize, keepLast, whether the age counts from the last use.
         assertThat(parsed.rules().orElseThrow())
                 .containsExactly(
                         new SweepRule(
@@ -62,7 +65,7 @@ class RulesFileTest {
                                 new RuleScope.Service("camera"),
                                 NamePattern.of("*.jpg"),
                                 new SweepRule.Limits(Duration.ofDays(7).toMillis(), 1_000, 1_610_612_736L, 10, false),
-                                GRACE,
+                                MIN_AGE,
                                 true,
                                 new SweepSchedule.FixedDelay(Duration.ofHours(1)),
                                 true),
@@ -71,7 +74,7 @@ class RulesFileTest {
                                 new RuleScope.Folder("Data/lidar_1/scans"),
                                 NamePattern.ALL,
                                 new SweepRule.Limits(SweepRule.NO_LIMIT, SweepRule.NO_LIMIT, 500_000_000, 0, false),
-                                GRACE,
+                                MIN_AGE,
                                 false,
                                 new SweepSchedule.FixedDelay(Duration.ofMinutes(10)),
                                 false),
@@ -80,12 +83,13 @@ class RulesFileTest {
                                 new RuleScope.Folder("Data/planner_1/maps"),
                                 NamePattern.ALL,
                                 new SweepRule.Limits(
+                                        // unusedFor gets a grace period of 10 minutes.
                                         Duration.ofMinutes(12 * 60 + 10).toMillis(),
                                         SweepRule.NO_LIMIT,
                                         SweepRule.NO_LIMIT,
                                         0,
                                         true),
-                                GRACE,
+                                MIN_AGE,
                                 false,
                                 new SweepSchedule.FixedDelay(Duration.ofMinutes(10)),
                                 false));
@@ -147,6 +151,7 @@ class RulesFileTest {
             assertThat(rules.getFirst().protects())
                     .as("what protects files stays in effect")
                     .isTrue();
+            // Without a key that narrows it, the rule would delete too much, so it becomes a dry run.
             assertThat(rules.getLast().dryRun()).as(key).isEqualTo(narrowingKeys.contains(key));
         }
         assertThat(parse("rules: [{pattern: a, olderThan: 1d, keepLast: 0}]").faults())

@@ -10,13 +10,19 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Checks the decisions for random rules and files against the simple approach of sorting all files by age. */
+/**
+ * Checks which files a sweep (a pass that deletes old files) selects, for random rules and files, against the simple
+ * approach of sorting all files by age. The verdicts that delete are OLD (maximum age), OVER (count or size limit) and
+ * FULL (full disk). Those that keep are WITHIN (the limits), YOUNG (minimum age), LAST (keepLast) and ROOM (deletable,
+ * but the space is not needed).
+ */
 class SweepDecisionTest {
 
     private static final long NOW = 1_800_000_000_000L;
     private static final long DAY = Duration.ofDays(1).toMillis();
-    private static final long GRACE = Duration.ofMinutes(1).toMillis();
+    private static final long MIN_AGE = Duration.ofMinutes(1).toMillis();
 
+    /** A file: the index of its rule, its write time in epoch milliseconds, and its size. */
     private record File(int rule, long written, long bytes) {}
 
     private record Outcome(File file, FileVerdict verdict) {}
@@ -56,7 +62,7 @@ class SweepDecisionTest {
                 .filter(outcome -> outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER)
                 .map(Outcome::file)
                 .toList();
-        long freed = byRules.stream().mapToLong(SweepDecisionTest::blocks).sum();
+        long freed = byRules.stream().mapToLong(SweepDecisionTest::bytesOnDisk).sum();
         checkFull(
                 new SpaceToFree(Math.max(0, need.bytes() - freed), Math.max(0, need.files() - byRules.size())),
                 outcomes);
@@ -67,18 +73,20 @@ class SweepDecisionTest {
                 "r",
                 new RuleScope.Folder("Data"),
                 NamePattern.ALL,
+                // Maximum age, count and size, keepLast, whether the age counts from the last use
                 new SweepRule.Limits(
                         random.nextBoolean() ? SweepRule.NO_LIMIT : DAY * random.nextInt(400),
                         random.nextBoolean() ? SweepRule.NO_LIMIT : random.nextInt(100),
                         random.nextBoolean() ? SweepRule.NO_LIMIT : random.nextInt(1_000_000),
                         random.nextBoolean() ? 0 : random.nextInt(100),
                         false),
-                Duration.ofMillis(GRACE),
+                Duration.ofMillis(MIN_AGE),
                 random.nextBoolean(),
                 new SweepSchedule.FixedDelay(Duration.ZERO),
                 false);
     }
 
+    /** Runs the counting passes that the decision asks for, and returns the verdict for each file. */
     private static List<Outcome> decide(List<SweepRule> rules, List<File> files, SpaceToFree need) {
         SweepDecision decision =
                 new SweepDecision(rules, rule -> true, need, new SweepTime(NOW, NOW, Long.MAX_VALUE, NOW));
@@ -100,13 +108,14 @@ class SweepDecisionTest {
                 .toList();
     }
 
+    /** Checks the verdicts for the files of one rule against its limits. */
     private static void checkRule(SweepRule rule, List<Outcome> outcomes) {
         SweepRule.Limits limits = rule.limits();
         List<File> deleted = new ArrayList<>();
         List<File> left = new ArrayList<>();
         for (Outcome outcome : outcomes) {
             long age = NOW - outcome.file().written();
-            boolean old = limits.maxAgeMillis() != SweepRule.NO_LIMIT && age > limits.maxAgeMillis() && age >= GRACE;
+            boolean old = limits.maxAgeMillis() != SweepRule.NO_LIMIT && age > limits.maxAgeMillis() && age >= MIN_AGE;
             if (outcome.verdict() == FileVerdict.FULL) {
                 assertThat(rule.deletesWhenFull()).isTrue();
             }
@@ -115,7 +124,7 @@ class SweepDecisionTest {
             if (old) {
                 assertThat(outcome.verdict()).isIn(FileVerdict.OLD, FileVerdict.LAST);
             }
-            if (age < GRACE) {
+            if (age < MIN_AGE) {
                 assertThat(outcome.verdict()).isEqualTo(FileVerdict.YOUNG);
             }
         }
@@ -129,8 +138,8 @@ class SweepDecisionTest {
         long oldestLeft = left.stream().mapToLong(File::written).min().orElse(Long.MAX_VALUE);
         assertThat(newestDeleted).isLessThanOrEqualTo(oldestLeft);
         long maxRemaining = Math.max(limits.maxFiles(), limits.keepLast());
-        boolean free = left.stream().noneMatch(file -> NOW - file.written() < GRACE);
-        if (free && left.size() > limits.keepLast()) {
+        boolean noneTooYoung = left.stream().noneMatch(file -> NOW - file.written() < MIN_AGE);
+        if (noneTooYoung && left.size() > limits.keepLast()) {
             assertThat((long) left.size()).as("maxFiles").isLessThanOrEqualTo(maxRemaining);
             assertThat(left.stream().mapToLong(File::bytes).sum()).as("maxSize").isLessThanOrEqualTo(limits.maxBytes());
         }
@@ -152,6 +161,7 @@ class SweepDecisionTest {
         }
     }
 
+    /** Checks that a full disk loses its oldest files, until the needed space is free and no further. */
     private static void checkFull(SpaceToFree need, List<Outcome> outcomes) {
         List<File> deleted = outcomes.stream()
                 .filter(outcome -> outcome.verdict() == FileVerdict.FULL)
@@ -161,7 +171,7 @@ class SweepDecisionTest {
                 .filter(outcome -> outcome.verdict() == FileVerdict.ROOM)
                 .map(Outcome::file)
                 .toList();
-        long bytes = deleted.stream().mapToLong(SweepDecisionTest::blocks).sum();
+        long bytes = deleted.stream().mapToLong(SweepDecisionTest::bytesOnDisk).sum();
         if (!need.isNeeded()) {
             assertThat(deleted).isEmpty();
         } else if (!left.isEmpty()) {
@@ -174,14 +184,14 @@ class SweepDecisionTest {
         }
         if (!deleted.isEmpty()) {
             long largest =
-                    deleted.stream().mapToLong(SweepDecisionTest::blocks).max().orElse(0);
+                    deleted.stream().mapToLong(SweepDecisionTest::bytesOnDisk).max().orElse(0);
             assertThat(deleted.size() - 1 < need.files() || bytes - largest < need.bytes())
                     .as("no more than needed")
                     .isTrue();
         }
     }
 
-    private static long blocks(File file) {
+    private static long bytesOnDisk(File file) {
         return (file.bytes() + 4095) / 4096 * 4096;
     }
 
@@ -191,8 +201,9 @@ class SweepDecisionTest {
                 "r",
                 new RuleScope.Folder("Data"),
                 NamePattern.ALL,
+                // At most 30 days and 1 file.
                 new SweepRule.Limits(30 * DAY, 1, SweepRule.NO_LIMIT, 0, false),
-                Duration.ofMillis(GRACE),
+                Duration.ofMillis(MIN_AGE),
                 false,
                 new SweepSchedule.FixedDelay(Duration.ZERO),
                 false);

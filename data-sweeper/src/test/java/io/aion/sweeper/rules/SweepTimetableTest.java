@@ -9,12 +9,14 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests when a rule for deleting old files is due, also if the wall clock jumps. Each test starts at noon UTC. */
 class SweepTimetableTest {
 
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
 
     private final SweepTimetable timetable = new SweepTimetable(ZoneId.of("Asia/Tokyo"));
 
+    /** Returns a rule of which only the schedule matters. */
     private static SweepRule rule(SweepSchedule schedule) {
         return new SweepRule(
                 "r",
@@ -37,12 +39,13 @@ class SweepTimetableTest {
     @Test
     void dailyRuleIsDueOnceADayInLocalTime() {
         SweepRule night = rule(new SweepSchedule.Daily(LocalTime.MIDNIGHT));
-        Duration midnight = Duration.ofHours(3);
+        // Noon UTC is 21:00 in Tokyo.
+        Duration untilMidnight = Duration.ofHours(3);
         assertThat(due(night, Duration.ZERO, Duration.ZERO)).as("at the start").isFalse();
-        assertThat(due(night, midnight.minusSeconds(1), Duration.ZERO)).isFalse();
-        assertThat(due(night, midnight, Duration.ZERO)).isTrue();
-        assertThat(due(night, midnight.plusSeconds(10), Duration.ZERO)).isFalse();
-        assertThat(due(night, midnight.plusDays(1).plusHours(2), Duration.ZERO))
+        assertThat(due(night, untilMidnight.minusSeconds(1), Duration.ZERO)).isFalse();
+        assertThat(due(night, untilMidnight, Duration.ZERO)).isTrue();
+        assertThat(due(night, untilMidnight.plusSeconds(10), Duration.ZERO)).isFalse();
+        assertThat(due(night, untilMidnight.plusDays(1).plusHours(2), Duration.ZERO))
                 .as("after a long sweep")
                 .isTrue();
     }

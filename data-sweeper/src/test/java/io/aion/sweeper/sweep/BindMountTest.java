@@ -11,11 +11,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A folder of the same disk is mounted in {@code Data}, so its device number does not reveal the mount. */
+/**
+ * Tests that a sweep (a pass that deletes old files) and an erasure of personal data stay out of a bind mount in
+ * {@code Data}. The mounted folder is on the same disk, so its device number does not reveal the mount. {@code scene}
+ * is a temporary AION_HOME, which it sweeps with a clock that is 30 days ahead.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class BindMountTest {
 
+    /** The ID of a message from another device, which names the folder of its received files. */
     private static final String KANBAN = "0190a1b2-0000-8000-8000-00000000000a";
 
     private SweepScene scene;
@@ -28,6 +33,7 @@ class BindMountTest {
         archive = Files.createDirectory(folder.resolve("archive"));
     }
 
+    /** Mounts {@code archive} at this path in AION_HOME. */
     private void bind(Mounts mounts, String path) throws Exception {
         mounts.bind(archive, Files.createDirectories(scene.home().resolve(path)));
     }
@@ -67,6 +73,7 @@ class BindMountTest {
         Path picture = scene.file(archive + "/face.jpg");
         try (Mounts mounts = new Mounts()) {
             bind(mounts, "Data/camera_1/frames");
+            // The folder "" is an instance's whole folder.
             FileEraser.ErasureRun unnamed = scene.erasure();
             unnamed.eraseFolders("camera", List.of(""), entry -> true);
             assertThat(picture).exists();

@@ -21,18 +21,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests sweeps when the device's clock is changed, both while AION runs and while it is stopped. */
+/**
+ * Tests sweeps (passes that delete old files) when the device's clock is changed, both while AION runs and while it is
+ * stopped. AION trusts a large forward jump only after it has lasted for six hours of uptime.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 class ClockTest {
 
     private static final Duration YEAR = Duration.ofDays(365);
+    /** Never treats the disk as full (100 %), and checks every 100 ms. Files under a minute old are never deleted. */
     private static final SweepSettings QUICK = new SweepSettings(
             100, 99, Duration.ofMillis(100), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
     @TempDir
     Path home;
 
-    private final SetClock clock = new SetClock();
+    private final AdjustableClock clock = new AdjustableClock();
 
     private SweepResult sweep(Sweeper sweeper) throws Exception {
         return sweeper.sweep().get(50, TimeUnit.SECONDS);
@@ -56,14 +60,14 @@ class ClockTest {
         Instant start = clock.instant();
         Path recent = picture("recent.jpg", start.plus(Duration.ofDays(28)));
         Path old = picture("old.jpg", start.plus(Duration.ofDays(2)));
-        clock.set = Duration.ofDays(30);
+        clock.offset = Duration.ofDays(30);
         try (Sweeper sweeper = Sweepers.of(home, QUICK, clock)) {
             assertThat(sweep(sweeper).files()).isEqualTo(1);
             assertThat(old).doesNotExist();
             sweeper.start();
             Path note = home.resolve("Data/.sweeper/date");
             await("the date is noted").until(() -> Files.exists(note));
-            clock.set = clock.set.plus(YEAR);
+            clock.offset = clock.offset.plus(YEAR);
             assertThat(sweep(sweeper).files()).isZero();
             assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).note()).contains("the clock has jumped forward");
         }
@@ -71,7 +75,7 @@ class ClockTest {
             assertThat(sweep(sweeper).files()).as("after a restart").isZero();
             Path since = picture("since.jpg", clock.instant());
             Path before = picture("before.mp4", clock.instant());
-            clock.set = Duration.ofDays(30);
+            clock.offset = Duration.ofDays(30);
             Path now = picture("now.mp4", clock.instant().minusSeconds(100));
             assertThat(sweep(sweeper).files()).isEqualTo(1);
             assertThat(before).as("it is from before the clock was set back").doesNotExist();
@@ -99,10 +103,10 @@ class ClockTest {
         Duration to1970 = Duration.between(clock.instant(), Instant.EPOCH);
         runFourHours(data, Duration.ZERO);
         runFourHours(data, to1970);
-        clock.set = to1970;
+        clock.offset = to1970;
         SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
         assertThat(sweepClock.now().trustedNow()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
-        clock.set = Duration.ofHours(9);
+        clock.offset = Duration.ofHours(9);
         assertThat(sweepClock.now().hasJumped()).isFalse();
         assertThat(sweepClock.now().trustedNow()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
     }
@@ -112,15 +116,15 @@ class ClockTest {
     void filesWrittenIn1970AreKeptWhenTheTimeServerSetsTheClock() throws Exception {
         Path data = home.resolve("Data");
         long week = Duration.ofDays(7).toMillis();
-        long lastYear = TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli();
+        long earliestPlausible = TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli();
         AtomicLong nanos = new AtomicLong();
         runFourHours(data, Duration.ZERO);
-        clock.set = Duration.between(Instant.now(), Instant.EPOCH);
+        clock.offset = Duration.between(Instant.now(), Instant.EPOCH);
         SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         long written = clock.instant().toEpochMilli();
-        clock.set = Duration.ofHours(9);
+        clock.offset = Duration.ofHours(9);
         assertThat(sweepClock.now().isOlder(written, week)).isFalse();
-        assertThat(sweepClock.now().isOlder(lastYear, week)).isTrue();
+        assertThat(sweepClock.now().isOlder(earliestPlausible, week)).isTrue();
         sweepClock.save(sweepClock.now());
         assertThat(TrustedTimeFiles.trustedTime(
                         data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
@@ -128,32 +132,32 @@ class ClockTest {
                 .isBefore(TrustedClock.EARLIEST_PLAUSIBLE);
         SweepClock restarted = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         assertThat(restarted.now().isOlder(written, week)).as("after a restart").isFalse();
-        assertThat(restarted.now().isOlder(lastYear, week)).isTrue();
+        assertThat(restarted.now().isOlder(earliestPlausible, week)).isTrue();
         nanos.addAndGet(TrustedClock.JUMP_GRACE_PERIOD.toNanos());
-        clock.set = clock.set.plus(TrustedClock.JUMP_GRACE_PERIOD);
+        clock.offset = clock.offset.plus(TrustedClock.JUMP_GRACE_PERIOD);
         assertThat(restarted.now().isOlder(written, week)).isTrue();
     }
 
     /** Runs the device for four hours on the given day, and returns the time at the end. */
     private SweepTime runFourHours(Path data, Duration day) {
         AtomicLong nanos = new AtomicLong();
-        clock.set = day;
+        clock.offset = day;
         SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         for (int minute = 0; minute < 240; minute++) {
             sweepClock.save(sweepClock.now());
             nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-            clock.set = clock.set.plusMinutes(1);
+            clock.offset = clock.offset.plusMinutes(1);
         }
         return sweepClock.now();
     }
 
     /** Runs ahead of the system clock by an adjustable offset. */
-    private static final class SetClock extends Clock {
-        private volatile Duration set = Duration.ZERO;
+    private static final class AdjustableClock extends Clock {
+        private volatile Duration offset = Duration.ZERO;
 
         @Override
         public Instant instant() {
-            return Instant.now().plus(set);
+            return Instant.now().plus(offset);
         }
 
         @Override

@@ -29,11 +29,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Simulates devices with random files, links, kanban, rules, clock jumps and kills. A sweep must never delete a file
- * that is in use or outside {@code Data}.
+ * Simulates devices with random files, links, queued messages (kanban), deletion rules, clock jumps and kills. A sweep
+ * (a pass that deletes old files) must never delete a file that is in use or outside {@code Data}. {@code World}
+ * simulates the queues: {@code needed()} gives the files that queued kanban refer to, and {@code waiting()} the
+ * sweeper's index of them.
  */
 class DeviceTest {
 
+    /** Never treats the disk as full (100 %), and never deletes a file under a minute old. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
     private static final List<String> FILES = IntStream.range(0, 24)
@@ -157,6 +160,7 @@ class DeviceTest {
 
             @Override
             public String uncertaintyReason(long written) {
+                // Unseen kanban are missing from the index, and may need any file.
                 return waiting.hasUnseen() ? "unseen" : "";
             }
 

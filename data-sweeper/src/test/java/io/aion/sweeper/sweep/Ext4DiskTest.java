@@ -10,6 +10,7 @@ class Ext4DiskTest extends FullDiskTest {
     @Override
     void mount(Mounts mounts, Path here) throws Exception {
         Path image = folder.resolve("image");
+        // 17 MB with 1,000 inodes
         Mounts.ext4(image, 17, 1_000);
         mounts.image(image, here);
     }

@@ -17,6 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the deletion of files with personal data by folder and date. The calls erase the folder "frames" in each
+ * instance of the microservice "camera", such as {@code Data/camera_1/frames}.
+ */
 class FileEraserTest {
 
     /** The file was just restored from a backup, with its original modification time. */
@@ -28,8 +32,8 @@ class FileEraserTest {
         Files.setLastModifiedTime(restored, FileTime.from(day));
         Path recent = Files.writeString(frames.resolve("recent"), "picture");
         FileEraser.ErasureRun run = startRun(home);
-        long end = day.plusSeconds(60).toEpochMilli();
-        run.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        long cutoffMillis = day.plusSeconds(60).toEpochMilli();
+        run.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < cutoffMillis);
         assertThat(run.fileCount()).isEqualTo(1);
         assertThat(restored).doesNotExist();
         assertThat(recent).exists();
@@ -45,18 +49,19 @@ class FileEraserTest {
         Path recent = Files.writeString(frames.resolve("recent"), "picture");
         Files.createSymbolicLink(frames.resolve("latest"), recent);
         Path old = Files.writeString(usb.resolve("old"), "picture");
-        long end = Instant.now().minusSeconds(3_600).toEpochMilli();
+        long cutoffMillis = Instant.now().minusSeconds(3_600).toEpochMilli();
         FileEraser.ErasureRun before = startRun(home);
-        before.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        before.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < cutoffMillis);
         assertThat(before.unerasable()).isEmpty();
-        Files.setLastModifiedTime(old, FileTime.fromMillis(end - 1));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(cutoffMillis - 1));
         FileEraser.ErasureRun after = startRun(home);
-        after.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < end);
+        after.eraseFolders("camera", List.of("frames"), entry -> entry.modifiedAt() < cutoffMillis);
         assertThat(after.unerasable()).singleElement().asString().contains("does not follow symbolic links");
         assertThat(after.retryReasons().messages()).as("what to try again for").isEmpty();
         assertThat(old).exists();
     }
 
+    /** Starts a real erasure (not a dry run), in which no file is protected or in use. */
     private static FileEraser.ErasureRun startRun(Path home) throws IOException {
         return new FileEraser(
                         home,

@@ -15,11 +15,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests sweeps with {@code Data} on a failing disk and on an overlay file system. */
+/**
+ * Tests sweeps (passes that delete old files) with {@code Data} on a failing disk and on an overlay file system. The
+ * sweeper's clock is 30 days ahead, so every file has expired.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class FileSystemsTest {
 
+    /** Never treats the disk as full (100 %), so only the age rule deletes files. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
@@ -47,6 +51,7 @@ class FileSystemsTest {
     void readOnlyDiskIsReportedAndSweptOnceItIsWritable() throws Exception {
         try (Mounts mounts = new Mounts()) {
             Path data = Files.createDirectory(home.resolve("Data"));
+            // 8 MB with 200 inodes
             Mounts.ext4(home.resolve("image"), 8, 200);
             mounts.image(home.resolve("image"), data);
             write(data.resolve("camera_1"), 3);
@@ -105,6 +110,7 @@ class FileSystemsTest {
             write(data.resolve("camera_1/day"), 2);
             try (Sweeper sweeper = sweeper();
                     InputStream open = Files.newInputStream(data.resolve("camera_1/p1"))) {
+                // All five files but the open one.
                 assertThat(sweep(sweeper).files()).isEqualTo(4);
                 assertThat(open.read()).isEqualTo('p');
             }

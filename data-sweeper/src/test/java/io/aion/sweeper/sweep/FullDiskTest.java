@@ -22,12 +22,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests sweeps on a small dedicated file system that is filled to the last byte or inode. */
+/**
+ * Tests sweeps (passes that delete old files) on a small dedicated file system that is filled to the last byte or
+ * inode. Without a rule, a sweep may delete only payload files, rotated logs and files received from other devices. The
+ * sweeper's clock is a month ahead.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class FullDiskTest {
 
     private static final Duration MONTH = Duration.ofDays(30);
+    /**
+     * Frees space above 80 % usage, down to 70 %. The check interval and the pause after a sweep are 100 ms each. The
+     * minimum age for deletion is a minute, and 7 days for payload files.
+     */
     private static final SweepSettings SETTINGS = new SweepSettings(
             80, 70, Duration.ofMillis(100), Duration.ofMillis(100), Duration.ofMinutes(1), Duration.ofDays(7));
 
@@ -64,12 +72,14 @@ class FullDiskTest {
         return Sweepers.of(home, SETTINGS, Clock.offset(Clock.systemUTC(), MONTH));
     }
 
-    private Path write(String name, int bytes, int age) throws IOException {
+    /** Writes a file. The age only orders the files: a larger one gives an earlier modification time. */
+    private Path write(String name, int bytes, int relativeAgeSeconds) throws IOException {
         Path file = Files.write(home.resolve(name), new byte[bytes]);
-        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(10_000 - age)));
+        Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(10_000 - relativeAgeSeconds)));
         return file;
     }
 
+    /** Fills the disk with a file that belongs to the microservice, and that no built-in rule may delete. */
     private void fill() throws IOException {
         try (var out = Files.newOutputStream(home.resolve("Data/camera_1/own"))) {
             while (true) {
@@ -152,6 +162,7 @@ class FullDiskTest {
         }
         try (Sweeper sweeper = sweeper()) {
             SweepResult swept = sweeper.sweep().get(50, TimeUnit.SECONDS);
+            // 30 % of about 1,000 inodes
             assertThat(swept.files()).isBetween(300L, 310L);
             assertThat(new DiskMeter(home).usage().usedInodesPercent()).isBetween(69.0, 71.0);
             assertThat(sweeper.history()).hasSize(1);
@@ -169,7 +180,7 @@ class FullDiskTest {
             sweeper.start();
             for (int level = 84; level <= 92; level += 4) {
                 long deletedBefore = sweeper.deletedFiles();
-                while (usedBytes() <= level && sweeper.deletedFiles() == deletedBefore) {
+                while (usedPercentOfDisk() <= level && sweeper.deletedFiles() == deletedBefore) {
                     write("Data/camera_1/" + files++, 160_000, 0);
                 }
                 await("a sweep at " + level + " %")
@@ -190,16 +201,17 @@ class FullDiskTest {
             sweeper.sweep().get(50, TimeUnit.SECONDS);
             sweeper.start();
             for (int i = 0; i < 210; i++) {
+                // The first 150 files fill about 72 % of the disk at once. Then the writer adds 400 kB a second.
                 LockSupport.parkNanos(i < 150 ? 0 : 200_000_000);
                 write("Data/camera_1/" + i, 80_000, -i);
-                peakPercent = Math.max(peakPercent, usedBytes());
+                peakPercent = Math.max(peakPercent, usedPercentOfDisk());
             }
             assertThat(sweeper.deletedFiles()).isPositive();
         }
         assertThat(peakPercent).isBetween(80.0, 95.0);
     }
 
-    private double usedBytes() {
+    private double usedPercentOfDisk() {
         return 100 - 100.0 * home.toFile().getUsableSpace() / home.toFile().getTotalSpace();
     }
 }

@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills a sweeper process during a sweep, and checks that the next sweeper completes the work. */
+/** Kills a process while it deletes old files (a sweep), and checks that the next sweeper completes the work. */
 @Timeout(120)
 class KillTest {
 
     private static final int KILLS = Integer.getInteger("aion.kills", 2);
     private static final int FILES = 2_000;
+    /** Never treats the disk as full (100 %), so only the age rule deletes files. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
@@ -60,6 +61,7 @@ class KillTest {
         }
     }
 
+    /** Starts a sweeper process, and kills it this long after it has announced its sweep. */
     private void killAfter(long nanos) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -14,12 +14,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code Data/camera_1} is a link to a folder outside of AION_HOME. */
+/**
+ * Tests sweeps (passes that delete old files) when {@code Data/camera_1}, the folder of a microservice instance, is a
+ * link to a folder outside of AION_HOME. {@code scene} is a temporary AION_HOME, which it sweeps with a clock that is
+ * 30 days ahead. Its plan previews a sweep, where {@code goes} marks the files to delete.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class LinkedFolderTest {
 
-    private static final String CAMERA = "rules: [{service: camera, olderThan: 7d}]";
+    private static final String CAMERA_RULE = "rules: [{service: camera, olderThan: 7d}]";
 
     private SweepScene scene;
     private Path usb;
@@ -41,7 +45,7 @@ class LinkedFolderTest {
     @Test
     void ruleForTheServiceOrFolderDeletesInTheLinkedFolder() throws Exception {
         Path beside = scene.file(usb + "/private.jpg");
-        for (String rules : List.of(CAMERA, "rules: [{folder: Data/camera_1/day, olderThan: 7d}]")) {
+        for (String rules : List.of(CAMERA_RULE, "rules: [{folder: Data/camera_1/day, olderThan: 7d}]")) {
             scene.file(picture.toString());
             scene.rules(rules);
             assertThat(scene.plan().files())
@@ -59,11 +63,13 @@ class LinkedFolderTest {
     @Test
     void fullSecondDiskIsSweptByItsOwnUsage() throws Exception {
         try (Mounts mounts = new Mounts()) {
+            // A disk of 10 MB, which the nine files fill to 90 %.
             mounts.tmpfs(usb.resolve("camera"), 10, 1_000);
             for (int i = 0; i < 9; i++) {
                 Files.write(usb.resolve("camera/" + i + ".mp4"), new byte[1 << 20]);
             }
             scene.rules("rules: [{service: camera, whenFull: yes}]");
+            // Frees space above 80 % usage, down to 70 %, which takes two files.
             SweepSettings usual =
                     new SweepSettings(80, 70, Duration.ofDays(1), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
             try (Sweeper sweeper =
@@ -102,7 +108,7 @@ class LinkedFolderTest {
 
     @Test
     void folderThatOverlapsAionHomeOrAnotherInstanceIsSkipped() throws Exception {
-        scene.rules(CAMERA);
+        scene.rules(CAMERA_RULE);
         link("Data/detector_1", usb.resolve("camera/day"));
         link("Data/camera_2", scene.home().resolve("config"));
         assertThat(scene.sweep().files()).isZero();
@@ -113,7 +119,7 @@ class LinkedFolderTest {
 
     @Test
     void folderAboveAionHomeIsSkipped() throws Exception {
-        scene.rules(CAMERA);
+        scene.rules(CAMERA_RULE);
         Files.delete(scene.home().resolve("Data/camera_1"));
         link("Data/camera_1", usb.resolve(".."));
         assertThat(scene.sweep().files()).isZero();
@@ -121,7 +127,8 @@ class LinkedFolderTest {
 
     @Test
     void fileInTheLinkedFolderIsAlsoRecognizedByItsRealPath() throws Exception {
-        scene.rules(CAMERA);
+        scene.rules(CAMERA_RULE);
+        // AION never deletes the dead letters in an instance's folder "dead".
         Path needed = scene.file(usb + "/camera/dead/kanban.json");
         assertThat(scene.kept().protect(picture.toString())).isEqualTo("Data/camera_1/day/1.jpg");
         assertThat(scene.sweep().files()).isZero();

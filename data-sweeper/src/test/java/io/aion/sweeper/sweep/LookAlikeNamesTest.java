@@ -8,7 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests names that a user types in composed Unicode form (NFC) and the disk stores in decomposed form (NFD). */
+/**
+ * Tests that deletion rules match names that a user types in composed Unicode form (NFC) and the disk stores in
+ * decomposed form (NFD). {@code scene} is a temporary AION_HOME, which it sweeps with a clock that is 30 days ahead.
+ * {@code files()} counts the deleted files.
+ */
 @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
 class LookAlikeNamesTest {
 

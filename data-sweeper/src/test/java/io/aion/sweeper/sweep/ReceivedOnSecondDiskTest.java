@@ -14,12 +14,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code received} or {@code payload} of an instance is a link or a mount point. */
+/**
+ * Tests sweeps (passes that delete old files) when an instance's folder {@code received} (files from other devices) or
+ * {@code payload} (large message data) is on a second disk, through a link or a mount. {@code scene} is a temporary
+ * AION_HOME, which it sweeps with a clock that is 30 days ahead.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class ReceivedOnSecondDiskTest {
 
     private static final String RECEIVED = "Data/recorder_1/received";
+    /** The ID of a message from another device, which names the folder of its received files. */
     private static final String KANBAN = "0190a1b2-0000-8000-8000-00000000000a";
 
     private SweepScene scene;
@@ -61,11 +66,13 @@ class ReceivedOnSecondDiskTest {
     /** Mounts a small disk, fills 90 % of it with files in the folder, and checks that a sweep reduces this to 70 %. */
     private void assertCleaned(Path mountPoint, String folder) throws Exception {
         try (Mounts mounts = new Mounts()) {
+            // 10 MB with 1,000 inodes
             mounts.tmpfs(Files.createDirectories(mountPoint), 10, 1_000);
             Path files = Files.createDirectories(scene.home().resolve(folder));
             for (int i = 0; i < 9; i++) {
                 Files.write(files.resolve(i + ".mp4"), new byte[1 << 20]);
             }
+            // Frees space above 80 % usage, down to 70 %. Payload files may be deleted after 7 days.
             SweepSettings usual =
                     new SweepSettings(80, 70, Duration.ofDays(1), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
             try (Sweeper sweeper =
@@ -80,6 +87,7 @@ class ReceivedOnSecondDiskTest {
     void aRuleForAllOfDataDeletesOnlyCompleteFilesOfOtherDevices() throws Exception {
         link(RECEIVED, usb);
         Path received = scene.file(usb + "/" + KANBAN + "/1.jpg");
+        // The folder .in-hand holds files that are still arriving.
         Path arriving = scene.file(usb + "/.in-hand/" + KANBAN + "/2.jpg");
         Path foreign = scene.file(usb + "/holiday/3.jpg");
         scene.rules("rules: [{folder: Data, olderThan: 7d}]");

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that file sizes and disk usage agree with {@code du} and {@code df}. */
+/**
+ * Checks that the file sizes and disk usage in a sweep's plan (the preview of what would be deleted) agree with
+ * {@code du} and {@code df}. {@code SweepScene} sets up a temporary AION_HOME, and writes files of 5 bytes.
+ */
 @EnabledOnOs(OS.LINUX)
 class RoomTest {
 

@@ -35,10 +35,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Tests the sweeper on real folders. The tests age files by moving the sweeper's clock ahead. */
+/**
+ * Tests the sweeper, which deletes old files by rules, on real folders. The tests age files by moving the sweeper's
+ * clock ahead. A sweep's {@code files()} counts the deleted files, and a plan previews the next sweep.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 class SweeperTest {
 
+    /** Never treats the disk as full (100 %), and never deletes a file under a minute old. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
     private static final Duration MONTH = Duration.ofDays(30);
@@ -145,10 +149,12 @@ class SweeperTest {
                 return "";
             }
         };
+        // On day 5, a message (kanban) uses one file and one folder.
         long usedAt = Instant.now().plus(Duration.ofDays(5)).toEpochMilli();
         uses.recordUse(PathHash.of("Data/camera_1/used"), usedAt);
         uses.recordUse(PathHash.of("Data/camera_1/day"), usedAt);
         restartAfter(Duration.ofDays(8));
+        // Each line: whether the files would be deleted, the reason, and their number.
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
                 .containsExactly(
@@ -159,6 +165,7 @@ class SweeperTest {
         assertThat(sweep().files()).isEqualTo(2);
     }
 
+    /** A copied file keeps its old modification time, so its age counts from its creation on this disk. */
     @Test
     void ageCountsFromArrival() throws Exception {
         rules("rules: [{service: camera, olderThan: 7d}]");
@@ -189,6 +196,7 @@ class SweeperTest {
         kept.protect(camera.resolve("d/1.jpg").toString());
         restartAfter(MONTH);
         SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
+        // Each line: whether the files would be deleted, the reason, and their number.
         assertThat(plan.files())
                 .extracting(line -> line.goes() + " " + line.reason() + " " + line.files())
                 .contains(
@@ -224,6 +232,7 @@ class SweeperTest {
     void planListsARuleThatMatchesNoFile() throws Exception {
         rules("rules: [{pattern: '*.jpg', olderThan: 7d}, {folder: Data/camera-1, olderThan: 7d}]");
         file("a.jpg");
+        // Each line: the rule's name, and the number of files that it matches.
         assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).files())
                 .extracting(line -> line.rule() + " " + line.files())
                 .containsExactly("line 1: Data *.jpg 1", "line 1: Data/camera-1 0");

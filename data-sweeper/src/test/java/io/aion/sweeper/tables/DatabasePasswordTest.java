@@ -47,7 +47,7 @@ class DatabasePasswordTest {
 
     private final KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
 
-    /** @param password the password that the server received, or empty if it received none */
+    /** The password that the server received (empty for none), and the error that the client reported. */
     private record Outcome(String password, String trouble) {}
 
     DatabasePasswordTest() throws GeneralSecurityException {}
@@ -73,6 +73,7 @@ class DatabasePasswordTest {
         assertThat(outcome.trouble()).contains(home.resolve("key") + " can't be read");
     }
 
+    /** Connects to the stub server with the password "tiger". {@code moreKeys} is appended to the database settings. */
     private Outcome connect(Path home, String moreKeys) throws Exception {
         Files.writeString(home.resolve("factory"), "tiger");
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
@@ -90,6 +91,7 @@ class DatabasePasswordTest {
         }
     }
 
+    /** Performs one handshake, and returns the password that the client sent, or an empty string. */
     private String serve(ServerSocket server) throws IOException, GeneralSecurityException {
         try (Socket client = server.accept()) {
             send(client, 0, greeting());
@@ -106,10 +108,13 @@ class DatabasePasswordTest {
         }
     }
 
+    /** Builds MySQL's initial handshake packet. */
     private static byte[] greeting() {
         ByteBuffer out = ByteBuffer.allocate(128).order(ByteOrder.LITTLE_ENDIAN);
+        // Protocol version, server version, connection ID
         out.put((byte) 10).put("8.4.0\0".getBytes(US_ASCII)).putInt(1);
         out.put((NONCE.substring(0, 8) + "\0").getBytes(US_ASCII));
+        // Low capability bits, character set (utf8mb4), status (autocommit), high capability bits
         out.putShort((short) CAPABILITIES).put((byte) 45).putShort((short) 2).putShort((short) (CAPABILITIES >> 16));
         out.put((byte) (NONCE.length() + 1)).put(new byte[10]);
         out.put((NONCE.substring(8) + "\0" + PLUGIN).getBytes(US_ASCII));

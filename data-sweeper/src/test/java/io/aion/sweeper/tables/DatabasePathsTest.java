@@ -7,6 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which files a value in a user's database table protects from deletion: those whose absolute path contains the
+ * value. Containers may mount the folder {@code Data} under another prefix.
+ */
 class DatabasePathsTest {
 
     private static final FileReferences DATA =
@@ -14,15 +18,17 @@ class DatabasePathsTest {
 
     private static final Path HOME = Path.of("/mnt/Data/aion");
 
-    private static DatabasePaths of(String value) {
+    /** Returns the protected paths of a table that holds this value and an unrelated one. */
+    private static DatabasePaths pathsListing(String value) {
         DatabasePaths.Builder found = new DatabasePaths.Builder(10, HOME, DATA);
         assertThat(found.add("other/thing")).isTrue();
         assertThat(found.add(value)).isTrue();
         return found.build();
     }
 
+    /** Returns whether the table value protects the file with this name in the folder. */
     private static boolean keeps(String value, String folder, String name) {
-        DatabasePaths listed = of(value);
+        DatabasePaths listed = pathsListing(value);
         return listed.protectsFolder(folder) || listed.protectsFile(folder, name);
     }
 

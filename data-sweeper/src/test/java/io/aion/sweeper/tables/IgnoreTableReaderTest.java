@@ -32,12 +32,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mariadb.jdbc.Driver;
 
-/** Reads the lists of protected files from a real MariaDB. */
+/**
+ * Reads from a real MariaDB which files the sweeper must not delete. Each row of {@code data_sweeper_ignore_tables}
+ * names a table and a column that holds such paths.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @OnServers
 @Tag("more")
 class IgnoreTableReaderTest {
 
+    /** Never treats the disk as full (100 %), so only the age rule deletes files. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
 
@@ -72,6 +76,7 @@ class IgnoreTableReaderTest {
     }
 
     private DatabaseSettings database() {
+        // Host, port, database, user, name of the password's secret file, no public key
         return new DatabaseSettings(server.getHost(), server.getPort(), "test", "test", "factory", "");
     }
 
@@ -158,6 +163,7 @@ class IgnoreTableReaderTest {
         }
     }
 
+    /** Writes an age rule, and the address of the database with this port. */
     private void rules(int port) throws Exception {
         Files.writeString(home.resolve("config/data-sweeper.yml"), """
                 rules: [{service: camera, olderThan: 1d}]

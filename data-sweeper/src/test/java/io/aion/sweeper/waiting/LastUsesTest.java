@@ -15,6 +15,10 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the fixed-size record of when each file was last used. It may report a use too late, which only delays a
+ * deletion, but never too early. Times are in milliseconds, and a file is identified by a number.
+ */
 class LastUsesTest {
 
     private static final long MINUTE = 60_000;
@@ -31,10 +35,10 @@ class LastUsesTest {
         private final Map<Long, Long> used = new HashMap<>();
         private LastUses uses = new LastUses();
         private long now = 20_000 * DAY;
-        private long ahead;
-        private long unnoticed;
+        private long clockError;
+        private long unreportedClockChange;
         private long uptime = DAY;
-        private boolean set;
+        private boolean clockWasSet;
 
         Device(Random random) {
             this.random = random;
@@ -45,8 +49,9 @@ class LastUsesTest {
             uptime += millis;
         }
 
+        /** Returns the time on the device's clock, whereas {@code now} is the true time. */
         private long date() {
-            return now + ahead;
+            return now + clockError;
         }
 
         void step() throws IOException {
@@ -60,44 +65,45 @@ class LastUsesTest {
             }
         }
 
+        /** Uses a file for a random time. A use that ends within the grace period after the write is not recorded. */
         private void use(long file) {
-            long covered = LastUses.remainingGraceMillis(written.getOrDefault(file, 0L), date(), uptime);
-            long needed = random.nextLong(random.nextBoolean() ? MINUTE : HOUR);
-            pass(needed / 2);
+            long remainingGrace = LastUses.remainingGraceMillis(written.getOrDefault(file, 0L), date(), uptime);
+            long useDuration = random.nextLong(random.nextBoolean() ? MINUTE : HOUR);
+            pass(useDuration / 2);
             if (random.nextInt(10) == 0) {
                 setByAPerson();
             }
-            pass(needed - needed / 2);
+            pass(useDuration - useDuration / 2);
             used.put(file, now);
-            if (needed >= covered) {
+            if (useDuration >= remainingGrace) {
                 uses.recordUse(file, date());
             }
         }
 
         private void setByAPerson() {
             if (uptime >= LastUses.CLOCK_SYNC_UPTIME_MILLIS) {
-                set(random.nextLong(-3 * DAY, 3 * DAY));
+                shiftClock(random.nextLong(-3 * DAY, 3 * DAY));
             }
         }
 
-        private void set(long by) {
-            ahead += by;
-            unnoticed += by;
-            set = true;
-            if (Math.abs(unnoticed) >= MINUTE) {
-                uses.onClockChange(unnoticed, uptime, date());
-                unnoticed = 0;
+        private void shiftClock(long by) {
+            clockError += by;
+            unreportedClockChange += by;
+            clockWasSet = true;
+            if (Math.abs(unreportedClockChange) >= MINUTE) {
+                uses.onClockChange(unreportedClockChange, uptime, date());
+                unreportedClockChange = 0;
             }
         }
 
         /** Corrects the clock first, because the next run cannot detect that the clock was wrong for a whole run. */
         private void restart() throws IOException {
-            set(-ahead);
+            shiftClock(-clockError);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             uses.write(new DataOutputStream(bytes));
             long off = random.nextLong(2 * DAY);
             now += off;
-            ahead -= off;
+            clockError -= off;
             uptime = random.nextLong(MINUTE);
             uses = new LastUses();
             uses.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), date());
@@ -108,11 +114,11 @@ class LastUsesTest {
                 uses.recordUse(file, date());
                 used.put(file, now);
             }
-            set(off);
+            shiftClock(off);
         }
 
         /** Returns how long the sweeper believes the file has been unused. */
-        long seen(long file) {
+        long idleEstimate(long file) {
             return date() - Math.max(written.getOrDefault(file, 0L) + SweepRule.USE_GRACE_MILLIS, uses.lastUse(file));
         }
     }
@@ -125,10 +131,10 @@ class LastUsesTest {
                 device.step();
                 device.used.forEach((file, used) -> {
                     long unused = device.now - used;
-                    assertThat(device.seen(file)).as("file %d", file).isLessThanOrEqualTo(unused);
-                    if (!device.set) {
+                    assertThat(device.idleEstimate(file)).as("file %d", file).isLessThanOrEqualTo(unused);
+                    if (!device.clockWasSet) {
                         long idle = Math.min(unused, device.now - device.written.getOrDefault(file, 0L));
-                        assertThat(device.seen(file)).isGreaterThanOrEqualTo(idle - SweepRule.USE_GRACE_MILLIS);
+                        assertThat(device.idleEstimate(file)).isGreaterThanOrEqualTo(idle - SweepRule.USE_GRACE_MILLIS);
                     }
                 });
             }
@@ -146,6 +152,7 @@ class LastUsesTest {
         long falsePositives = LongStream.range(0, 1_000_000)
                 .filter(file -> uses.lastUse(PathHash.of("Data/camera_2/" + file)) > 0)
                 .count();
+        // Hash collisions may affect 2 % of the files.
         assertThat(falsePositives).isLessThan(20_000);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         uses.write(new DataOutputStream(bytes));

@@ -13,7 +13,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the index knows every file that a queued kanban needs, and is empty once all kanban are handled. */
+/**
+ * Checks that the index knows every file that a queued message (kanban) needs, and is empty once all kanban are
+ * handled. The location {@code Nowhere} means that no kanban needs the file. "Unseen" kanban are missing from the
+ * index, and may need any file. Times are in milliseconds.
+ */
 class WaitingKanbanIndexTest {
 
     private static final List<String> FILES =
@@ -22,6 +26,7 @@ class WaitingKanbanIndexTest {
     @Test
     void knowsEachFileThatAKanbanNeedsAndForgetsItAfterwards() {
         Seeds.forEach(200, random -> {
+            // World simulates queues, microservices and restarts, and feeds the index, which is waiting().
             World world = new World(random);
             Map<String, Long> needed = new HashMap<>();
             for (int step = random.nextInt(600); step > 0; step--) {
@@ -35,6 +40,7 @@ class WaitingKanbanIndexTest {
                     needed.put(file, world.now());
                 }
             }
+            // Drains all queues and lets time pass.
             world.calm();
             assertThat(world.needed()).isEmpty();
             assertThat(world.waiting().size()).isZero();
@@ -51,17 +57,20 @@ class WaitingKanbanIndexTest {
     @Test
     void aKanbanThatMovesIntoAQueueThatWasEmptyStillWaits() {
         TargetQueues targets = new TargetQueues(0);
-        targets.update(file("a", "b"), 0);
+        targets.update(servicesFile("a", "b"), 0);
+        // Statistics may be 10 ms old, and a kanban counts as queued for 10 ms after it has left.
         QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), targets);
         WaitingKanbanIndex index = new WaitingKanbanIndex(queues, path -> {});
         long path = PathHash.of("Data/camera_1/1");
+        // Kanban ID, file, queue, current time, grace period
         index.add("k", path, QueueTracker.ONE_UNKNOWN_QUEUE, 0, 0);
         for (int now = 100; now < 1_000; now += 20) {
             if (now == 500) {
-                targets.update(file("b"), now);
+                targets.update(servicesFile("b"), now);
             }
             String full = Names.beforeQueue(now < 500 ? "a" : "b", 1);
             String empty = Names.beforeQueue(now < 500 ? "b" : "a", 1);
+            // QueueCount: depth, departed kanban, FIFO. The predicates select the tracked and the really empty queues.
             queues.update(
                     now,
                     Map.of(full, new QueueCount(1, 0, false), empty, QueueCount.EMPTY),
@@ -74,10 +83,11 @@ class WaitingKanbanIndexTest {
         }
     }
 
+    /** A spill is the disk buffer of a stalled receiver. Here it holds the kanban for the first 500 ms. */
     @Test
     void aKanbanInASpillWaitsAlthoughItsQueueIsEmpty() {
         TargetQueues targets = new TargetQueues(0);
-        targets.update(file("a"), 0);
+        targets.update(servicesFile("a"), 0);
         QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), targets);
         WaitingKanbanIndex index = new WaitingKanbanIndex(queues, path -> {});
         String queue = Names.beforeQueue("a", 1);
@@ -97,7 +107,7 @@ class WaitingKanbanIndexTest {
         assertThat(index.locate(path)).isInstanceOf(WaitingKanbanIndex.KanbanLocation.Nowhere.class);
     }
 
-    private static ServicesFile file(String... services) {
+    private static ServicesFile servicesFile(String... services) {
         String text = "microservices: {" + String.join(": {}, ", services) + ": {}}";
         return ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
@@ -116,6 +126,7 @@ class WaitingKanbanIndexTest {
                 index.markUnseen(0);
             }
         }
+        // One extra entry stands for all unseen kanban.
         assertThat(index.size()).isEqualTo(WaitingKanbanIndex.MAX_ENTRIES + 1);
         assertThat(index.hasUnseen()).isTrue();
         assertThat(index.locate(PathHash.of("Data/7")))

@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the detection of changes to the wall clock, by comparing it with the monotonic clock, which stops during a
+ * suspend, and the uptime, which does not. Times are in milliseconds.
+ */
 class ClockJumpDetectorTest {
 
     private static final long HOUR = 3_600_000;
 
     private long wall = 500 * HOUR;
-    private long awake = HOUR;
-    private long up = 3 * HOUR;
-    private final ClockJumpDetector clock = new ClockJumpDetector(() -> wall, () -> awake, () -> up);
+    private long monotonic = HOUR;
+    private long uptime = 3 * HOUR;
+    private final ClockJumpDetector clock = new ClockJumpDetector(() -> wall, () -> monotonic, () -> uptime);
 
     private void pass(long millis) {
         wall += millis;
-        awake += millis;
-        up += millis;
+        monotonic += millis;
+        uptime += millis;
     }
 
     @Test
@@ -29,11 +33,11 @@ class ClockJumpDetectorTest {
         wall -= 2 * HOUR;
         assertThat(clock.pollJump()).isEqualTo(-2 * HOUR);
         wall += 8 * HOUR;
-        up += 8 * HOUR;
+        uptime += 8 * HOUR;
         assertThat(clock.pollJump()).as("the machine has slept").isZero();
-        assertThat(clock.uptimeMillis()).isEqualTo(up);
+        assertThat(clock.uptimeMillis()).isEqualTo(uptime);
         wall += 9 * HOUR;
-        up += 8 * HOUR;
+        uptime += 8 * HOUR;
         assertThat(clock.pollJump()).as("it has slept, and the clock was set").isEqualTo(HOUR);
     }
 
@@ -48,12 +52,13 @@ class ClockJumpDetectorTest {
 
     @Test
     void manySmallStepsAreNoticedTogether() {
-        long all = 0;
+        long reportedTotal = 0;
         for (int i = 0; i < 100; i++) {
             pass(1_000);
             wall += 10_000;
-            all += clock.pollJump();
+            reportedTotal += clock.pollJump();
         }
-        assertThat(all).isGreaterThan(900_000);
+        // The steps add up to 1,000 s. A rest of less than a minute may still be unreported.
+        assertThat(reportedTotal).isGreaterThan(900_000);
     }
 }

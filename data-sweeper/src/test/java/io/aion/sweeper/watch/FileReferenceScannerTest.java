@@ -12,6 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the quick scan of a message's (kanban's) raw JSON, which decides whether it must be decoded to find file
+ * references. The scan may give false positives, but no false negatives. A kanban refers to files through its
+ * {@code fileList}, a {@code dataPath} below its sender's own folder, or a payload.
+ */
 class FileReferenceScannerTest {
     private final FileReferences references = new FileReferences(List.of(Path.of("/aion/Data")));
     private final FileReferenceScanner scanner = new FileReferenceScanner(references);

@@ -13,6 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests when the reader of the message (kanban) log considers itself caught up. Without send times, it can only tell
+ * from empty polls, each of which calls {@code onIdle}.
+ */
 class KanbanLogWatchTest {
 
     private static final LogEntry UNDATED = new LogEntry(
@@ -39,7 +43,7 @@ class KanbanLogWatchTest {
             assertThat(watch.isCaughtUp()).as("much comes, with gaps").isFalse();
             for (int second = 0; second < 3; second++) {
                 watch.handle(List.of(UNDATED));
-                for (int look = 0; look < 4; look++) {
+                for (int poll = 0; poll < 4; poll++) {
                     watch.onIdle();
                 }
             }

@@ -17,6 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests on a real RabbitMQ how the watch decides that a queued message (kanban) still needs a file, so that the file is
+ * not deleted. In the base class, {@code send(receiver, file)} sends a kanban that lists the file, and
+ * {@code why(file)} returns why the file is in use, or "" if it is not. {@code uncertaintyReason} is empty once the
+ * watch knows all queued kanban.
+ */
 @Tag("more")
 class KanbanWatchTest extends WatchScene {
 
@@ -26,6 +32,7 @@ class KanbanWatchTest extends WatchScene {
         await().atMost(SOON)
                 .until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty()
                         && !watch.note().contains("can't see"));
+        // Nobody consumes from "slow". "detector" logs what it has handled, while "silent" and "busy" only acknowledge.
         logInBatch("slow", "Data/camera_1/batched");
         send("slow", "Data/camera_1/slow");
         send("detector", "Data/camera_1/detector");
@@ -37,6 +44,7 @@ class KanbanWatchTest extends WatchScene {
         awaitWhy("Data/camera_1/silent", "a kanban for silent-001 needs it");
         awaitWhy("Data/camera_1/detector", "a kanban for detector-001 needs it");
 
+        // The number is how many deliveries stay unacknowledged, so the queue of "busy" never becomes empty.
         handleSilently(Names.beforeQueue("silent", 1), 0);
         handleSilently(Names.beforeQueue("busy", 1), 5);
         others.scheduleWithFixedDelay(
@@ -103,6 +111,7 @@ class KanbanWatchTest extends WatchScene {
     void aCompleteIndexStaysValidWhileAionKeepsRabbitMqStopped() throws Exception {
         await().atMost(SOON).until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty());
         Notices notices = new Notices(new AionHome(home));
+        // This notice means that AION has stopped RabbitMQ on purpose, so no kanban can be sent.
         notices.write("blocked.RabbitMQ", "The disk is almost full.");
         channel.queueDelete(Names.LOG_STREAM);
 

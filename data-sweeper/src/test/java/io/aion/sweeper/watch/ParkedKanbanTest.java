@@ -11,6 +11,12 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that a dead-lettered message (kanban) keeps its files from deletion, also across a restart of the watch that
+ * tracks them. The microservice "failing" rejects every kanban, and "slow" never consumes. In the base class,
+ * {@code send(receiver, file)} sends a kanban that lists the file, and {@code why(file)} returns why the file is in
+ * use, or "" if it is not.
+ */
 @Tag("more")
 class ParkedKanbanTest extends WatchScene {
 

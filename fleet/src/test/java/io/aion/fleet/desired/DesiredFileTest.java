@@ -25,11 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests how services.yml, the desired state of a device, is watched, validated and replaced. Each valid text is stored
+ * as a revision, and an invalid one leaves the last valid one in effect. Faults are errors and warnings.
+ */
 class DesiredFileTest {
 
-    private static final String A = "microservices:\n  a:\n    command: [sleep, '9']\n    always: yes\n";
-    private static final String B = A + "  b:\n    command: [sleep, '9']\n    always: yes\n";
-    private static final String WRONG = "microservices:\n  a:\n    scale: none\n";
+    private static final String ONLY_A = "microservices:\n  a:\n    command: [sleep, '9']\n    always: yes\n";
+    private static final String WITH_B = ONLY_A + "  b:\n    command: [sleep, '9']\n    always: yes\n";
+    private static final String INVALID = "microservices:\n  a:\n    scale: none\n";
 
     @TempDir
     private Path folder;
@@ -42,7 +46,9 @@ class DesiredFileTest {
         open.forEach(DesiredFile::close);
     }
 
+    /** Opens the folder's services.yml. Each valid text that is applied gets these warnings. */
     private DesiredFile open(List<Fault> warnings) throws IOException {
+        // At most 10,000 bytes and 20 revisions, polled every 500 ms.
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         DesiredFile file = DesiredFile.open(
                 settings.createFolderSource(),
@@ -63,10 +69,10 @@ class DesiredFileTest {
     @Test
     void aRollbackOverTwoRenamesIsARenameAlsoAfterARestart() throws Exception {
         DesiredFile file = open(List.of());
-        byte[] first = A.getBytes(UTF_8);
+        byte[] first = ONLY_A.getBytes(UTF_8);
         file.apply(first);
-        file.apply(A.replace("  a:", "  b:\n    renamedFrom: a").getBytes(UTF_8));
-        file.apply(A.replace("  a:", "  c:\n    renamedFrom: b").getBytes(UTF_8));
+        file.apply(ONLY_A.replace("  a:", "  b:\n    renamedFrom: a").getBytes(UTF_8));
+        file.apply(ONLY_A.replace("  a:", "  c:\n    renamedFrom: b").getBytes(UTF_8));
 
         ApplyResult back = file.apply(first);
 
@@ -76,7 +82,7 @@ class DesiredFileTest {
         assertThat(open(List.of()).current().formerNames("a")).containsExactly("c", "b");
     }
 
-    /** Regression test: a failed check used to stop the watch silently, and a read error was not reported. */
+    /** The listener throws for the first file, and the second file must still take effect. */
     @Test
     void failingListenerDoesNotStopTheWatch() throws Exception {
         DesiredFile file = open(List.of());
@@ -85,9 +91,9 @@ class DesiredFileTest {
                 throw new IllegalStateException("a fault of a listener");
             }
         });
-        write(A);
+        write(ONLY_A);
         await().until(() -> file.current().microservices().containsKey("a"));
-        write(B);
+        write(WITH_B);
         await().until(() -> file.current().microservices().containsKey("b"));
         // The revision is written slightly later. Wait for it before JUnit deletes the folder.
         await().until(() -> file.revisions().size() == 2);
@@ -98,7 +104,7 @@ class DesiredFileTest {
     void anApplyFailsUntilItsRevisionCanBeWritten() throws Exception {
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
         DesiredFile file = open(List.of());
-        byte[] text = A.getBytes(StandardCharsets.UTF_8);
+        byte[] text = ONLY_A.getBytes(StandardCharsets.UTF_8);
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> file.apply(text)).hasMessageContaining("Free space on that disk");
         }
@@ -109,7 +115,7 @@ class DesiredFileTest {
 
     @Test
     void unreadableFileIsReported() throws Exception {
-        write(A);
+        write(ONLY_A);
         DesiredFile file = open(List.of());
         Files.delete(folder.resolve("services.yml"));
         Files.createDirectory(folder.resolve("services.yml"));
@@ -119,7 +125,7 @@ class DesiredFileTest {
         }));
         assertThat(file.current().microservices()).containsKey("a");
         Files.delete(folder.resolve("services.yml"));
-        write(A);
+        write(ONLY_A);
         await().until(() -> file.faults().isEmpty());
     }
 
@@ -127,17 +133,17 @@ class DesiredFileTest {
     void manualEditIsAppliedAndAnInvalidOneIsReportedAndIgnored() throws Exception {
         DesiredFile file = open(List.of());
         assertThat(file.current()).isEqualTo(ServicesFile.empty());
-        write(A);
+        write(ONLY_A);
         await().until(() -> file.current().microservices().containsKey("a"));
-        write(WRONG);
+        write(INVALID);
         // A check during the write finds an empty file, which is also an error.
         await().untilAsserted(() -> assertThat(file.faults()).anySatisfy(fault -> {
             assertThat(fault.line()).isEqualTo(3);
             assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
         }));
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(new String(file.validText(), StandardCharsets.UTF_8)).isEqualTo(A);
-        write(B);
+        assertThat(new String(file.validText(), StandardCharsets.UTF_8)).isEqualTo(ONLY_A);
+        write(WITH_B);
         await().until(() -> file.current().microservices().containsKey("b"));
         assertThat(file.faults()).isEmpty();
         // The listener call and the revision both follow shortly after the file takes effect.
@@ -149,23 +155,23 @@ class DesiredFileTest {
     @Test
     void emptyFileStopsNoMicroservice() throws Exception {
         DesiredFile file = open(List.of());
-        write(A);
+        write(ONLY_A);
         await().until(() -> file.current().microservices().containsKey("a"));
         write("");
         await().until(() -> !file.faults().isEmpty());
         assertThat(file.faults().getFirst().toString()).contains("is empty", "microservices: {}");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        write(A);
+        write(ONLY_A);
         await().until(() -> file.faults().isEmpty());
         assertThat(file.apply(new byte[0]).wasRejected()).isTrue();
         assertThat(file.current().microservices()).containsOnlyKeys("a");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {WRONG, "microservices: [", ""})
+    @ValueSource(strings = {INVALID, "microservices: [", ""})
     void lastValidFileStaysInEffectAfterARestart(String now) throws Exception {
         DesiredFile before = open(List.of());
-        assertThat(before.apply(bytes(A)).changed()).isTrue();
+        assertThat(before.apply(bytes(ONLY_A)).changed()).isTrue();
         before.close();
         Path path = folder.resolve("services.yml");
         if (now.isEmpty()) {
@@ -182,13 +188,13 @@ class DesiredFileTest {
     void applyReplacesAndKeepsTwentyRevisions() throws Exception {
         DesiredFile file = open(List.of());
         for (int i = 0; i < 25; i++) {
-            assertThat(file.apply(bytes(A + "# " + i + "\n")).changed()).isTrue();
+            assertThat(file.apply(bytes(ONLY_A + "# " + i + "\n")).changed()).isTrue();
         }
         assertThat(file.revisions()).hasSize(20);
         assertThat(file.revisionText(file.revisions().get(1).id()).orElseThrow())
-                .isEqualTo(bytes(A + "# 23\n"));
+                .isEqualTo(bytes(ONLY_A + "# 23\n"));
         assertThat(file.revisionText("../services.yml")).isEmpty();
-        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A + "# 24\n");
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A + "# 24\n");
         assertThat(notified).hasSize(1); // comments change nothing
         try (var files = Files.list(folder)) {
             assertThat(files.map(path -> path.getFileName().toString()))
@@ -199,24 +205,24 @@ class DesiredFileTest {
     @Test
     void dryRunReportsTheChangesWithoutApplyingThem() throws Exception {
         DesiredFile file = open(List.of(new Fault(Fault.Severity.WARNING, "services.yml", 1, 1, "too much", "")));
-        file.apply(bytes(A));
-        ApplyResult applied = file.preview(bytes(B));
+        file.apply(bytes(ONLY_A));
+        ApplyResult applied = file.preview(bytes(WITH_B));
         assertThat(applied.changed()).isTrue();
         assertThat(applied.changes())
                 .anySatisfy(change -> assertThat(change.name()).isEqualTo("b"));
         assertThat(applied.faults()).extracting(Fault::message).containsExactly("too much");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
-        assertThat(file.preview(bytes(A))).isEqualTo(new ApplyResult(false, applied.faults()));
+        assertThat(file.preview(bytes(ONLY_A))).isEqualTo(new ApplyResult(false, applied.faults()));
     }
 
     @Test
     void invalidFileIsNotApplied() throws Exception {
         DesiredFile file = open(List.of());
-        file.apply(bytes(A));
-        ApplyResult applied = file.apply(bytes(WRONG));
+        file.apply(bytes(ONLY_A));
+        ApplyResult applied = file.apply(bytes(INVALID));
         assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.changed()).isFalse();
-        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A);
         assertThat(file.apply(new byte[20_000]).faults())
                 .singleElement()
                 .satisfies(fault -> assertThat(fault.message()).contains("10000"));
@@ -225,45 +231,45 @@ class DesiredFileTest {
     @Test
     void concurrentChangeIsNotSilentlyOverwritten() throws Exception {
         DesiredFile file = open(List.of());
-        file.apply(bytes(A));
+        file.apply(bytes(ONLY_A));
         byte[] read = file.sourceText();
-        write(WRONG);
+        write(INVALID);
         // The new text is returned immediately, before the watch has noticed it.
-        assertThat(file.sourceText()).isEqualTo(bytes(WRONG));
-        assertThatThrownBy(() -> file.apply(bytes(B), current -> Arrays.equals(current, read), Author.UNKNOWN))
+        assertThat(file.sourceText()).isEqualTo(bytes(INVALID));
+        assertThatThrownBy(() -> file.apply(bytes(WITH_B), current -> Arrays.equals(current, read), Author.UNKNOWN))
                 .isInstanceOf(ConcurrentChangeException.class)
                 .hasMessageContaining("services.yml has changed since you read it");
-        assertThat(folder.resolve("services.yml")).hasContent(WRONG);
-        assertThat(file.apply(bytes(B), current -> Arrays.equals(current, bytes(WRONG)), Author.UNKNOWN)
+        assertThat(folder.resolve("services.yml")).hasContent(INVALID);
+        assertThat(file.apply(bytes(WITH_B), current -> Arrays.equals(current, bytes(INVALID)), Author.UNKNOWN)
                         .changed())
                 .isTrue();
 
         // If the file is empty or too large, the last valid text is returned.
         write("");
-        assertThat(file.sourceText()).isEqualTo(bytes(B));
+        assertThat(file.sourceText()).isEqualTo(bytes(WITH_B));
         write("# " + "x".repeat(10_000));
-        assertThat(file.sourceText()).isEqualTo(bytes(B));
+        assertThat(file.sourceText()).isEqualTo(bytes(WITH_B));
     }
 
     @Test
     void previewHasThePipelineBeforeAndAfter() throws Exception {
         DesiredFile file = open(List.of());
-        file.apply(bytes(A));
+        file.apply(bytes(ONLY_A));
         ApplyResult applied = file.preview(bytes(
-                B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
+                WITH_B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
         assertThat(applied.pipelineBefore()).containsExactly(new PipelineEntry("a", Map.of()));
         assertThat(applied.pipelineAfter())
                 .containsExactly(
                         new PipelineEntry("a", Map.of()),
                         new PipelineEntry("b", Map.of("default", List.of("a", "c@far"))));
-        assertThat(file.preview(bytes(A + "# more\n")).pipelineAfter()).isEmpty();
+        assertThat(file.preview(bytes(ONLY_A + "# more\n")).pipelineAfter()).isEmpty();
     }
 
     /** Saving a masked text would overwrite the secrets. */
     @Test
     void maskedTextIsRejected() throws Exception {
         DesiredFile file = open(List.of());
-        String secret = A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
+        String secret = ONLY_A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
         assertThat(file.apply(bytes(secret)).wasRejected()).isFalse();
         ApplyResult applied = file.apply(bytes(MaskedYaml.mask(bytes(secret))));
         assertThat(applied.wasRejected()).as("%s", applied.faults()).isTrue();
@@ -273,18 +279,18 @@ class DesiredFileTest {
     @Test
     void reapplyingTheValidTextRepairsTheFileOnDisk() throws Exception {
         DesiredFile file = open(List.of());
-        file.apply(bytes(A));
-        write(WRONG);
+        file.apply(bytes(ONLY_A));
+        write(INVALID);
         await().until(() -> !file.faults().isEmpty());
-        file.apply(bytes(A));
+        file.apply(bytes(ONLY_A));
         assertThat(file.faults()).isEmpty();
-        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A);
     }
 
     /** Masking must work here too: secrets in UTF-16 text or after a document marker would otherwise be shown. */
     @Test
     void aFileInUtf16IsKeptInUtf8AndItsSecretsStayHidden() throws Exception {
-        String text = A + "    env: {DB_PASSWORD: hunter2}\n---\n";
+        String text = ONLY_A + "    env: {DB_PASSWORD: hunter2}\n---\n";
         Files.write(folder.resolve("services.yml"), ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
         DesiredFile file = open(List.of());
         assertThat(file.current().microservices()).containsOnlyKeys("a");
@@ -296,9 +302,10 @@ class DesiredFileTest {
         assertThat(folder.resolve("services.yml")).hasContent(text + "# more\n");
     }
 
+    /** In aion-core, AION's predecessor, the file may also be named project.yml. */
     @Test
     void projectYmlIsAcceptedAsInTheOriginal() throws Exception {
-        Files.writeString(folder.resolve("project.yml"), A);
+        Files.writeString(folder.resolve("project.yml"), ONLY_A);
         assertThat(open(List.of()).current().microservices()).containsOnlyKeys("a");
     }
 
@@ -306,7 +313,7 @@ class DesiredFileTest {
     @Test
     void otherServicesFollowTheFileThatIsInEffect() throws Exception {
         ServicesView view = new ServicesView(folder.resolve("services.yml"));
-        Files.writeString(folder.resolve("project.yml"), A);
+        Files.writeString(folder.resolve("project.yml"), ONLY_A);
         view.reload();
         assertThat(view.isLoaded()).isFalse();
         DesiredFile file = open(List.of());
@@ -315,10 +322,10 @@ class DesiredFileTest {
         file.apply(bytes("microservices: {b: {}}"));
         view.reload();
         assertThat(view.current().microservices()).containsOnlyKeys("b");
-        file.apply(bytes(A)); // as a rollback does
+        file.apply(bytes(ONLY_A)); // as a rollback does
         view.reload();
         assertThat(view.current().microservices()).containsOnlyKeys("a");
-        write(WRONG);
+        write(INVALID);
         view.reload();
         assertThat(view.current().microservices()).containsOnlyKeys("a");
     }

@@ -14,10 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a services file that comes from a read-only source, such as a ConfigMap. */
+/**
+ * Tests a services file (the desired state of a device) that comes from a read-only source, such as a ConfigMap. Each
+ * valid text is stored as a revision in a local folder.
+ */
 class DesiredFromElsewhereTest {
 
-    private static final String A = "microservices:\n  a:\n    always: yes\n";
+    private static final String SERVICE_A = "microservices:\n  a:\n    always: yes\n";
 
     @TempDir
     private Path folder;
@@ -25,7 +28,7 @@ class DesiredFromElsewhereTest {
     private ServicesSource.SourceContent sourceContent = new ServicesSource.SourceContent.NotLoaded();
     private boolean readable = true;
     private boolean isLeader = true;
-    private Runnable changed = () -> {};
+    private Runnable sourceListener = () -> {};
 
     /** Returns the content that the test sets. */
     private final class StubSource implements ServicesSource {
@@ -54,7 +57,7 @@ class DesiredFromElsewhereTest {
 
         @Override
         public void watch(Runnable listener) {
-            changed = listener;
+            sourceListener = listener;
         }
 
         @Override
@@ -62,6 +65,7 @@ class DesiredFromElsewhereTest {
     }
 
     private DesiredFile open() throws IOException {
+        // At most 100 bytes and 20 revisions.
         DesiredSettings settings = new DesiredSettings(folder, 100, 20, Duration.ofMinutes(10));
         return DesiredFile.open(
                 new StubSource(),
@@ -74,7 +78,7 @@ class DesiredFromElsewhereTest {
 
     private void changeSource(ServicesSource.SourceContent now) {
         sourceContent = now;
-        changed.run();
+        sourceListener.run();
     }
 
     private static ServicesSource.SourceContent text(String text) {
@@ -85,10 +89,10 @@ class DesiredFromElsewhereTest {
     void sourceIsFollowedAndStoredAsARevisionButNeverWritten() throws Exception {
         DesiredFile file = open();
         assertThat(file.isLoaded()).isFalse();
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         assertThat(file.current().microservices()).containsKey("a");
         assertThat(file.revisions()).hasSize(1);
-        byte[] other = A.replace("a:", "b:").getBytes(StandardCharsets.UTF_8);
+        byte[] other = SERVICE_A.replace("a:", "b:").getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> file.apply(other))
                 .isInstanceOf(ApplyException.class)
                 .hasMessage("change it there");
@@ -100,7 +104,7 @@ class DesiredFromElsewhereTest {
     @Test
     void missingInvalidOrUnreadableSourceIsReportedAndChangesNothing() throws Exception {
         DesiredFile file = open();
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         changeSource(new ServicesSource.SourceContent.Missing("make one"));
         assertThat(file.faults()).singleElement().satisfies(fault -> {
             assertThat(fault.message()).isEqualTo("the place does not exist");
@@ -108,25 +112,25 @@ class DesiredFromElsewhereTest {
         });
         changeSource(text("microservices: [" + "x"));
         assertThat(file.faults().getFirst().file()).isEqualTo("project.yml");
-        changeSource(text(A + " ".repeat(100)));
+        changeSource(text(SERVICE_A + " ".repeat(100)));
         assertThat(file.faults().getFirst().message()).contains("more than 100 bytes");
         readable = false;
-        changed.run();
+        sourceListener.run();
         assertThat(file.faults().getFirst().message()).contains("it may not be asked for");
         assertThat(file.current().microservices()).containsKey("a");
         readable = true;
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         assertThat(file.faults()).isEmpty();
     }
 
     @Test
     void startBeforeTheSourceIsLoadedUsesTheNewestRevision() throws Exception {
         open();
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         sourceContent = new ServicesSource.SourceContent.NotLoaded();
         DesiredFile next = open();
         assertThat(next.current().microservices()).containsKey("a");
-        changeSource(text(A.replace("a:", "b:")));
+        changeSource(text(SERVICE_A.replace("a:", "b:")));
         assertThat(next.current().microservices()).containsOnlyKeys("b");
     }
 
@@ -135,11 +139,11 @@ class DesiredFromElsewhereTest {
     void revisionThatCouldNotBeWrittenIsStoredAtTheNextCheck() throws Exception {
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
         DesiredFile file = open();
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         assertThat(file.current().microservices()).containsKey("a");
         assertThat(file.revisions()).isEmpty();
         Files.delete(inTheWay);
-        changed.run();
+        sourceListener.run();
         assertThat(file.revisions()).hasSize(1);
     }
 
@@ -148,7 +152,7 @@ class DesiredFromElsewhereTest {
     void onlyTheLeaderStoresRevisions() throws Exception {
         isLeader = false;
         DesiredFile file = open();
-        changeSource(text(A));
+        changeSource(text(SERVICE_A));
         file.storeRevision();
         assertThat(file.revisions()).isEmpty();
         isLeader = true;

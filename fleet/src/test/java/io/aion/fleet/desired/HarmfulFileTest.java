@@ -16,12 +16,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests files that are valid YAML, but would stop or change more than their author intended. */
+/**
+ * Tests versions of services.yml that are valid YAML, but would stop or change more than their author intended. Each
+ * accepted version is stored as a revision, in a file named by its time and hash.
+ */
 class HarmfulFileTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final String TWO = "microservices:\n  a:\n  b:\n";
-    private static final String NOTHING = "microservices: {}\n";
+    private static final String SERVICES_A_B = "microservices:\n  a:\n  b:\n";
+    private static final String NO_SERVICES = "microservices: {}\n";
 
     @TempDir
     private Path folder;
@@ -29,8 +32,8 @@ class HarmfulFileTest {
     @Test
     void resultTellsWhetherAllMicroservicesWouldStop() throws Exception {
         try (DesiredFile file = open()) {
-            assertThat(file.apply(bytes(TWO)).endsEverything()).isFalse();
-            assertThat(file.preview(bytes(NOTHING)).endsEverything()).isTrue();
+            assertThat(file.apply(bytes(SERVICES_A_B)).endsEverything()).isFalse();
+            assertThat(file.preview(bytes(NO_SERVICES)).endsEverything()).isTrue();
             assertThat(file.preview(bytes("microservices: {c: {}}")).endsEverything())
                     .isTrue();
             assertThat(file.preview(bytes("microservices: {b: {}}")).endsEverything())
@@ -47,7 +50,7 @@ class HarmfulFileTest {
     @Test
     void watchedFileThatStopsAllMicroservicesHasAWarningUntilTheNextChange() throws Exception {
         try (DesiredFile file = open()) {
-            file.apply(bytes(TWO));
+            file.apply(bytes(SERVICES_A_B));
             write("microservices: {c: {}}");
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(file.faults())
@@ -62,7 +65,7 @@ class HarmfulFileTest {
     @Test
     void unrelatedFileStopsNoMicroservice() throws Exception {
         try (DesiredFile file = open()) {
-            file.apply(bytes(TWO));
+            file.apply(bytes(SERVICES_A_B));
             assertThat(file.apply(bytes("{\"celsius\": 212}")).wasRejected()).isTrue();
             write("# microservices:\n#   a:\n");
             await().atMost(TIMEOUT).until(() -> file.faults().toString().contains("only comments"));
@@ -75,7 +78,7 @@ class HarmfulFileTest {
     void aRevisionThatAnEarlierVersionAcceptedStaysInEffect() throws Exception {
         String misplaced = "microservices:\n  c:\n    always: yes\n    d:\n      always: yes\n";
         Path revisions = Files.createDirectory(folder.resolve("revisions"));
-        Files.writeString(revisions.resolve("20260101T100000000Z-aaaaaaaaaaaa.yml"), TWO);
+        Files.writeString(revisions.resolve("20260101T100000000Z-aaaaaaaaaaaa.yml"), SERVICES_A_B);
         Files.writeString(revisions.resolve("20260102T100000000Z-bbbbbbbbbbbb.yml"), misplaced);
         write(misplaced);
         try (DesiredFile file = open()) {
@@ -92,7 +95,9 @@ class HarmfulFileTest {
         Files.createFile(
                 Files.createDirectories(folder.resolve("Runtime/installed")).resolve("run"));
         Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));
+        // The services folder, AION's home, and that microservices run as local processes.
         ServicesDir dir = new ServicesDir(folder.resolve("config"), folder, true);
+        // Expects the folder, the paths needed in it, and the commands among them that are missing.
         assertThat(dir.pathsUsedBy(bytes("""
                         microservices:
                           reader: {command: [./reader/run], env: {IN: $(AION_SERVICES_DIR)/in}}
@@ -109,6 +114,7 @@ class HarmfulFileTest {
     }
 
     private DesiredFile open() throws IOException {
+        // At most 10,000 bytes and 20 revisions, polled every 500 ms.
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         return DesiredFile.open(
                 settings.createFolderSource(),

@@ -19,11 +19,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a services.yml that is a symbolic link into a repository, or that belongs to another user. */
+/**
+ * Tests the replacement of a services.yml that is a symbolic link into a repository, or that belongs to another user.
+ */
 class LinkedFileTest {
 
-    private static final String A = "microservices:\n  a: {}\n";
-    private static final String B = A + "  b: {}\n";
+    private static final String SERVICE_A = "microservices:\n  a: {}\n";
+    private static final String SERVICES_A_B = SERVICE_A + "  b: {}\n";
 
     @TempDir
     private Path folder;
@@ -39,6 +41,7 @@ class LinkedFileTest {
     }
 
     private DesiredFile open() throws IOException {
+        // At most 10,000 bytes and 20 revisions, polled every 500 ms.
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
         DesiredFile file = DesiredFile.open(
                 settings.createFolderSource(),
@@ -55,14 +58,14 @@ class LinkedFileTest {
     @Test
     void applyReplacesTheFileThatALinkLeadsTo() throws Exception {
         Path target = repository.resolve("cell-7.yml");
-        Files.writeString(target, A);
+        Files.writeString(target, SERVICE_A);
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
         Files.createSymbolicLink(repository.resolve("current.yml"), Path.of("cell-7.yml"));
         Path link = Files.createSymbolicLink(folder.resolve("services.yml"), repository.resolve("current.yml"));
         DesiredFile file = open();
-        assertThat(file.apply(bytes(B)).changed()).isTrue();
+        assertThat(file.apply(bytes(SERVICES_A_B)).changed()).isTrue();
         assertThat(link).isSymbolicLink();
-        assertThat(target).isRegularFile().hasContent(B);
+        assertThat(target).isRegularFile().hasContent(SERVICES_A_B);
         assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
         assertThat(file.current().microservices()).containsKey("b");
         try (var files = Files.list(repository)) {
@@ -70,8 +73,8 @@ class LinkedFileTest {
         }
 
         Files.delete(target);
-        assertThat(file.apply(bytes(A)).changed()).isTrue();
-        assertThat(target).isRegularFile().hasContent(A);
+        assertThat(file.apply(bytes(SERVICE_A)).changed()).isTrue();
+        assertThat(target).isRegularFile().hasContent(SERVICE_A);
         assertThat(link).isSymbolicLink();
     }
 
@@ -79,7 +82,7 @@ class LinkedFileTest {
     void linkLoopIsReported() throws Exception {
         Files.createSymbolicLink(folder.resolve("services.yml"), Path.of("services.yml"));
         DesiredFile file = open();
-        assertThatThrownBy(() -> file.apply(bytes(A)))
+        assertThatThrownBy(() -> file.apply(bytes(SERVICE_A)))
                 .isInstanceOf(ApplyException.class)
                 .hasMessageContaining("FileSystemLoopException");
     }
@@ -87,13 +90,13 @@ class LinkedFileTest {
     @Test
     @Tag("more")
     void applyPreservesTheOwnerOfTheFile() throws Exception {
-        Path target = Files.writeString(repository.resolve("cell-7.yml"), A);
+        Path target = Files.writeString(repository.resolve("cell-7.yml"), SERVICE_A);
         Assumptions.assumeTrue(Files.getAttribute(target, "unix:uid").equals(0), "only root can give a file away");
         Files.setAttribute(target, "unix:uid", 10_010);
         Files.setAttribute(target, "unix:gid", 10_011);
         Files.createSymbolicLink(folder.resolve("services.yml"), target);
-        assertThat(open().apply(bytes(B)).changed()).isTrue();
-        assertThat(target).hasContent(B);
+        assertThat(open().apply(bytes(SERVICES_A_B)).changed()).isTrue();
+        assertThat(target).hasContent(SERVICES_A_B);
         assertThat(Files.readAttributes(target, "unix:uid,gid"))
                 .containsEntry("uid", 10_010)
                 .containsEntry("gid", 10_011);

@@ -7,6 +7,7 @@ import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+/** Tests that passwords and tokens in a services.yml are replaced with *** for display, and all else is kept. */
 class MaskedYamlTest {
 
     @Test

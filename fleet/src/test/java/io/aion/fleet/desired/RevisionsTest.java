@@ -12,6 +12,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the stored history of services.yml, which here keeps two revisions and lists the newest first. The arguments of
+ * {@code store} after the content (this device's part of the file, and whether it is pending) do not matter here.
+ */
 class RevisionsTest {
 
     @TempDir
@@ -20,9 +24,9 @@ class RevisionsTest {
     /** Otherwise the next apply would drop the new revision immediately, and a rollback would pick the wrong one. */
     @Test
     void latestRevisionIsTheNewestEvenAfterTheClockWasAYearAhead() throws Exception {
-        at(Duration.ofDays(365)).store(content(1), Optional.empty(), false);
-        at(Duration.ofDays(365)).store(content(2), Optional.empty(), false);
-        Revisions now = at(Duration.ZERO);
+        withClockAhead(Duration.ofDays(365)).store(content(1), Optional.empty(), false);
+        withClockAhead(Duration.ofDays(365)).store(content(2), Optional.empty(), false);
+        Revisions now = withClockAhead(Duration.ZERO);
         now.store(content(3), Optional.empty(), false);
         now.store(content(4), Optional.empty(), false);
         List<Revision> all = now.list();
@@ -33,21 +37,24 @@ class RevisionsTest {
 
     @Test
     void aRevisionKeepsItsAuthorAsLongAsItIsKept() throws Exception {
+        // A revision without an author.
         Files.write(folder.resolve("20200101T000000000Z-0123456789ab.yml"), content(0));
-        Revisions revisions = at(Duration.ZERO);
+        Revisions revisions = withClockAhead(Duration.ZERO);
+        // An author is a name and the channel of the change, here the web page.
         revisions.runAs(
                 Author.of("Jürgen\nM", "page"),
                 () -> revisions.store(content(1), Optional.empty(), false, "services.yml"));
-        assertThat(at(Duration.ZERO).list())
+        assertThat(withClockAhead(Duration.ZERO).list())
                 .extracting(Revision::author)
                 .containsExactly(new Author("Jürgen M", "page"), Author.UNKNOWN);
         revisions.store(content(2), Optional.empty(), false);
         revisions.store(content(3), Optional.empty(), false);
         assertThat(revisions.list()).extracting(Revision::author).containsExactly(Author.FILE, Author.FILE);
+        // Two revisions, each with a file for its author.
         assertThat(folder.toFile().list()).hasSize(4);
     }
 
-    private Revisions at(Duration ahead) {
+    private Revisions withClockAhead(Duration ahead) {
         return new Revisions(folder, 2, Clock.offset(Clock.systemUTC(), ahead));
     }
 

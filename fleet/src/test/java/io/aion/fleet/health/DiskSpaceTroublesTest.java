@@ -11,12 +11,18 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the health alerts about full buffers and queues. A spill is a disk buffer for the messages (kanban) of a
+ * stalled receiver, here "history". {@code RemainingSpace} holds the spills, the full receivers with the alarms that
+ * they starve, a low-disk warning, and the overflows of queues.
+ */
 class DiskSpaceTroublesTest {
     private static final Instant EIGHT = Instant.parse("2026-03-02T08:12:00Z");
     private static final Instant NINE = Instant.parse("2026-03-02T09:00:00Z");
 
     @Test
     void spillsOfAReceiverGiveOneAlertWithTheTimeUntilFull() {
+        // Receiver, start, waiting kanban, hours until full, dropped kanban, end
         List<SpillStatus> spills = List.of(
                 new SpillStatus("history", NINE, 200, 31.4, null, null),
                 new SpillStatus("history", EIGHT, 1_000, 31.4, null, null));
@@ -49,6 +55,7 @@ class DiskSpaceTroublesTest {
 
     @Test
     void fullNamedQueueAlertGivesTheStartTimeAndWarnsOfLoss() {
+        // Receiver, virtual host, queue, start, end (null while the queue is full)
         var overflows =
                 List.of(new Overflow("a", "v", "now", EIGHT, null), new Overflow("b", "v", "past", EIGHT, NINE));
         assertThat(alerts(new RemainingSpace(List.of(), Map.of(), "", overflows)))
@@ -61,6 +68,7 @@ class DiskSpaceTroublesTest {
                                 .contains("past was full from " + EIGHT + " to " + NINE));
     }
 
+    /** Returns each alert as "code start: reason", where the start time may be empty. */
     private static List<String> alerts(RemainingSpace space) {
         return DiskSpaceTroubles.of(space).stream()
                 .map(alert -> alert.code() + " " + alert.since() + ": " + alert.reason())

@@ -20,13 +20,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Feeds rounds of health facts to the tally, and checks the health report and its alerts. */
+/**
+ * Feeds rounds of health facts about a microservice "press" to the tally, and checks the health report and its alerts
+ * (troubles). Kanban are messages; "dead", "parked" and "given up" all refer to dead letters. The "board" is the live
+ * status of the traffic.
+ */
 class HealthTallyTest {
 
     private static final Instance RUNNING = press(Condition.RUNNING, 0, 0);
 
     private final HealthTally tally = new HealthTally();
     private final Map<String, String> warnings = new ConcurrentHashMap<>();
+    /** The AION services that do not respond, each with its error. */
     private final Map<String, String> silent = new HashMap<>();
     private final List<HealthFacts.Worker> workers = new ArrayList<>();
     private List<DeviceTrouble> troubles = List.of();
@@ -37,6 +42,7 @@ class HealthTallyTest {
         round(2_000, RUNNING, 130, 0);
         WorkerHealth health = round(4_000, RUNNING, 5, 0);
 
+        // 130 before the reset, and 5 after it.
         assertThat(health.services().getFirst().handled()).isEqualTo(135);
         assertThat(health.headline()).isEqualTo("well");
     }
@@ -53,6 +59,7 @@ class HealthTallyTest {
         assertThat(health.troubleMs()).isEqualTo(4_000);
         assertThat(health.givenUp()).isEqualTo(3);
         assertThat(health.services().getFirst().givenUp()).isEqualTo(3);
+        // The alert expires five minutes after the last increase, which was at 2 s.
         assertThat(round(302_000, RUNNING, 0, 41).severity()).isEqualTo("ok");
     }
 
@@ -84,6 +91,7 @@ class HealthTallyTest {
                 .startsWith(outage)
                 .extracting(DeviceTrouble::text)
                 .endsWith("status-kanban does not answer");
+        // The instance's reason of 999 characters is truncated.
         assertThat(outage.reason()).hasSize(300);
         silent.clear();
         assertThat(round(4_000, RUNNING, 0, 0).troubles()).isEmpty();
@@ -91,6 +99,7 @@ class HealthTallyTest {
 
     @Test
     void notesAndWorkerAlertsLeaveThePipelineHealthy() {
+        // Workers are managed devices. This report has the older format, with one alert ("plc" is down) and no list.
         WorkerHealth old = new WorkerHealth(0, true, "bad", "down", "plc", "", "", 0, 0, 0, 0, 0, List.of(), List.of());
         DeviceTrouble withoutStart = JsonMapper.shared().readValue("""
                 {"code":"wear","worker":"","subject":"","text":"wears","reason":"","at":""}""", DeviceTrouble.class);
@@ -151,10 +160,15 @@ class HealthTallyTest {
                 List.of(), List.of(), 0, count, 0, null, null, true, HealthFacts.RuleStorage.NO_PROBLEMS, Map.of());
     }
 
+    /** Returns an instance that has been in this condition for some seconds, after this many failed runs in a row. */
     private static Instance press(Condition condition, long seconds, int failures) {
         return new Instance("press", 1, "", condition, seconds * 1_000, failures, 0, "", "x".repeat(999), "");
     }
 
+    /**
+     * Evaluates the facts at {@code now} (in milliseconds), updates {@code troubles}, and returns the report. "press"
+     * has one running instance besides {@code second}, and these totals of handled and dead kanban.
+     */
     private WorkerHealth round(long now, Instance second, long handled, int dead) {
         var traffic = new HealthFacts.Traffic("press", 1, handled, 0, 0, 0, 0, 0, false);
         HealthFacts facts = new HealthFacts(

@@ -20,6 +20,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the health alerts (troubles) that come from AION's home folder and its disk: overdue routes, stalled storage,
+ * wear of a memory card, and notices that scripts leave as files.
+ */
 class HomeWatchTest {
 
     private static final ServicesFile FILE = ServicesParser.parse("""
@@ -31,6 +35,7 @@ class HomeWatchTest {
             """.getBytes(StandardCharsets.UTF_8), "services.yml")
             .file()
             .orElseThrow();
+    /** The live status: camera and detector handle 30 messages per second, and press and table handle 10. */
     private static final HealthFacts.Board BOARD = new HealthFacts.Board(
             Map.of("camera", 30, "detector", 30, "press", 10, "table", 10).entrySet().stream()
                     .map(one ->
@@ -56,6 +61,7 @@ class HomeWatchTest {
     void reportsAMicroserviceThatWaitsForItsRoutes() throws IOException {
         AionHome home = new AionHome(folder);
         HomeWatch watch = new HomeWatch(home, () -> FILE, Optional.empty());
+        // The second map gives the microservices whose routes are overdue, with the reason.
         new RoutesFile(home).write(Map.of(), Map.of("press", "a queue still has a consumer"), "");
         assertThat(watch.troubles(BOARD))
                 .singleElement()
@@ -87,6 +93,7 @@ class HomeWatchTest {
     void warnsOfMemoryCardWearWhileSteadyWritesLast() throws IOException {
         HomeWatch watch = encryptedOn("mmcblk0");
 
+        // 64 MB a minute is 92 GB a day. The route to detector is already in memory, so the advice names the other.
         assertThat(alertsAfterWriting(watch, 11, 64))
                 .singleElement()
                 .asString()
@@ -135,6 +142,7 @@ class HomeWatchTest {
                 new AionHome(folder), () -> FILE, Optional.of(BlockDevice.underlyingDisk(folder.resolve("dm-0"))));
     }
 
+    /** Simulates some minutes with this many megabytes written in each, and returns the reasons of the alerts. */
     private List<String> alertsAfterWriting(HomeWatch watch, int minutes, long megabytesEach) throws IOException {
         for (int minute = 0; minute < minutes; minute++) {
             sectors += megabytesEach * 1_000_000 / 512;

@@ -10,12 +10,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the health alerts (troubles) about Redis, where rules such as "sum" store their state. An ongoing condition has
+ * an empty time {@code at}, whereas a one-time event has the time at which it happened.
+ */
 class RuleStorageTroublesTest {
 
     @Test
     void aMissingReplicaIsAConditionAndALostStateIsAnEvent() {
         Instant lostAt = Instant.parse("2026-03-02T08:00:00Z");
         HealthFacts none = HealthFacts.NONE;
+        // A healthy live status, except for RuleStorage: Redis has no replica, and "sum" has lost state.
         HealthFacts.Board board = new HealthFacts.Board(
                 List.of(),
                 List.of(),

@@ -27,8 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+/**
+ * Tests the notifications of health alerts, and the heartbeat to an external monitor. A test raises an alert by writing
+ * a notice, a file named "code.subject" that holds the reason. The notifier saves the open alerts in devices/help.json.
+ */
 class AlertNotifierTest {
 
+    /** A microservice that declares personal data, which the reason of an alert could quote. */
     private static final String PERSONAL = "desk: {always: yes, personalData: {metadata: [badge]}}, ";
 
     @TempDir
@@ -70,6 +75,7 @@ class AlertNotifierTest {
                                 + notification.at("/metadata/alarm/text").asString())
                 .containsExactly("raised hall: the backup has failed", "cleared hall: the backup has failed");
         assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
+        // One heartbeat every two minutes for an hour.
         assertThat(beats).hasValue(30);
         notifier.check(Duration.ofHours(2).toMillis());
         assertThat(notifier.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
@@ -112,6 +118,7 @@ class AlertNotifierTest {
         return startAndRun(minutes, "");
     }
 
+    /** Starts a new notifier on the device "hall", as after a restart, and runs it for some simulated minutes. */
     private AlertNotifier startAndRun(int minutes, String otherServices) {
         ServicesFile file = ServicesParser.parse(
                         """
@@ -137,6 +144,7 @@ class AlertNotifierTest {
         return notifier;
     }
 
+    /** Returns the response of a healthy AION service to this request for its facts. */
     private static byte[] idle(String path) {
         Record facts = switch (path) {
             case "/api/facts/service-broker" -> HealthFacts.NONE.broker();

@@ -9,6 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which Kubernetes Events are created for health alerts (troubles). An alert must last 20 s, and is repeated
+ * after 50 minutes, because Kubernetes deletes an Event after an hour.
+ */
 class EventPlannerTest {
 
     private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.createAlert("press", "no image");
@@ -19,11 +23,13 @@ class EventPlannerTest {
     void alertCreatesAnEventOnceItPersistsBeforeTheEventExpiresAndWhenItClears() {
         assertThat(eventsAt(0, DOWN, PipelineTrouble.UNKNOWN.createAlert("Redis", "")))
                 .isEmpty();
+        // The first attempt to create the Event fails, so the next update must retry it.
         assertThatIllegalStateException()
                 .isThrownBy(() -> planner.update(List.of(DOWN), 20_000, _ -> {
                     throw new IllegalStateException("no API server");
                 }));
         assertThat(eventsAt(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
+        // Crashing and being down count as the same alert.
         assertThat(eventsAt(40, PipelineTrouble.CRASHING.createAlert("press", "")))
                 .isEmpty();
         assertThat(eventsAt(3_500, DOWN)).hasSize(1);
@@ -42,6 +48,7 @@ class EventPlannerTest {
                 .hasSize(1);
     }
 
+    /** Reports the alerts that are active at this time, and returns the new Events as "reason: message". */
     private List<String> eventsAt(long seconds, DeviceTrouble... troubles) {
         List<String> events = new ArrayList<>();
         planner.update(List.of(troubles), seconds * 1_000, one -> events.add(one.reason() + ": " + one.message()));

@@ -11,6 +11,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the periodic call to an external monitor, which tries the proxy first and then a direct connection. Only the
+ * proxy reaches /far, only the direct call reaches /near, and neither reaches /key.
+ */
 class HeartbeatTest {
 
     @Test
@@ -22,11 +26,13 @@ class HeartbeatTest {
         Heartbeat heartbeat = new Heartbeat(new SecretFiles(secrets));
         heartbeat.useProxy((called, _) -> called.getPath().equals("/far") ? 200 : 502);
         try {
+            // A changed URL is due at once, so the time can stay at 0.
             heartbeat.sendIfDue(url + "/far", 0);
             assertThat(heartbeat.failure()).isEmpty();
             heartbeat.sendIfDue(url + "/near", 0);
             assertThat(heartbeat.failure()).isEmpty();
             heartbeat.sendIfDue(url + "/key", 0);
+            // The message omits the URL, which is a secret.
             assertThat(heartbeat.failure()).contains("404", "502").doesNotContain("key");
         } finally {
             monitor.stop(0);

@@ -13,8 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests when health alerts are raised and cleared. {@code during} keeps the given alerts active for some seconds of
- * virtual time, and returns the notifications that were sent.
+ * Tests when health alerts (troubles) are raised and cleared. {@code during} keeps the given alerts active for some
+ * seconds of virtual time, and returns the notifications that were sent. An alert is raised after it has lasted 30 s
+ * (down), 80 s (stuck) or 150 s (blocked, unknown). {@code createAlert} takes a subject and a reason, and a worker is a
+ * managed device.
  */
 class OpenTroublesTest {
 
@@ -54,6 +56,7 @@ class OpenTroublesTest {
         open = new OpenTroubles(open.raisedNotifications());
         now = 0;
 
+        // For two minutes after a restart, restored alerts are not cleared.
         assertThat(during(100)).isEmpty();
         assertThat(during(100, DOWN)).isEmpty();
         assertThat(during(100)).containsExactly("cleared down");
@@ -111,6 +114,10 @@ class OpenTroublesTest {
                 .containsExactly("raised restarted", "raised stuck");
     }
 
+    /**
+     * Notifications travel through "filter" and "mail", so an alert about those can't be delivered. An external monitor
+     * notices the missing heartbeat instead.
+     */
     @Test
     void alertOnTheNotificationRouteStopsTheHeartbeatInstead() {
         NotificationRoute route = NotificationRoute.of(parse("""
@@ -144,6 +151,7 @@ class OpenTroublesTest {
         return ServicesParser.parse(yaml.getBytes(StandardCharsets.UTF_8), "services.yml");
     }
 
+    /** Returns the one-time alert that AION restarted a server or an instance at this time of day. */
     private static DeviceTrouble restarted(String subject, String time) {
         return PipelineTrouble.RESTARTED.createAlert(subject, "").withStart("2026-03-02T" + time + ":00Z");
     }

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the delivery of files that a source such as a ConfigMap bundles with services.yml. */
+/**
+ * Tests the delivery of files that a source such as a ConfigMap bundles with services.yml. They are installed in the
+ * folder {@code config}. A worker is a managed device, and its "part" is the services.yml generated for it.
+ */
 class DeliveringSourceTest {
 
     private static final String FILE = """
@@ -39,7 +42,7 @@ class DeliveringSourceTest {
 
     private final Map<String, byte[]> bundled = new HashMap<>();
     private String text = FILE;
-    private Runnable changed = () -> {};
+    private Runnable sourceListener = () -> {};
     private FleetStore fleet;
     private DesiredFile file;
 
@@ -78,18 +81,19 @@ class DeliveringSourceTest {
         changeLimits("two");
         assertThat(file.faults()).isNotEmpty();
         Files.delete(obstacle);
-        changed.run();
+        sourceListener.run();
         assertThat(home.resolve("config/limits.csv")).hasContent("two");
         assertThat(file.faults()).isEmpty();
     }
 
     @Test
     void aChangedFileAloneChangesTheWorkersPart() throws IOException {
+        // Only the worker's name matters here.
         Worker shop =
                 new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
         fleet.workerList().replaceJoined(List.of(shop), Set.of("shop"));
         text = FILE.replace("limits: {", "limits: {targetNode: shop, ");
-        changed.run();
+        sourceListener.run();
         String before = pinOfLimits();
         changeLimits("two");
         assertThat(pinOfLimits()).isNotEqualTo(before);
@@ -105,12 +109,13 @@ class DeliveringSourceTest {
                 new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
         fleet.workerList().replaceJoined(List.of(shop), Set.of("shop"));
         text = text.replace("beyond: {", "beyond: {targetNode: shop, ");
-        changed.run();
+        sourceListener.run();
         String before = pinOfLimits();
         changeLimits("three");
         assertThat(pinOfLimits()).isNotEqualTo(before);
     }
 
+    /** Returns the version of limits.csv that is recorded (pinned) in the worker's part. */
     private String pinOfLimits() {
         return Objects.requireNonNull(Objects.requireNonNull(file.workerParts().get("shop"))
                 .file()
@@ -120,7 +125,7 @@ class DeliveringSourceTest {
 
     private void changeLimits(String content) {
         bundled.put("limits.csv", content.getBytes(UTF_8));
-        changed.run();
+        sourceListener.run();
     }
 
     private void open() throws IOException {
@@ -167,7 +172,7 @@ class DeliveringSourceTest {
 
         @Override
         public void watch(Runnable listener) {
-            changed = listener;
+            sourceListener = listener;
         }
 
         @Override

@@ -37,7 +37,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
-/** Tests the upload of the files next to services.yml, from a user's folder to a device and on to its worker. */
+/**
+ * Tests the upload of the files next to services.yml, from a user's folder to a device (the master) and on to a device
+ * that it manages (its worker). The folders {@code user}, {@code master} and {@code shop} stand for the three machines.
+ */
 class FolderApplierTest {
 
     private static final String FILE = """
@@ -101,6 +104,7 @@ class FolderApplierTest {
         assertThat(master.delivered.versionOf(List.of("watch"))).isNotEqualTo(watch);
         assertThat(master.delivered.versionOf(List.of("limits.csv"))).isEqualTo(limits);
 
+        // No upload ID, and true for a rollback.
         master.folder.apply(first, "", true, _ -> true, Author.UNKNOWN);
         assertThat(root.resolve("master/config/watch/run")).hasContent("one");
         assertThat(master.delivered.versionOf(List.of("watch"))).isEqualTo(watch);
@@ -154,6 +158,7 @@ class FolderApplierTest {
         assertThat(root.resolve("master/config/limits.csv")).doesNotExist();
     }
 
+    /** {@code processes} says whether the worker runs its microservices as local processes or as pods. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aWorkerGetsItsFiles(boolean processes) throws Exception {
@@ -171,11 +176,13 @@ class FolderApplierTest {
                 worker.folder.apply(part.text().getBytes(StandardCharsets.UTF_8), "", false, _ -> true, Author.UNKNOWN);
         worker.file.close();
 
+        // A worker that runs local processes installs the program "watch" separately, and not as a changed file.
         assertThat(files(applied))
                 .isEqualTo(processes ? List.of("limits.csv") : List.of("limits.csv", "watch/old.py", "watch/run"));
         assertThat(root.resolve("shop/config/limits.csv")).hasContent("one");
     }
 
+    /** Returns the names of the files that the apply has changed. */
     private static List<String> files(ApplyResult applied) {
         return applied.changes().stream()
                 .filter(change ->
@@ -189,6 +196,7 @@ class FolderApplierTest {
         Files.writeString(root.resolve(path), content);
     }
 
+    /** One device, whose AION_HOME is the folder with its name. Creating it again simulates a restart. */
     private final class Node {
         private final ServicesDir place;
         private final FleetStore fleet;
@@ -208,6 +216,7 @@ class FolderApplierTest {
             folder = new FolderApplier(file, new ProgramApplier(file, settings, fleet, workers), place, delivered);
         }
 
+        /** Uploads the user's files that {@code FILE} refers to, and applies the text as services.yml. */
         ApplyResult upload(String text) throws IOException, ApplyException {
             List<ProgramFile> all = new ArrayList<>();
             for (String path : place.filesToUploadFor(file.parseAccepted(FILE.getBytes(StandardCharsets.UTF_8)))) {

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the parsing of Linux's /proc files, the rates derived from them, and the detection of unusual values. */
 class ProcFilesTest {
 
     @Test
     void cpuTicksCountGuestTimeOnce() {
+        // Columns: user, nice, system, idle, iowait, irq, softirq, steal, guest, guest_nice. The total is the sum of
+        // the first eight, because user includes guest. Busy is the total without idle and iowait.
         Map<String, Double> ticks = ProcFiles.cpu(List.of(
                 "cpu  100 10 50 800 40 5 5 0 30 0", "cpu0 100 10 50 800 40 5 5 0 30 0", "intr 12345", "ctxt 1"));
         assertThat(ticks).containsEntry("cpu.total", 1010.0).containsEntry("cpu.busy", 170.0);
@@ -26,6 +29,7 @@ class ProcFilesTest {
 
     @Test
     void disksAreInBytesAndWithoutLoopDevices() {
+        // vda has read 8 and written 16 sectors of 512 bytes.
         assertThat(ProcFiles.disks(List.of(
                         "   7       0 loop0 1 0 8 0 0 0 0 0 0 0 0", " 254       0 vda 10 0 8 1 20 0 16 2 0 3 3")))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("disk.vda.read", 4096.0, "disk.vda.written", 8192.0));
@@ -42,6 +46,7 @@ class ProcFilesTest {
 
     @Test
     void ratesAreCpuSharesBytesPerSecondAndUnchangedGauges() {
+        // Two readings, 0.5 s apart.
         Map<String, Double> rates = Rates.between(
                 Map.of("cpu.busy", 10.0, "cpu.total", 100.0, "net.lo.in", 1000.0, "memory.used", 0.1, "gone.in", 5.0),
                 Map.of("cpu.busy", 15.0, "cpu.total", 110.0, "net.lo.in", 1500.0, "memory.used", 0.2, "new.in", 5.0),
@@ -59,6 +64,7 @@ class ProcFilesTest {
     @Test
     void aBurstIsUnusualAndSteadyNoiseIsNot() {
         Seeds.forEach(10, random -> {
+            // 0.01 is the minimum standard deviation.
             MetricBaseline usual = new MetricBaseline(0.01);
             for (int i = 0; i < 5_000; i++) {
                 double deviations = usual.scoreAndLearn(0.3 + 0.05 * random.nextDouble());
