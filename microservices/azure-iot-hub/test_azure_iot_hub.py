@@ -1,4 +1,9 @@
-"""Tests the Azure IoT Hub connector against the stand-in hub in test_stand_in.py."""
+"""Tests the Azure IoT Hub connector against the stand-in hub in test_stand_in.py.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. `hub.events` yields the properties and body of each device-to-cloud message. A flow
+is a kanban and all kanban that result from it.
+"""
 
 import contextlib
 import json
@@ -20,6 +25,7 @@ def hub(certificate):
 
 @pytest.fixture
 def start(device, hub, certificate):
+    """Returns a function that starts the connector with extra settings. Cloud messages, method calls and twin updates arrive at `device.take`."""
     for key in ("message", "reboot", "desired"):
         device.channel.queue_bind("out", "after.a", f"{key}.1")
     common = {"connectionString": WITH_KEY, "url": f"mqtts://{HOST}:{hub.port}", "ca": certificate[0].read_text()}
@@ -49,6 +55,7 @@ class TestContract(Contract):
 
 
 def test_dropped_connections_neither_lose_nor_repeat_cloud_to_device_messages(device, hub, start):
+    # The hub drops the connection instead of every 7th acknowledgement.
     hub.cut_every = 7
     for n in range(80):
         hub.send(json.dumps({"n": n}), f"%24.mid=m-{n}")
@@ -59,6 +66,7 @@ def test_dropped_connections_neither_lose_nor_repeat_cloud_to_device_messages(de
 def test_properties_are_sent_as_text_and_oversized_messages_are_dead_lettered(device, hub, start):
     start(messages=True, json={"text": "{text}"}, properties={"line": "{line}"})
     large = device.put({"text": "x" * 256 * 1024, "line": 1})
+    # The id is a UUIDv7 whose timestamp, 0x03e9, is 1,001 ms after the epoch.
     device.put({"text": "x" * 255 * 1024, "line": "a&$.mid=1/#+ ä"}, id="00000000-03e9-7000-8000-000000000000")
     device.put({"text": "", "line": 1}, id="ä" * 100)
     assert hub.events.get(timeout=WAIT_SECONDS)[0] == {
@@ -143,6 +151,7 @@ def test_exhausted_quota_is_logged_once_and_retried_with_backoff(device, hub, st
     until(lambda: len(hub.refused) >= 4)
     hub.quota_used = False
     assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
+    # `refused` has the time of each refusal, in seconds.
     assert hub.refused[3] - hub.refused[2] >= 0.4
     assert device.log.count("daily quota") == 1 and device.count("dead") == 0
 

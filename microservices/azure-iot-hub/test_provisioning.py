@@ -1,6 +1,8 @@
 """Tests registration against a stand-in for the Device Provisioning Service (DPS).
 
 The stand-in follows Microsoft's page "Communicate with DPS using the MQTT protocol".
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), and `take` returns its next output.
 """
 
 import contextlib
@@ -30,6 +32,7 @@ class Dps(Hub):
         self.states, self.registrations = [ASSIGNED], []
 
     def _connect(self, stream, _kind, _flags, body):
+        """Accepts an MQTT CONNECT that has a valid token or certificate. The CONNACK code 5 means not authorized."""
         client, rest = text(body[10:])
         user, rest = text(rest)
         resource, token = f"{SCOPE}/registrations/{REGISTRATION}", text(rest)[0]
@@ -95,6 +98,7 @@ def test_microsofts_library_registers_with_the_stand_in(dps, certificate, monkey
 
 
 def test_connector_registers_again_after_the_hub_refuses_it_but_not_after_a_restart(device, dps, hub, settings):
+    # DPS first throttles, then assigns a device id that the hub refuses, and then the right one.
     dps.states = [429, ASSIGNED | {"assignedHub": "127.0.0.2", "deviceId": "earlier"}, ASSIGNED]
     for n in range(2):
         sent = device.put({"n": n})
@@ -127,11 +131,13 @@ def test_connector_registers_with_a_certificate_over_websocket(device, dps, hub,
 )
 def test_failed_registration_reports_the_reason_and_is_not_retried_immediately(dps, settings, tmp_path, key, state, said):
     dps.states = [state]
+    # The file that caches the assigned hub is truncated.
     (file := tmp_path / "assignment").write_text('{"0ne')
     service = provisioning.Provisioning(settings, Identity(settings, key), file)
     for _ in range(3):
         with pytest.raises(TryLater, match=said):
             service.assignment()
+    # One registration for the three calls, or none if the key is refused.
     assert len(dps.registrations) == (key == KEY)
 
 

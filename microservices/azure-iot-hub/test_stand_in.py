@@ -45,10 +45,12 @@ def text(data):
 
 
 def pairs(bag):
+    """Parses a URL-encoded property bag, such as `a=1&b=2`."""
     return {unquote(name): unquote(value) for name, _, value in (pair.partition("=") for pair in bag.split("&") if pair)}
 
 
 def merge(document, patch):
+    """Applies a JSON merge patch in place."""
     for name, value in patch.items():
         if value is None:
             document.pop(name, None)
@@ -59,6 +61,7 @@ def merge(document, patch):
 
 
 def fits_twin(patch):
+    """Returns whether all property names are allowed in a device twin."""
     return all(not re.search(r"[.$ ]", name) and (not isinstance(value, dict) or fits_twin(value)) for name, value in patch.items())
 
 
@@ -79,6 +82,7 @@ class Stream:
             self.writer.write(f"HTTP/1.1 101 OK\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: {accept}\r\n\r\n".encode())
 
     async def packet(self):
+        """Returns the type, flags and body of the next MQTT packet."""
         first, size = (await self._read(1))[0], 0
         for shift in itertools.count(0, 7):
             byte = (await self._read(1))[0]
@@ -91,6 +95,7 @@ class Stream:
         while size > 127:
             head, size = head + bytes([size & 127 | 128]), size >> 7
         packet = head + bytes([size]) + body
+        # 0x82 starts a binary WebSocket frame, and 127 announces a 64-bit length.
         self.writer.write(struct.pack(">BBQ", 0x82, 127, len(packet)) + packet if self._web else packet)
 
     async def _read(self, size):
@@ -116,7 +121,7 @@ class Hub:
         self.desired, self.reported = {"$version": 1}, {"$version": 1}
         self.clock_ahead, self.quota_used, self.twin_throttled = 0, False, False
         self.cut_every, self.cuts = 0, 0
-        """It loses the acknowledgement of each nth message, in both directions, and the connection with it."""
+        """If `cut_every` is n, the hub drops the connection instead of every nth acknowledgement, in both directions. `cuts` counts the drops."""
         self.refused = []
         """The times of the connections and messages that it has refused."""
         self.filters, self.waiting = set(), []
@@ -144,6 +149,8 @@ class Hub:
         return answer
 
     def desire(self, patch):
+        """Patches the twin's desired properties, and notifies the device."""
+
         def change():
             merge(self.desired, version := {"$version": self.desired["$version"] + 1})
             merge(self.desired, patch)
@@ -176,6 +183,7 @@ class Hub:
         writer.close()
 
     def _connect(self, stream, kind, _flags, body):
+        # Requires MQTT 3.1.1, and a keep-alive within the hub's limit of 1,177 s. In body[7], 0x40 flags a password and 2 a clean session.
         if kind != CONNECT or body[:7] != b"\0\4MQTT\4" or int.from_bytes(body[8:10]) > 1177:
             raise Close
         client, rest = text(body[10:])
@@ -198,6 +206,7 @@ class Hub:
         return valid and base64.b64decode(unquote(fields["sig"])) == signature
 
     def _take(self, kind, flags, body):
+        """Handles one packet from the connected device. In the flags of a PUBLISH, 2 means QoS 1, and 4 means the unsupported QoS 2."""
         if kind == PUBLISH and flags & 6 < 4:
             topic, rest = text(body)
             self._published(topic, rest[2:] if flags & 2 else rest)
@@ -249,6 +258,7 @@ class Hub:
             raise Close
 
     def _push(self):
+        """Sends the next cloud-to-device message, unless one is still unacknowledged."""
         if self._stream and self.waiting and not self._in_flight and TO_DEVICE + "#" in self.filters:
             (topic, body), self._in_flight = self.waiting[0], (next(self._numbers) % 65_535 + 1).to_bytes(2)
             self._stream.send(PUBLISH, len(topic).to_bytes(2) + topic.encode() + self._in_flight + body.encode(), flags=2)

@@ -1,4 +1,9 @@
-"""Tests the browser connector with a WebSocket client that imitates aion-camera.js. tests/in_chromium.py tests the script itself."""
+"""Tests the browser connector with a WebSocket client that imitates aion-camera.js. tests/in_chromium.py tests the script itself.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`await_outage_report("")` waits until its health alert clears. A browser sends on /send and watches on /watch. Its binary messages start with F for
+a frame, or S for sound. Frames travel as payloads: files or Redis entries that a kanban refers to, and that the receiver releases by deleting them.
+"""
 
 import asyncio
 import contextlib
@@ -25,6 +30,7 @@ JPEG = b"\xff\xd8 frame "
 
 
 def start(device, **settings):
+    """Starts the connector and returns its port."""
     port = free_port()
     device.start("browser", {"listen": port, **settings})
     device.await_log(f"port {port}, for")
@@ -55,6 +61,7 @@ def heard(browser):
 
 @contextlib.contextmanager
 def sender(port, query="", answer="start"):
+    """Yields a browser that has offered to send, and was told to "start" or, if another one is sending, to "wait"."""
     with opened(port, "/send" + query) as browser:
         assert heard(browser) == "settings"
         browser.send("ready")
@@ -86,6 +93,7 @@ def cache(monkeypatch, tmp_path):
 
 
 def test_frames_are_requested_only_while_the_pipeline_has_capacity(cache, device):
+    # The connector requests three frames, and then waits until one is released.
     began = time.time(), time.monotonic()
     with sender(start(device, camera="back", framesPerSecond=30)) as browser:
         for number in (b"1", b"2", b"3"):
@@ -106,6 +114,7 @@ def test_frames_are_requested_only_while_the_pipeline_has_capacity(cache, device
 def test_a_covered_lens_is_an_outage_and_sends_no_frames_even_after_a_restart(device):
     rows, columns = np.indices((240, 320))
     shades = 60 + 120 * ((rows // 40 + columns // 40) % 2), 50 + columns // 16
+    # The floor is a checkerboard, and the cloth over the lens is a faint gradient.
     floor, cloth = (cv2.imencode(".jpg", picture.astype(np.uint8))[1].tobytes() for picture in shades)
 
     def show(*pictures):
@@ -147,6 +156,7 @@ def test_released_frame_frees_capacity_and_invalid_messages_are_ignored(device):
 
 def test_sound_arrives_as_gapless_wav_files_and_a_second_browser_waits_for_its_turn(device):
     device.channel.queue_bind("out", "after.a", "sound.1")
+    # One second of 16-bit mono sound at 16 kHz, which makes two files of 500 ms.
     port, samples = start(device, microphone=True, soundLength=500), bytes(range(256)) * 125
     with sender(port) as first, sender(port, answer="wait") as second:
         for at in range(0, len(samples), 3_000):
@@ -182,13 +192,14 @@ def test_each_frame_is_cached_while_the_web_page_is_watching(cache, device):
         device.await_handled(put_frame(device, JPEG + b"\n%d" % number, text="a\nb")[0])
         # One transaction, because the frame expires.
         value, seconds = cache.pipeline().get("aion:live:a_1").ttl("aion:live:a_1").execute()
+        # The entry has three parts: a UUID, the metadata and the picture.
         id, metadata, picture = value.split(b"\n", 2)
         assert (len(id), json.loads(metadata), picture) == (36, {"text": "a\nb"}, JPEG + b"\n%d" % number) and 0 <= seconds <= 10
         ids_seen.add(id)
     assert len(ids_seen) == 3
 
 
-def test_hand_on_keeps_metadata_and_payload(device):
+def test_hand_on_setting_forwards_the_kanban_with_its_metadata_and_payload(device):
     start(device, handOn=True)
     _, file = put_frame(device, b"picture", n=1)
     metadata = device.take()["metadata"]
@@ -200,6 +211,7 @@ def test_only_allowed_origins_with_the_token_connect_over_tls(device, certificat
     pem = certificate[1].read_text() + certificate[0].read_text()  # the key and certificate share one secret, as in the manual
     port = start(device, token="sesame", origins=["https://Desk.example:443/"], certificate=pem, privateKey=pem)
     trust = ssl.create_default_context(cafile=certificate[0])
+    # The close codes are 4401 for a wrong token, 4403 for a forbidden origin, and 4404 if no camera is configured.
     for path, origin, expected in (
         ("/watch?token=sesame", "https://desk.example", "start"),
         ("/watch?token=sesame", f"https://127.0.0.1:{port}", "start"),
@@ -235,4 +247,5 @@ def test_held_frame_outlasts_the_live_video_timeout_and_reports_its_age(device):
 
     port = start(device, hold=True)
     device.await_handled(put_frame(device, b"rejected")[0])
+    # Without `hold`, a frame expires after 10 s.
     until(lambda: age() > 10.5)

@@ -1,4 +1,8 @@
-"""Tests WHIP and WHEP with aiortc and GStreamer as clients. tests/in_chromium.py tests them with a browser."""
+"""Tests the browser connector's WebRTC ingest (WHIP) and playback (WHEP) with aiortc and GStreamer. tests/in_chromium.py uses a browser.
+
+The `device` fixture runs the connector as the microservice `a`: `take` returns the next kanban (message) that it sends. From test_browser.py,
+`sender` connects a WebSocket client that sends frames, and `heard` returns the next message that such a client gets.
+"""
 
 import array
 import asyncio
@@ -67,6 +71,7 @@ def next_pitch(device):
     """Returns the pitch of the next sound, in Hz."""
     file = payload_file(device, device.take("sounds"), "sound")
     with wave.open(io.BytesIO(file.read_bytes())) as sound:
+        # Half a second of 16-bit mono at 16 kHz, so the pitch is twice the number of rising zero crossings.
         assert sound.getparams()[:4] == (1, 2, 16_000, 8_000)
         samples = array.array("h", sound.readframes(8_000))
     file.unlink()
@@ -74,6 +79,7 @@ def next_pitch(device):
 
 
 def bind(device, queue, key):
+    """Collects the connector's outputs with this routing key in a new queue."""
     device.channel.queue_declare(queue, durable=True)
     device.channel.queue_bind(queue, "after.a", f"{key}.1")
 
@@ -144,6 +150,7 @@ def test_h264_and_audio_from_gstreamer_produce_the_same_kanban_as_a_web_page(dev
         assert (frame.width, frame.height, colour_of(frame)) == (160, 120, pytest.approx(ORANGE, abs=6))
         assert (by_webrtc.keys(), by_webrtc["metadata"].keys()) == (by_socket.keys(), by_socket["metadata"].keys())
         with socket.socket(type=socket.SOCK_DGRAM) as stray:
+            # Stray packets: an empty one, two malformed STUN requests, and one that resembles RTP.
             for datagram in (b"", b"\x00\x01", b"\x00\x01\x00\x04\x21\x12\xa4\x42" + bytes(12) + b"\x00\x24\x00\x00", b"\x80" * 99):
                 stray.sendto(datagram, ("127.0.0.1", port))
         until(lambda: abs(next_pitch(device) - 440) <= 4, "the tone")
@@ -211,6 +218,7 @@ def test_unread_tracks_do_not_accumulate_in_memory(device, settings):
             await asyncio.to_thread(until, lambda: video.sent > 75)
             return device.resident_mib - before
 
+    # The 60 frames between the two measurements would take 180 MB if they were kept.
     assert asyncio.run(growth(start(device, **settings))) < 60
 
 
@@ -232,6 +240,7 @@ def test_viewers_get_the_newest_frame_immediately_in_either_codec_and_invalid_pi
                 assert await await_colour(tracks[-1], ORANGE) == (320, 240)
             for bad in (b"no picture", b"\xff\xd8 nor this", b""):
                 put_frame(device, bad)
+            # Video needs even dimensions, so this picture loses one pixel in each.
             put_frame(device, picture((0, 90, 255), "png", 161, 99))
             assert [await await_colour(track, (0, 90, 255)) for track in tracks] == [(160, 98)] * 3
 
@@ -277,6 +286,7 @@ def test_each_rejected_offer_gets_a_one_line_reason_and_the_next_offer_succeeds(
     assert [call(port, "DELETE", session)[0], call(port, "DELETE", session, **token)[0]] == [401, 200]
 
     watch = offer_of("video")
+    # The connector allows 32 clients.
     sessions = [call(port, "POST", "/whep?token=sesame", watch)[1]["Location"] for _ in range(32)]
     # If the test machine stalled for long, the first sessions have already timed out.
     assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "no WebRTC traffic" in device.log

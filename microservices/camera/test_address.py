@@ -1,3 +1,5 @@
+"""Tests how the credentials in a camera's URL are percent-encoded, and how `shown` masks them for the log."""
+
 import unittest
 from urllib.parse import unquote, urlsplit
 

@@ -1,4 +1,9 @@
-"""Tests the camera connector against GStreamer's RTSP server, an HTTP server and a video file."""
+"""Tests the camera connector against GStreamer's RTSP server, an HTTP server and a video file.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. Each kanban triggers one frame, and expires `maxAge` seconds after the time in its
+id. With the setting `every` (milliseconds), the connector sends frames by itself.
+"""
 
 import contextlib
 import http.server
@@ -47,13 +52,14 @@ def next_frame(device):
     return metadata, picture
 
 
-def age(device, after_trigger=lambda: None):
+def frame_age_ms(device, after_trigger=lambda: None):
     """Triggers a frame and returns how many milliseconds older it is than the trigger. The frame's stripes encode its capture time."""
     triggered_at = int(time.monotonic() * 1000)
     device.put({"part": "007"})
     after_trigger()
     metadata, picture = next_frame(device)
     assert metadata["part"] == "007"
+    # Each of the 32 stripes is 16 pixels wide, and shows one bit of the time in milliseconds.
     return triggered_at % 2**32 - sum(int(picture[32, 16 * bit + 8] > 127) << bit for bit in range(32))
 
 
@@ -79,25 +85,26 @@ def test_triggers_survive_an_outage_and_a_kill_in_order(device, camera):
 
 def test_a_trigger_gets_a_fresh_frame_also_after_idling_and_after_a_backlog(device, camera):
     device.start("camera", {"url": camera.url, "maxAge": 3600})
-    age(device)
+    frame_age_ms(device)
     memory = device.resident_mib
     time.sleep(IDLE)  # the idle time is the input
-    ages = [age(device) for _ in range(10)]
+    ages = [frame_age_ms(device) for _ in range(10)]
     device.process.send_signal(signal.SIGSTOP)
     time.sleep(2)
-    ages.append(age(device, after_trigger=lambda: device.process.send_signal(signal.SIGCONT)))
+    ages.append(frame_age_ms(device, after_trigger=lambda: device.process.send_signal(signal.SIGCONT)))
     print(f"after {IDLE:.0f} s: at most {max(ages)} ms old, median {statistics.median(ages)}; {memory:.0f} to {device.resident_mib:.0f} MiB")
     assert max(ages) <= 200 and device.resident_mib < memory + 10
 
 
 def test_frozen_camera_is_logged_once_and_yields_no_stale_frame(device, camera):
     device.start("camera", {"url": camera.url, "maxAge": 3600})
-    age(device)
+    frame_age_ms(device)
     camera.send_signal(signal.SIGSTOP)
     device.await_outage_report("has stopped sending pictures")
+    # This trigger expires in one second.
     device.put({}, ids.first_id(int((time.time() - 3599) * 1e6)))
     assert "no fresh frame" in device.take_dead()[1]
-    assert age(device, after_trigger=lambda: camera.send_signal(signal.SIGCONT)) <= 200
+    assert frame_age_ms(device, after_trigger=lambda: camera.send_signal(signal.SIGCONT)) <= 200
     device.await_log("works again")
     assert sum(one.startswith("the camera") and "stopped sending" in one for one in warnings(device)) == 1 and "admin" not in device.log
 
@@ -121,6 +128,7 @@ def test_video_file_loops_at_the_configured_rate(device, tmp_path):
 
 @pytest.mark.parametrize("share", [0.3, 0.7, 0.98])
 def test_stream_timestamps_reveal_a_slow_link(share):
+    """After 4 s at 25 frames per second, the link slows to `share` of the needed speed. `capture_time` takes a timestamp and an arrival time."""
     clock = StreamClock()
     for frame in range(100):
         clock.capture_time(frame / 25, 50 + frame / 25)
@@ -131,6 +139,7 @@ def test_stream_timestamps_reveal_a_slow_link(share):
 
 
 def test_drifting_clock_is_trusted_unless_the_stream_starts_slow_or_with_a_backlog():
+    # `pace` is the real seconds that one second of the stream takes to arrive.
     for pace, trusted in ((1.001, True), (0.999, True), (1.4, False), (0.5, False)):
         clock = StreamClock()
         for frame in range(20_000):
@@ -167,7 +176,7 @@ def test_a_camera_over_http_gives_fresh_frames(device, path):
         cleanup.callback(finished.set)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "maxAge": 3600})
-        assert max(age(device) for _ in range(8)) <= 0
+        assert max(frame_age_ms(device) for _ in range(8)) <= 0
         device.stop()
         device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "every": 200})
         assert len({next_frame(device)[0]["clock"] for _ in range(7)}) == 7 and "the camera" not in device.log

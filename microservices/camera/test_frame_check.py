@@ -1,4 +1,9 @@
-"""Tests the detection of frozen, blank and covered pictures."""
+"""Tests the camera connector's detection of frozen, blank and covered pictures.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, `take_dead`
+returns the id and reason of its next dead letter, and `await_outage_report("")` waits until its health alert clears. `FrameCheck.see` takes a
+frame, whether it is a keyframe, and the time in seconds.
+"""
 
 import functools
 import http.server
@@ -14,13 +19,15 @@ from conftest import free_port, until
 from readymade.frame_check import BLANK_FAULT, COVERED_FAULT, FROZEN_FAULT, FrameCheck
 from readymade.scene_memory import SceneMemory
 
+# A smooth gradient, a dark cloth over the lens, a checkerboard floor, and a bright workpiece in front of the gradient.
 SCENE = np.tile(np.linspace(40, 200, 320)[:, np.newaxis], (240, 1, 3))
 CLOTH = SCENE / 8 + 45
 FLOOR = np.dstack([60.0 + 120 * ((np.indices((240, 320)) // 40).sum(axis=0) % 2)] * 3)
 PART = cv2.circle(SCENE.copy(), (160, 120), 50, (250, 250, 250), -1)
 
 
-def shot(number, scene=SCENE, noise=1, clock=0):
+def photo(number, scene=SCENE, noise=1, clock=0):
+    """Returns a frame of the scene with sensor noise and an on-screen clock. `number` seeds the noise, so equal numbers look frozen."""
     picture = np.random.default_rng(number).normal(scene, noise).clip(0, 255).astype(np.uint8)
     return cv2.putText(picture, f"08:15:{clock:02}", (4, 14), cv2.FONT_HERSHEY_PLAIN, 1, (255, 255, 255))
 
@@ -28,14 +35,14 @@ def shot(number, scene=SCENE, noise=1, clock=0):
 @pytest.mark.parametrize(
     ("frame", "keyframes", "fault"),
     [
-        pytest.param(shot, 1, "", id="still"),
-        pytest.param(lambda n: shot(n, SCENE / 5), 1, "", id="dim"),
-        pytest.param(lambda n: shot(n // 15), 15, "", id="still between rare keyframes"),
-        pytest.param(lambda n: shot(0, clock=n), 1, FROZEN_FAULT, id="frozen under a running clock"),
-        pytest.param(lambda n: shot(n % 3), 1, FROZEN_FAULT, id="cycling buffers"),
-        pytest.param(lambda n: shot(n if n % 2 else 0), 2, FROZEN_FAULT, id="frozen before the encoder"),
-        pytest.param(lambda n: shot(n, SCENE * 0 + 10, noise=6), 1, BLANK_FAULT, id="covered"),
-        pytest.param(lambda n: shot(n, SCENE + 255), 1, BLANK_FAULT, id="dazzled"),
+        pytest.param(photo, 1, "", id="still"),
+        pytest.param(lambda n: photo(n, SCENE / 5), 1, "", id="dim"),
+        pytest.param(lambda n: photo(n // 15), 15, "", id="still between rare keyframes"),
+        pytest.param(lambda n: photo(0, clock=n), 1, FROZEN_FAULT, id="frozen under a running clock"),
+        pytest.param(lambda n: photo(n % 3), 1, FROZEN_FAULT, id="cycling buffers"),
+        pytest.param(lambda n: photo(n if n % 2 else 0), 2, FROZEN_FAULT, id="frozen before the encoder"),
+        pytest.param(lambda n: photo(n, SCENE * 0 + 10, noise=6), 1, BLANK_FAULT, id="covered"),
+        pytest.param(lambda n: photo(n, SCENE + 255), 1, BLANK_FAULT, id="dazzled"),
     ],
 )
 def test_frozen_and_blank_pictures_are_detected_within_half_a_minute(frame, keyframes, fault):
@@ -43,7 +50,7 @@ def test_frozen_and_blank_pictures_are_detected_within_half_a_minute(frame, keyf
     for second in range(30):
         check.see(frame(second), second % keyframes == 0, second)
     assert check.fault == fault
-    check.see(shot(99), True, 30)
+    check.see(photo(99), True, 30)
     assert not check.fault
 
 
@@ -52,30 +59,31 @@ def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_aler
         cv2.imwrite(str(tmp_path / "next.png"), picture)
         (tmp_path / "next.png").replace(tmp_path / "a.png")
 
+    # Two microservices receive each frame.
     monkeypatch.setenv("AION_READERS", '{"default": 2}')
     files = functools.partial(http.server.SimpleHTTPRequestHandler, directory=tmp_path)
     with http.server.ThreadingHTTPServer(("127.0.0.1", port := free_port()), files) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        show(shot(0, SCENE * 0))
+        show(photo(0, SCENE * 0))
         device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "maxAge": 4})
         device.await_outage_report("blank")
-        show(shot(1))
+        show(photo(1))
         device.put({"part": 1})
         assert device.take()["metadata"]["aion-payloads"]["frame"]["readers"] == 2
         device.put({"part": 2})
         assert FROZEN_FAULT in device.take_dead()[1]
         device.await_outage_report("frozen")
-        show(shot(2))
+        show(photo(2))
         device.put({"part": 3})
         assert device.take()["metadata"]["part"] == 3
         device.await_outage_report("")
         device.stop()
 
-        show(shot(0, SCENE * 0))
+        show(photo(0, SCENE * 0))
         device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "every": 100})
         device.await_outage_report("blank")
         assert device.count("out") == 0
-        show(shot(3))
+        show(photo(3))
         assert device.take()["metadata"]["aion-payloads"]["frame"]["readers"] == 2
         server.shutdown()
 
@@ -93,7 +101,7 @@ def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_aler
     ],
 )
 def test_lasting_scene_change_is_a_fault_only_if_the_lens_is_covered(before, after, fault):
-    check, frames = FrameCheck(SceneMemory()), [shot(0, before, 5), shot(1, after, 5)]
+    check, frames = FrameCheck(SceneMemory()), [photo(0, before, 5), photo(1, after, 5)]
     for second in range(400):
         check.see(frames[second >= 5], False, second)
         assert check.fault == (fault if second >= 5 else "")
@@ -103,23 +111,25 @@ def test_lasting_scene_change_is_a_fault_only_if_the_lens_is_covered(before, aft
 
 @pytest.mark.parametrize(("between", "part", "cloth_passes"), [(FLOOR, SCENE, True), (SCENE, FLOOR, False)])
 def test_triggered_frames_are_compared_only_with_each_other(between, part, cloth_passes):
+    """Every fourth frame is triggered and shows `part`; the others show `between`. `claim` returns whether a triggered frame is usable."""
     check = FrameCheck(SceneMemory(), triggered=True)
     for second in range(12):
-        check.see(picture := shot(second, part if second % 4 == 3 else between), True, second)
+        check.see(picture := photo(second, part if second % 4 == 3 else between), True, second)
         assert check.claim(picture, True) if second % 4 == 3 else not check.fault
-    assert check.claim(shot(12, CLOTH), True) == cloth_passes
+    assert check.claim(photo(12, CLOTH), True) == cloth_passes
 
 
 def test_a_cloth_is_still_recognised_after_a_restart(device, tmp_path):
     def start(scene, **settings):
         video = cv2.VideoWriter(file := str(tmp_path / "a.avi"), cv2.VideoWriter.fourcc(*"MJPG"), 5, (320, 240))
         for number in range(10):
-            video.write(shot(number, scene))
+            video.write(photo(number, scene))
         video.release()
         device.channel.queue_purge("out")
         device.start("camera", {"url": file, "every": 200, **settings})
 
     start(FLOOR)
+    # The connector saves the usual scene in this file.
     until(lambda: list(device.data.glob(".scene-*")))
     device.stop()
     start(CLOTH)

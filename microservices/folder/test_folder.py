@@ -1,4 +1,8 @@
-"""Tests the folder connector on a real folder."""
+"""Tests the folder connector, which sends new files or their rows, on a real folder.
+
+The `device` fixture runs the connector as the microservice `a`: `take` returns the next kanban (message) that it sends. A file counts as complete
+once it is unchanged for `settle` milliseconds. Each file or row starts a flow: a new chain of kanban.
+"""
 
 import json
 import os
@@ -11,7 +15,7 @@ from tests.contract import SourceContract
 
 
 def write(file, content=b"x", modified=None):
-    """Writes the file atomically, so that the connector never sees a partial file."""
+    """Writes the file atomically, so that the connector never sees a partial file. `modified` is in epoch seconds."""
     file.parent.mkdir(parents=True, exist_ok=True)
     unfinished = file.with_name("new.part")
     unfinished.write_bytes(content)
@@ -106,14 +110,15 @@ def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
     until(lambda: not list(inbox.iterdir()))
 
 
-def test_first_release_database_is_honoured_and_new_content_is_detected_despite_equal_time_and_size(device):
+def test_old_database_format_is_read_and_new_content_is_detected_despite_equal_time_and_size(device):
     file = device.data / "inbox" / "result"
     write(file, b"good", 1_000_000_000)
     write(file.with_name("later"))
-    notes = sqlite3.connect(device.data / ".sent.db", isolation_level=None)
-    notes.execute("CREATE TABLE sent (modified INTEGER, name BLOB PRIMARY KEY, size INTEGER)")
-    notes.execute("INSERT INTO sent VALUES (?, ?, 4)", (10**18, b"result"))
-    notes.close()
+    # The connector's database, as its first release wrote it, says that `result` was already sent.
+    database = sqlite3.connect(device.data / ".sent.db", isolation_level=None)
+    database.execute("CREATE TABLE sent (modified INTEGER, name BLOB PRIMARY KEY, size INTEGER)")
+    database.execute("INSERT INTO sent VALUES (?, ?, 4)", (10**18, b"result"))
+    database.close()
     device.start("folder", {"path": "inbox", "settle": 100})
     assert device.take()["metadata"]["name"] == "later"
     write(file, b"poor", 1_000_000_000)
@@ -163,6 +168,7 @@ def test_kill_in_mid_file_loses_no_row_and_repeated_rows_keep_their_ids(device):
     while len(set(seen)) < 700:
         _, properties, body = until(lambda: (got := device.channel.basic_get("narrow", auto_ack=True))[0] and got)
         seen.append((properties.message_id, json.loads(body)["metadata"]["n"]))
+    # The restart repeats some rows, with the same ids.
     assert [n for _, n in sorted(set(seen))] == list(range(700)) and 700 < len(seen) <= 900
 
 
@@ -184,6 +190,7 @@ def test_partial_row_waits_and_a_torn_row_is_logged_and_columns_keep_their_types
     file, settings = device.data / "inbox" / "a.csv", {"path": "inbox", "settle": 500, "format": "csv"}
     write(file, b"")
     device.start("folder", settings)
+    # The text to append, and the id, rpm and line number of the next row that is sent.
     for more, row in [
         ("id;rpm\r\n007;1500\r\n2;15", ("007", 1500, 2)),
         ("10\r\n3;15", ("2", 1510, 3)),

@@ -1,4 +1,8 @@
-"""Tests the InfluxDB connector against Debian's InfluxDB and VictoriaMetrics."""
+"""Tests the InfluxDB connector against Debian's InfluxDB and VictoriaMetrics.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), and `take_dead` returns the id and reason of
+its next dead letter. Every kanban comes from the microservice `sensor`.
+"""
 
 import base64
 import json
@@ -15,6 +19,7 @@ from tests import contract
 from tests.contract import FIELDS, Counterpart
 
 CREDENTIALS = {"username": "aion", "password": "sesame"}
+# Text with the characters that the line protocol must escape.
 ODD = 'a b,c=d\\e "温度"'
 
 
@@ -61,8 +66,9 @@ def influx(influxd):
         yield SimpleNamespace(proxy=proxy, points=points, settings={"url": f"http://127.0.0.1:{proxy.port}/write?db={name}", **CREDENTIALS})
 
 
-def machine(name, second, **facts):
-    return {"machine": {"name": name, "time": datetime.fromtimestamp(second, UTC).isoformat(), "history": False, "faults": {}, **facts}}
+def machine(name, second, **entries):
+    """Returns the `machine` field of a reading: the machine's name, the measurement time from epoch seconds, and any further entries."""
+    return {"machine": {"name": name, "time": datetime.fromtimestamp(second, UTC).isoformat(), "history": False, "faults": {}, **entries}}
 
 
 class TestContract:
@@ -76,6 +82,7 @@ class TestContract:
         return Counterpart("influxdb", settings, influx.proxy, influx.points, exactly_once=True)
 
     def test_values_arrive_unchanged_and_only_invalid_kanban_are_dead_lettered(self, device, counterpart):
+        # These are the readings with extreme values that all connectors are tested with. The one at index 1 has a line break.
         readings = contract.odd_readings()
         bad = {device.put({"text": readings.pop(1)["text"]}): "'text' has a line break", device.put({"none": 1}): "no field"}
         sent = contract.put_all(device, readings[:3])
@@ -110,6 +117,7 @@ def test_machines_keep_separate_tags_after_passing_through_a_rule(device, influx
 
 
 def test_flows_in_the_same_millisecond_are_all_stored_and_retries_add_no_duplicates(device, influx):
+    # Of the first four write requests, the second and fourth lose their response.
     requests, second = [], every_nth(2, b"POST /write")
     influx.proxy.cut_after = lambda data: b"POST /write" in data and (requests.append(1) or (len(requests) < 5 and second(data)))
     # The ids are fixed, because two in a million random ids map to the same nanosecond.

@@ -1,4 +1,10 @@
-"""Tests the inspect connector with the real model from Hugging Face, on the simulated plates of examples/inspection."""
+"""Tests the inspect connector with the real model from Hugging Face, on the simulated plates of examples/inspection.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, `take_dead`
+returns the id and reason of its next dead letter, and `await_outage_report("")` waits until its health alert clears. The connector learns from
+pictures of good parts and rejects anomalies. A kanban with `teach` adds a training picture, and `aionPage` marks it as a button press on a web
+page.
+"""
 
 import base64
 import contextlib
@@ -18,6 +24,7 @@ from picture_files import MAX_REJECTS, file_name, save_reject
 from PIL import Image, ImageDraw
 from scoring import limit_for
 
+# plate(seed, flaw="") returns the PNG of a metal plate.
 plate = runpy.run_path(str(Path(__file__).parents[2] / "examples/inspection/simulator/plates.py"))["png"]
 
 
@@ -26,13 +33,13 @@ def models(monkeypatch):
     monkeypatch.setenv("HF_HOME", str(Path(os.environ["AION_READY_MADE_HOME"], "models")))
 
 
-def fill(folder, pictures):
+def save_pictures(folder, pictures):
     folder.mkdir(parents=True)
     for number, data in enumerate(pictures):
         (folder / f"{number}.png").write_bytes(data)
 
 
-def plain(shade):
+def blank_png(shade):
     Image.new("L", (64, 48), shade).save(file := io.BytesIO(), "PNG")
     return file.getvalue()
 
@@ -41,31 +48,35 @@ def put(device, data, **fields):
     return device.put({"bodyBase64": base64.b64encode(data).decode(), **fields})
 
 
-def judged(device, data, **fields):
+def verdict_for(device, data, **fields):
+    """Sends a picture, and returns the kanban with the connector's verdict."""
     put(device, data, **fields)
     return device.take()
 
 
 def converted(png, format, values):
+    """Returns the picture in another format, after applying the function `values` to its pixels."""
     Image.fromarray(values(np.asarray(Image.open(io.BytesIO(png)), float))).save(file := io.BytesIO(), format)
     return file.getvalue()
 
 
 def teachings(device, columns):
+    """Returns these columns of the connector's record of taught pictures, oldest first."""
     with contextlib.closing(sqlite3.connect(device.data / ".taught" / "teachings.db")) as database:
         return database.execute(f"select {columns} from teachings order by number").fetchall()
 
 
 def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path):
-    fill(tmp_path / "pictures" / "007", map(plate, range(8)))
+    save_pictures(tmp_path / "pictures" / "007", map(plate, range(8)))
     device.start("inspect", {"pictures": str(tmp_path / "pictures"), "product": "{kind}"})
-    assert judged(device, plate(21), kind="007", part=5)["metadata"].items() >= {"good": True, "part": 5}.items()
-    assert not judged(device, plate(43, "missing hole"), kind="007")["metadata"]["good"]
-    assert not judged(device, plain(45), kind="007")["metadata"]["good"]  # the empty belt
-    assert not judged(device, plate(21), kind="7")["metadata"]["good"]
-    reject = judged(device, broken := plate(51, "broken corner"), kind="007")
+    assert verdict_for(device, plate(21), kind="007", part=5)["metadata"].items() >= {"good": True, "part": 5}.items()
+    assert not verdict_for(device, plate(43, "missing hole"), kind="007")["metadata"]["good"]
+    assert not verdict_for(device, blank_png(45), kind="007")["metadata"]["good"]  # the empty belt
+    assert not verdict_for(device, plate(21), kind="7")["metadata"]["good"]
+    reject = verdict_for(device, broken := plate(51, "broken corner"), kind="007")
     assert not reject["metadata"]["good"] and Path(reject["fileList"][1]).read_bytes() == broken
     shown = np.asarray(Image.open(reject["fileList"][0]), int)
+    # The red mark must lie at the lower left, where the corner is broken.
     down, right = np.median(np.argwhere(shown[..., 0] - shown[..., 1] > 100), axis=0) / shown.shape[:2]
     assert down > 0.6 and right < 0.4
 
@@ -75,10 +86,11 @@ def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path
         assert device.take_dead()[1].endswith("If the part is really good, press again")
     device.await_handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
     assert teachings(device, "product, kind, user, json_extract(shown, '$.kind')") == [("007", "good", "kim", "007")]
-    again = judged(device, broken, kind="007")["metadata"]
+    again = verdict_for(device, broken, kind="007")["metadata"]
+    # The 8 pictures in the folder, and the one just taught.
     assert again["good"] and again["inspection"]["taught"] == 9
     put(device, broken, kind="007", teach="bad")
-    assert not judged(device, broken, kind="007")["metadata"]["good"]
+    assert not verdict_for(device, broken, kind="007")["metadata"]["good"]
     device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"])
     assert device.take_dead()[1].endswith("press again")
 
@@ -88,49 +100,49 @@ def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path
 
 def test_nothing_passes_before_training_and_folder_changes_retrain_the_model(device, tmp_path):
     settings, pictures = {"pictures": str(folder := tmp_path / "pictures"), "pixels": 112}, [plate(number) for number in range(6)]
-    fill(folder, [*pictures[:4], pictures[0], pictures[4][:999]])
+    save_pictures(folder, [*pictures[:4], pictures[0], pictures[4][:999]])
     device.start("inspect", settings)
-    assert judged(device, pictures[0])["metadata"].items() >= {"good": False, "score": None}.items()
+    assert verdict_for(device, pictures[0])["metadata"].items() >= {"good": False, "score": None}.items()
     assert "has 4 good pictures" in device.log and device.log.count("5.png: ") == 1
     device.await_handled(put(device, pictures[5], teach="good"))
     device.stop()
     device.start("inspect", settings)
-    assert judged(device, pictures[0])["metadata"]["good"]
+    assert verdict_for(device, pictures[0])["metadata"]["good"]
     (folder / "5.png").write_bytes(pictures[4])
     device.await_log("trained on 6 good")
     folder.rename(tmp_path / "gone")
     device.await_log("has 1 good pictures")
-    assert not judged(device, pictures[0])["metadata"]["good"]
+    assert not verdict_for(device, pictures[0])["metadata"]["good"]
 
 
 def test_teaching_a_flaw_as_good_needs_confirmation_and_undo_restores_earlier_verdicts(device, tmp_path):
-    fill(tmp_path / "pictures", map(plate, range(7)))
+    save_pictures(tmp_path / "pictures", map(plate, range(7)))
     (earlier := device.data / ".taught" / "good").mkdir(parents=True)  # the layout of a release without the teachings table
     (earlier / file_name(plate(7))).write_bytes(plate(7))
     device.start("inspect", {"pictures": str(tmp_path / "pictures"), "tolerance": 200, "pixels": 168})
     scratch, next_scratch = plate(100, "scratch"), plate(101, "scratch")
-    before = judged(device, next_scratch)["metadata"]
+    before = verdict_for(device, next_scratch)["metadata"]
     assert not before["good"] and before["inspection"]["taught"] == 8
     device.await_log("trained on 8 good")
 
     put(device, scratch, teach="good", sure=False)
-    assert "differs from all good ones" in device.take_dead()[1] and judged(device, next_scratch)["metadata"] == before
+    assert "differs from all good ones" in device.take_dead()[1] and verdict_for(device, next_scratch)["metadata"] == before
     put(device, scratch, teach="bad")
     put(device, scratch, teach="good")  # like a program that does not support confirmation
     put(device, scratch, teach="good", sure=True)
-    assert judged(device, scratch)["metadata"]["good"] and judged(device, next_scratch)["metadata"]["score"] < before["score"]
+    assert verdict_for(device, scratch)["metadata"]["good"] and verdict_for(device, next_scratch)["metadata"]["score"] < before["score"]
     assert f"{file_name(scratch)} was taught as good despite its anomaly score" in device.log
     assert f"{file_name(scratch)} differs from all other good pictures" in device.log
 
     for _ in range(2):
         device.put({"teach": {"undo": 3}, "aionPage": {"name": "station", "user": "ann"}})
-    assert judged(device, next_scratch)["metadata"] == before
+    assert verdict_for(device, next_scratch)["metadata"] == before
     assert (earlier.with_name("bad") / file_name(scratch)).exists()
     assert teachings(device, "number, kind, user, undone_by") == [(1, "good", None, None), (2, "bad", "sensor", None), (3, "good", "sensor", "ann")]
     device.put({"teach": {"undo": 4}})
     assert "no teaching with the number 4" in device.take_dead()[1]
     device.put({"teach": {"undo": "1"}})
-    assert judged(device, next_scratch)["metadata"]["inspection"]["taught"] == 7
+    assert verdict_for(device, next_scratch)["metadata"]["inspection"]["taught"] == 7
     (earlier.with_name("bad") / file_name(scratch)).unlink()
     until(lambda: all(undone for (undone,) in teachings(device, "undone")))
 
@@ -144,36 +156,36 @@ def test_image_format_changes_no_verdict_and_blank_or_duplicate_pictures_are_not
         ("TIFF", lambda values: values.astype(np.float32)),
     ]
     folder, good, bad = tmp_path / "pictures", plate(21), plate(51, "broken corner")
-    fill(folder / "mixed", [converted(plate(number), *format) for number, format in enumerate(formats)])
-    fill(folder / "blank", map(plain, range(250, 256)))
-    fill(folder / "frozen", [converted(good, *format) for format in formats])
+    save_pictures(folder / "mixed", [converted(plate(number), *format) for number, format in enumerate(formats)])
+    save_pictures(folder / "blank", map(blank_png, range(250, 256)))
+    save_pictures(folder / "frozen", [converted(good, *format) for format in formats])
     device.start("inspect", {"pictures": str(folder), "product": "{kind}", "tolerance": 200, "pixels": 112})
     for data in good, bad:
-        verdict = judged(device, data, kind="mixed")["metadata"]
+        verdict = verdict_for(device, data, kind="mixed")["metadata"]
         assert verdict["good"] == (data is good) and "fault" not in verdict["inspection"]
-        assert all(judged(device, converted(data, *format), kind="mixed")["metadata"]["score"] == verdict["score"] for format in formats)
+        assert all(verdict_for(device, converted(data, *format), kind="mixed")["metadata"]["score"] == verdict["score"] for format in formats)
 
     for kind, data, cause in (
         ("blank", good, "6 left out: the picture is blank"),
         ("frozen", good, "4 left out: the picture is the same as another"),
-        ("mixed", plain(255), "the picture is blank"),
+        ("mixed", blank_png(255), "the picture is blank"),
     ):
-        verdict = judged(device, data, kind=kind)["metadata"]
+        verdict = verdict_for(device, data, kind=kind)["metadata"]
         assert not verdict["good"] and cause in verdict["inspection"]["fault"]
-    put(device, plain(255), kind="mixed", teach="good", sure=True)
+    put(device, blank_png(255), kind="mixed", teach="good", sure=True)
     assert "the picture is blank" in device.take_dead()[1]
 
 
 def test_flawed_training_pictures_and_a_repeated_picture_raise_health_alerts(device, tmp_path):
-    fill(folder := tmp_path / "pictures", [*map(plate, range(10)), plate(100, "scratch"), plate(102, "scratch")])
+    save_pictures(folder := tmp_path / "pictures", [*map(plate, range(10)), plate(100, "scratch"), plate(102, "scratch")])
     device.start("inspect", {"pictures": str(folder), "tolerance": 200, "pixels": 168})
     device.await_outage_report("teach them: 10.png, 11.png")
     put(device, plate(100, "scratch"), teach="good")
-    assert judged(device, plate(20))["metadata"]["inspection"]["warning"].endswith("them: 11.png")
+    assert verdict_for(device, plate(20))["metadata"]["inspection"]["warning"].endswith("them: 11.png")
     (folder / "11.png").unlink()
     device.await_outage_report("")
 
-    fill(shots := tmp_path / "shots", [plate(21), plate(21)])
+    save_pictures(shots := tmp_path / "shots", [plate(21), plate(21)])
     for name, good in ("0.png", True), ("0.png", False), ("1.png", False):
         device.put({}, fileList=[str(shots / name)])
         assert device.take()["metadata"]["good"] == good
@@ -185,6 +197,7 @@ def test_flawed_training_pictures_and_a_repeated_picture_raise_health_alerts(dev
 
 
 def painted(png, box):
+    """Returns the picture with a bright spot in the box."""
     ImageDraw.Draw(seen := Image.open(io.BytesIO(png))).ellipse(box, 250)
     seen.save(file := io.BytesIO(), "PNG")
     return file.getvalue()
@@ -192,7 +205,7 @@ def painted(png, box):
 
 def test_mask_excludes_the_belt_and_teaching_a_faint_flaw_needs_confirmation(device, tmp_path):
     for product in "masked", "whole":
-        fill(tmp_path / "pictures" / product, map(plate, range(8)))
+        save_pictures(tmp_path / "pictures" / product, map(plate, range(8)))
     (masks := tmp_path / "masks").mkdir()
     (masks / "masked.png").write_bytes(plate(0))
     settings = {"pictures": str(tmp_path / "pictures"), "product": "{kind}", "mask": str(masks), "pixels": 168, "tolerance": 130}
@@ -202,21 +215,23 @@ def test_mask_excludes_the_belt_and_teaching_a_faint_flaw_needs_confirmation(dev
     mask.save(masks / "masked.png")
     device.start("inspect", settings)
     dirty_belt = painted(plate(21), (2, 2, 28, 26))
-    assert not judged(device, dirty_belt, kind="whole")["metadata"]["good"]
-    assert judged(device, dirty_belt, kind="masked")["metadata"]["score"] == judged(device, plate(21), kind="masked")["metadata"]["score"]
-    assert not judged(device, plate(100, "scratch"), kind="masked")["metadata"]["good"]
+    assert not verdict_for(device, dirty_belt, kind="whole")["metadata"]["good"]
+    assert verdict_for(device, dirty_belt, kind="masked")["metadata"]["score"] == verdict_for(device, plate(21), kind="masked")["metadata"]["score"]
+    assert not verdict_for(device, plate(100, "scratch"), kind="masked")["metadata"]["good"]
     put(device, plate(43, "missing hole"), kind="whole", teach="good", aionPage={"name": "station"})
     assert device.take_dead()[1].endswith("press again")
 
 
 def test_the_assessment_shows_what_would_pass(tmp_path):
-    fill(tmp_path / "good", [*map(plate, range(9)), plate(0), b"no picture"])
-    fill(tmp_path / "bad" / "<cracks>", [plate(100, "scratch"), plate(51, "broken corner"), plate(1)])
+    save_pictures(tmp_path / "good", [*map(plate, range(9)), plate(0), b"no picture"])
+    save_pictures(tmp_path / "bad" / "<cracks>", [plate(100, "scratch"), plate(51, "broken corner"), plate(1)])
     command = [Path(__file__).parents[1] / "run", "--assess", "inspect", "good", "bad", "--teach", "8", "--pixels", "112", "168"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
     assert "9.png: the picture is a duplicate" in done.stderr and "10.png: " in done.stderr
+    # At a tolerance of 125 % and both resolutions, one of the three bad pictures passes: the flawless plate(1).
     assert [row.split()[1:4] for row in done.stdout.splitlines() if row.split()[:1] == ["125"]] == [["1", "of", "3"]] * 2
     report = (tmp_path / "inspection.html").read_text()
+    # Each resolution plots the 9 usable good pictures and the 3 bad ones.
     assert report.count("<circle") == 2 * 12 and report.count("&lt;cracks&gt;/2.png</figcaption>") == 2 and "/0.png</figcaption>" not in report
 
 
@@ -226,7 +241,8 @@ def test_invalid_model_exits_with_advice_on_the_fix(device, tmp_path):
     assert device.process.wait(WAIT_SECONDS) == 1 and "replace it with the file from facebook/dinov2-small" in device.log
 
 
-def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it():
+def test_outlier_does_not_move_the_threshold_but_a_bad_score_just_below_it_lowers_it():
+    # `limit_for` computes the reject threshold from the anomaly scores of the good and the bad training pictures.
     good = np.linspace(0.85, 1.15, 20)
     limit = limit_for(good, [])
     assert limit_for(np.append(good[:-1], 9), []) == limit_for(good, [0.9, 9]) == limit
@@ -235,5 +251,5 @@ def test_a_stray_picture_does_not_move_the_limit_and_a_close_bad_one_lowers_it()
 
 def test_only_the_most_recent_rejects_are_kept(tmp_path):
     (notes := tmp_path / "notes.txt").write_text("the user's own file")
-    kept = [save_reject(tmp_path, plain(shade), b"") for shade in range(MAX_REJECTS + 9)]
+    kept = [save_reject(tmp_path, blank_png(shade), b"") for shade in range(MAX_REJECTS + 9)]
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS + 1 and all(map(os.path.exists, (notes, *kept[-1])))

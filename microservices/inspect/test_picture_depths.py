@@ -1,4 +1,7 @@
-"""Tests `readymade.model_input.picture`. The tests are here because only `inspect` and `model`, which both use it, have Pillow."""
+"""Tests that `readymade.model_input.picture` decodes pictures of any bit depth to the same 8-bit values.
+
+The tests are here because only `inspect` and `model`, which both use it, have Pillow. All pictures have 16 x 12 pixels.
+"""
 
 import io
 import struct
@@ -14,16 +17,18 @@ COLOURS = np.arange(12 * 16 * 3).reshape(12, 16, 3) * 7 % 200
 GREYS = COLOURS[..., 0]
 
 
-def saved(values, format="TIFF", **options):
+def pillow_file(values, format="TIFF", **options):
     Image.fromarray(values).save(file := io.BytesIO(), format, **options)
     return file.getvalue()
 
 
-def netpbm(values, most=65535):
-    return b"P%d 16 12 %d\n" % (values.ndim + 3, most) + values.astype(">u2").tobytes()
+def netpbm(values, max_value=65535):
+    """Builds a 16-bit PGM (P5) or PPM (P6) file."""
+    return b"P%d 16 12 %d\n" % (values.ndim + 3, max_value) + values.astype(">u2").tobytes()
 
 
 def colour_png(values):
+    """Builds a PNG with 16 bits per channel, in RGB (colour type 2) or RGBA (6)."""
     rows = zlib.compress(b"".join(b"\0" + row.astype(">u2").tobytes() for row in values))
     chunks = b"IHDR" + struct.pack(">IIBB3x", 16, 12, 16, 2 if values.shape[2] == 3 else 6), b"IDAT" + rows, b"IEND"
     return b"\x89PNG\r\n\x1a\n" + b"".join((len(chunk) - 4).to_bytes(4) + chunk + zlib.crc32(chunk).to_bytes(4) for chunk in chunks)
@@ -33,17 +38,19 @@ def tiff(values, dtype, deflated):
     """Builds a TIFF file of a kind that Pillow can't write."""
     order, (_, _, samples), data = dtype[0], np.atleast_3d(values).shape, values.astype(dtype).tobytes()
     data = zlib.compress(data) if deflated else data
+    # The tags are width, height, bits per sample, compression, colour model, data offset, samples per pixel, data size and sample format.
     tags = {256: 16, 257: 12, 258: 8 * int(dtype[2]), 259: 8 if deflated else 1, 262: values.ndim - 1, 273: 8 + 2 + 9 * 12 + 4}
     tags |= {277: samples, 279: len(data), 339: {"u": 1, "i": 2, "f": 3}[dtype[1]]}
     head = (b"II" if order == "<" else b"MM") + struct.pack(f"{order}HIH", 42, 8, len(tags))
     return head + b"".join(struct.pack(f"{order}HHIH2x", tag, 3, 1, value) for tag, value in tags.items()) + bytes(4) + data
 
 
+# The factors scale 8-bit values to 8, 10, 12 and 16 bits, by shifting or by stretching to the full range.
 @pytest.mark.parametrize("factor", [1, 4, 1023 / 255, 16, 4095 / 255, 256, 257])
 def test_whole_numbers_of_8_to_16_bits_give_the_same_picture(factor):
     greys, colours = (np.rint(values * factor).astype(np.uint16) for values in (GREYS, COLOURS))
-    tiffs = saved(greys), saved(greys.astype(">u2")), saved(greys, compression="tiff_lzw"), saved(greys.astype(np.int32))
-    for data in saved(greys, "PNG"), netpbm(greys), tiff(greys, ">i4", deflated=True), *tiffs:
+    tiffs = pillow_file(greys), pillow_file(greys.astype(">u2")), pillow_file(greys, compression="tiff_lzw"), pillow_file(greys.astype(np.int32))
+    for data in pillow_file(greys, "PNG"), netpbm(greys), tiff(greys, ">i4", deflated=True), *tiffs:
         assert np.array_equal(picture(data), np.dstack([GREYS] * 3))
     opaque = np.dstack([colours, np.full_like(greys, 65535)])
     tiffs = (tiff(colours, dtype, deflated) for dtype in ("<u2", ">u2") for deflated in (False, True))
@@ -56,17 +63,17 @@ def test_floats_give_the_same_picture_also_with_a_highlight_beyond_white(white):
     floats, expected = (GREYS * white / 255).astype(np.float32), GREYS.copy()
     floats[0, :2], expected[0, :2] = (1.1 * white, -0.01 * white), (255, 0)
     tiffs = (tiff(floats, dtype, deflated) for dtype in ("<f4", ">f4", "<f8") for deflated in (False, True))
-    for data in saved(floats), saved(floats, "PPM"), *tiffs:
+    for data in pillow_file(floats), pillow_file(floats, "PPM"), *tiffs:
         assert np.array_equal(picture(data).getchannel(0), expected)
 
 
 def test_a_dim_picture_stays_dim():
     dim = GREYS // 8
-    for data in saved((dim * 257).astype(np.uint16), "PNG"), netpbm(dim * 16, 4095), saved((dim / 255).astype(np.float32)):
+    for data in pillow_file((dim * 257).astype(np.uint16), "PNG"), netpbm(dim * 16, 4095), pillow_file((dim / 255).astype(np.float32)):
         assert np.array_equal(picture(data).getchannel(0), dim)
 
 
 @pytest.mark.parametrize("odd", [np.nan, np.inf, -1000, 1e6])
 def test_values_outside_the_brightness_range_are_rejected(odd):
     with pytest.raises(aion.GiveUp, match="save it with values from 0 to 1"):
-        picture(saved(np.where(GREYS == 0, odd, GREYS).astype(np.float32)))
+        picture(pillow_file(np.where(GREYS == 0, odd, GREYS).astype(np.float32)))

@@ -1,4 +1,8 @@
-"""Tests the lines connector on real sockets and pseudo-terminals."""
+"""Tests the lines connector, which exchanges lines of text with scanners, scales and printers, on real sockets and pseudo-terminals.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. A kanban expires `maxAge` seconds after the time in its id.
+"""
 
 import contextlib
 import os
@@ -37,7 +41,8 @@ class TestSourceContract(SourceContract):
         return lambda messages: connected().sendall(b"\n".join([*messages, b""]))
 
 
-def in_pieces(lines, forms):
+def random_chunks(lines, forms):
+    """Formats each line with a random one of the `forms`, and yields the bytes in chunks of random size."""
     print("seed", seed := int(os.environ.get("AION_SEED") or random.getrandbits(32)))
     rng, at = random.Random(seed), 0
     data = "".join(rng.choice(forms).format(line) for line in lines).encode()
@@ -48,15 +53,16 @@ def in_pieces(lines, forms):
 LINES = [f"{n:05}品\x1d" for n in range(10_000)]
 
 
+# Lines either end with a line break, or are framed by STX (\2) and ETX (\3).
 @pytest.mark.parametrize("forms", [("{}\r", "{}\n", "{}\r\n"), ("\2{}\3", "\2{}\3\r\n", "\2{}\3\2", "\2{}\3\3")])
 def test_splitter_returns_the_same_lines_for_any_chunking(forms):
     splitter = LineSplitter("\2" in forms[0], lambda reason, _: pytest.fail(reason))
-    assert [line.decode() for piece in in_pieces(LINES, forms) for line in splitter.feed(piece)] == LINES
+    assert [line.decode() for piece in random_chunks(LINES, forms) for line in splitter.feed(piece)] == LINES
 
 
 def test_ten_thousand_lines_arrive_once_complete_and_in_order(device, connected):
     reader = connected()
-    for piece in in_pieces(LINES, ["{}\r\n"]):
+    for piece in random_chunks(LINES, ["{}\r\n"]):
         reader.sendall(piece)
     assert [device.take()["metadata"]["line"] for _ in LINES] == LINES
     device.stop()
@@ -76,6 +82,7 @@ def test_partial_lines_are_discarded(device, connected):
 
 def test_values_cannot_inject_commands_and_expired_kanban_are_not_sent(device, connected):
     printer = connected(send="LOT {lot};GO", framing="stx-etx", encoding="shift_jis", maxAge=3600)
+    # Four values could inject a command, and one is not in Shift JIS. The last kanban is dated 2001.
     refused = [device.put({"lot": lot}) for lot in ("1\r\nRST", "1\3\2RST", "1;RST", "1^XZ", "한")] + [device.put({"lot": 1}, ids.first_id(10**15))]
     device.await_handled(device.put({"lot": "007-品"}))
     assert printer.recv(99) == "\2LOT 007-品;GO\3".encode("shift_jis")
@@ -99,6 +106,7 @@ def test_scale_is_polled_again_after_its_adapter_was_unplugged(device, tmp_path)
         scale, port = os.openpty()
         tty.setraw(port)
         (tmp_path / "tty").symlink_to(os.ttyname(port))
+        # The scale first reports an unstable weight, which does not match the pattern, and then a stable one.
         for state in ("US", "ST"):
             assert os.read(scale, 99) == b"Q\r\n"
             os.write(scale, f"{state},007,{shown} g\r\n".encode())
@@ -113,6 +121,7 @@ def test_command_sent_into_an_unplugged_cable_is_dead_lettered_and_never_arrives
     marker = connected(send="MARK {n}", maxAge=3600)
     device.await_handled(device.put({"n": 1}))
     is_retransmitting = unplug(marker)
+    # This kanban expires in three seconds.
     device.put({"n": 2}, ids.first_id(int((time.time() - 3597) * 1e6)))
     assert "none of the command" in device.take_dead()[1]
     marker = connected()

@@ -1,4 +1,8 @@
-"""Tests the Logix connector against two PLC simulators: cm-ethernetip and cpppo."""
+"""Tests the connector for Allen-Bradley Logix PLCs against two simulators: cm-ethernetip and cpppo.
+
+The `device` fixture runs the connector as the microservice `a`: `take` returns the next kanban (message) that it sends. A tag is a named PLC
+variable.
+"""
 
 import asyncio
 import contextlib
@@ -25,6 +29,7 @@ from tag_list import address_parser
 from tests.contract import warnings
 from tests.machine_contract import EXTREMES, Machine, MachineContract
 
+# The two extreme values of each type, and the code of each type in the CIP protocol.
 LIMITS = EXTREMES | {"SINT": (-128, 127), "USINT": (0, 255), "BOOL": (True, False)}
 CODES = dict(zip(("BOOL", "SINT", "INT", "DINT", "LINT", "USINT", "UINT", "UDINT", "ULINT", "REAL", "LREAL"), range(0xC1, 0xCC), strict=True))
 
@@ -96,11 +101,14 @@ def test_connector_handles_bits_long_arrays_and_structures(plc):
     word.tag_type = CODES["UDINT"]
     word.set_data(b"\3\0\0\0")
     flags.set_data(b"\0\0\0\0\2\0\0\0")
+    # Initially, bits 0 and 1 of Word and bit 33 of Flags are set.
     written = [("Word.31", True), ("Word.0", False), ("Flags[31]", True)]
     assert exchange(plc.port, ["Word", "Word.31", "Flags[33]", "Flags[30..33]"], written) == [2**31 + 2, True, True, [False, True, False, True]]
     plc.tags.add_tag("Program:Main.Long", data_types.DINT, 999).set_data(struct.pack("<999i", *range(999)))
+    # The numbers are a structure's type handle and its size in bytes. Without them, `add_structure` adds a STRING.
     add_structure(plc.tags, "Timer", 0x0F83, 12)
     add_structure(plc.tags, "Names", count=2)
+    # A custom string type with the length 3, whose buffer still holds the end of an older text.
     add_structure(plc.tags, "Lot", 0x1234, 12).set_data(b"\3\0\0\x00007old")
     for member in ("LEN", "DATA"):
         plc.tags.add_tag(f"Lot.{member}", data_types.DINT)
@@ -127,7 +135,7 @@ def test_connection_closed_in_mid_response_raises_an_error():
         Client(settings_for(port))
 
 
-def test_look_lists_the_tags_of_the_simulator():
+def test_look_command_lists_the_tags_of_the_simulator():
     with simulator("logix") as port:
         output = subprocess.check_output([sys.executable, Path(__file__).with_name("look.py"), "--host=127.0.0.1", f"--port={port}"], text=True)
     assert 'Running: Running # false Values[0]: Values[0] # 0.0 Order: Order # ""' in " ".join(output.split())

@@ -1,4 +1,8 @@
-"""Tests the mail connector against an aiosmtpd server."""
+"""Tests the mail connector against an aiosmtpd server.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), and `take_dead` returns the id and reason of
+its next dead letter. With `gather`, the connector collects kanban for that many seconds after a mail, and sends them as one digest.
+"""
 
 import base64
 import contextlib
@@ -22,6 +26,12 @@ from tests.token_endpoint import token_endpoint
 
 
 class Mailbox:
+    """An aiosmtpd handler that stores mails, and imitates the refusals of real servers.
+
+    It rejects mails that contain the bytes `spam`, senders that start with "old", and recipients that start with "nobody". It refuses
+    grey@example.com once, and mails that contain "hurry" twice.
+    """
+
     def __init__(self, spam):
         self.spam = spam
         self.mails = []
@@ -55,6 +65,7 @@ class Mailbox:
 
 @contextlib.contextmanager
 def smtp(spam=b"lottery", **options):
+    """Runs a server. Yields its list of received mails, the connector's settings, and a proxy that can cut the connection."""
     mailbox = Mailbox(spam)
     controller = Controller(mailbox, "127.0.0.1", free_port(), server_hostname="test", ready_timeout=WAIT_SECONDS, **options)
     controller.start()
@@ -70,6 +81,7 @@ class TestContract(Contract):
     @pytest.fixture
     def counterpart(self):
         def arrived():
+            # The Message-ID starts with the kanban's UUID.
             return [json.loads(one.mail.get_content()) | {"id": one.mail["Message-ID"][1:37]} for one in mails]
 
         with smtp() as (mails, settings, proxy):
@@ -82,12 +94,12 @@ def test_kanban_text_cannot_inject_headers_or_smtp_commands(device):
     text = "é\n.\nMAIL FROM:<a@b>\n" + "x" * 2000
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"subject": "{subject}", "text": "{text}", "to": ["shift@example.com", "{to?}"]})
-        two = device.put({"subject": "", "text": "", "to": "a@example.com>\r\nRCPT TO:<evil@example.com"})
+        injected = device.put({"subject": "", "text": "", "to": "a@example.com>\r\nRCPT TO:<evil@example.com"})
         device.await_handled([device.put({"subject": subject, "text": text}) for subject in subjects][-1])
     assert [one.mail["Subject"] for one in mails] == [subject.replace("\r\n", "  ") for subject in subjects]
     for one in mails:
         assert (one.to, one.mail["Bcc"], one.mail.get_content().splitlines()) == (["shift@example.com"], None, text.splitlines())
-    assert device.take_dead() == (two, "the entry '{to?}' of 'to' does not resolve to a single mail address for this kanban")
+    assert device.take_dead() == (injected, "the entry '{to?}' of 'to' does not resolve to a single mail address for this kanban")
 
 
 def test_temporary_refusal_is_retried_and_permanent_refusal_is_dead_lettered(device):
@@ -241,6 +253,7 @@ def test_mails_are_gathered_per_recipient_and_only_the_refused_mail_is_dead_lett
         assert subjects(mails) == [["a1"], ["b1"], ["a2", "a3"], ["b2"]]
         device.stop()
     with smtp(spam=b"none of it") as (mails, settings, _):
+        # Resends the dead letter to the connector's input queue.
         device.channel.basic_publish("", "before.a.001", body, refused)
         device.start("mail", settings)
         until(lambda: mails)

@@ -1,4 +1,8 @@
-"""Tests the classification of SMTP refusals, as worded by Postfix, Exim, Sendmail, Gmail, Microsoft 365 and others."""
+"""Tests the classification of SMTP refusals, as worded by Postfix, Exim, Sendmail, Gmail, Microsoft 365 and others.
+
+To give up means to stop retrying. `from_kanban` says that the address came from the message instead of the settings, and `refused_for` is the
+seconds since the first refusal.
+"""
 
 import pytest
 from replies import RECIPIENT_RETRY_SECONDS, Reply, is_too_large, should_give_up_mail, should_give_up_recipient
@@ -38,6 +42,8 @@ def test_refused_recipient_is_given_up_unless_the_refusal_would_affect_every_mai
 
 
 @pytest.mark.parametrize(
+    # Each pair says whether the recipient is given up at the first refusal, and after the retry time. `beside_others` applies if the server
+    # accepted other recipients.
     ("line", "beside_others", "alone"),
     [
         ("450 4.1.2 <a@typo.example>: Recipient address rejected: Domain not found", [True, True], [False, True]),
@@ -52,6 +58,7 @@ def test_temporarily_refused_recipient_delays_others_for_a_limited_time(line, be
 
 
 @pytest.mark.parametrize(
+    # `ends` says whether the mail is given up.
     ("line", "ends"),
     [
         ("554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException; Failed to process message", False),

@@ -1,4 +1,9 @@
-"""Tests the Mitsubishi connector against virtual-plc and the aslmp simulator. plc-comm-slmp serves as an independent client."""
+"""Tests the Mitsubishi connector against virtual-plc and the aslmp simulator. plc-comm-slmp serves as an independent client.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. In addresses, D and W are word registers, and M, X and Y are bits. The protocol
+(SLMP) calls them devices, and 0x1401 is its write command.
+"""
 
 import contextlib
 import functools
@@ -29,12 +34,12 @@ def settings_for(port, series="Q"):
     return {"host": "127.0.0.1", "port": port, "series": series}
 
 
-def other_client(port, profile="melsec:qnu"):
+def independent_client(port, profile="melsec:qnu"):
     return slmp.SlmpClient("127.0.0.1", port, transport="tcp", default_target=slmp.SlmpTarget(0, 255, 0x3FF, 0), plc_profile=profile, timeout=60)
 
 
-def words(port, device, count):
-    with other_client(port) as client:
+def read_words(port, device, count):
+    with independent_client(port) as client:
         return struct.pack(f"<{count}H", *client.read_devices(device, count, bit_unit=False))
 
 
@@ -48,7 +53,8 @@ def exchange(port, address, *written, series="Q"):
 
 
 @contextlib.contextmanager
-def virtual(*faults):
+def virtual_plc_port(*faults):
+    """Runs virtual-plc with these injected faults, and yields its port."""
     with Server(port=free_port(), fault_plan=FaultPlan(list(faults))) as plc:
         yield plc.address[1]
 
@@ -60,7 +66,7 @@ def port(request):
         with server([Path(sys.executable).with_name("aslmp"), "serve", "--healthy", "--port", str(port)], lambda: is_listening(port)):
             yield port
     else:
-        with simulator("mitsubishi") if request.param == "ours" else virtual() as port:
+        with simulator("mitsubishi") if request.param == "ours" else virtual_plc_port() as port:
             yield port
 
 
@@ -68,10 +74,10 @@ class TestContract(MachineContract):
     @pytest.fixture
     def machine(self):
         def stored():
-            text, whole, fraction = struct.unpack("<40sqd", words(port, "D100", 28))
+            text, whole, fraction = struct.unpack("<40sqd", read_words(port, "D100", 28))
             return {"text": text.rstrip(b"\0").decode("cp932"), "whole": whole, "fraction": fraction}
 
-        with virtual() as port, Proxy(port) as proxy:
+        with virtual_plc_port() as port, Proxy(port) as proxy:
             addresses = {"text": "D100 STRING[40]", "whole": "D120 LINT", "fraction": "D124 LREAL"}
             yield Machine("mitsubishi", settings_for(proxy.port), addresses, proxy, stored, only_latin_1=True)
 
@@ -79,10 +85,12 @@ class TestContract(MachineContract):
 def test_each_type_round_trips_its_limits_without_changing_neighbouring_words(port):
     cases = [(kind, value, struct.pack(f"<{STRUCT_CODES[kind]}", value)) for kind, ends in EXTREMES.items() for value in ends]
     for kind, value, data in [*cases, ("STRING[7]", "表ｱ①07", b"\x95\x5c\xb1\x87\x4007\0"), ("INT * 0.1", 21.3, b"\xd5\0")]:
-        with other_client(port) as client:
+        with independent_client(port) as client:
+            # Fills the value's words and their neighbours with "UU".
             client.write_devices("W1F", [0x5555] * 6, bit_unit=False)
         assert exchange(port, f"W20 {kind}", value) == value
-        assert words(port, "W1F", 6) == (b"UU" + data).ljust(12, b"U")
+        assert read_words(port, "W1F", 6) == (b"UU" + data).ljust(12, b"U")
+    # W20 still holds 0xD5 from the last case.
     assert [exchange(port, f"W20.{bit}") for bit in "017F"] == [True, False, True, False]
     assert exchange(port, "D2500", -7) == -7 and exchange(port, "D1000 INT[1501]") == [0] * 1500 + [-7]
     for kind, value in (("INT", 32768), ("STRING[3]", "表表")):
@@ -93,7 +101,7 @@ def test_each_type_round_trips_its_limits_without_changing_neighbouring_words(po
 def test_series_determines_whether_y20_is_octal_or_hexadecimal(port):
     for series, place in (("FX5", 16), ("Q", 32)):
         assert exchange(port, "Y20", True, series=series) is True
-        with other_client(port) as client:
+        with independent_client(port) as client:
             assert client.read_devices("Y0", 41, bit_unit=True) == [n == place for n in range(41)]
         assert exchange(port, "Y1 BOOL[39]") == [n == place for n in range(1, 40)]
         assert exchange(port, "Y20", False, series=series) is False
@@ -102,18 +110,18 @@ def test_series_determines_whether_y20_is_octal_or_hexadecimal(port):
 
 
 def test_connection_handles_fragmented_responses_closed_connections_and_silence(monkeypatch):
-    with virtual({"times": 9, "action": {"type": "partial_send", "chunks": [1, 9, 2], "pause": 0.01}}) as port:
+    with virtual_plc_port({"times": 9, "action": {"type": "partial_send", "chunks": [1, 9, 2], "pause": 0.01}}) as port:
         assert exchange(port, "D0 DINT", 0x11223344) == 0x11223344
-    with virtual({"match": {"command": 0x1401}, "action": {"type": "close_after_response"}}) as port:
+    with virtual_plc_port({"match": {"command": 0x1401}, "action": {"type": "close_after_response"}}) as port:
         assert exchange(port, "D0", 7) == 7
     monkeypatch.setattr("plc.RESPONSE_TIMEOUT_SECONDS", 0.5)
-    with virtual({"action": {"type": "drop"}}) as port, pytest.raises(TryLater, match="binary, not ASCII"):
+    with virtual_plc_port({"action": {"type": "drop"}}) as port, pytest.raises(TryLater, match="binary, not ASCII"):
         exchange(port, "D0")
 
 
 def test_ascii_mode_and_a_refused_write_are_each_reported_once_and_the_connector_continues(device):
     running = {"match": {"command": 0x1401}, "action": {"type": "bad_end_code", "code": 0x55}}
-    with virtual({"times": 3, "action": {"type": "bad_end_code", "code": 0xC050}}, running) as port:
+    with virtual_plc_port({"times": 3, "action": {"type": "bad_end_code", "code": 0xC050}}, running) as port:
         device.start("mitsubishi", settings_for(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
         device.take()
         device.put({"n": 1})
@@ -154,18 +162,19 @@ def test_device_comment_list_handles_timers_counters_and_duplicate_comments(tmp_
 
 def test_keyence_has_the_first_character_in_the_high_byte(port):
     assert exchange(port, "D50 STRING[3]", "ABC", series="KV") == "ABC"
-    assert struct.unpack("<2H", words(port, "D50", 2)) == (0x4142, 0x4300)
+    assert struct.unpack("<2H", read_words(port, "D50", 2)) == (0x4142, 0x4300)
 
 
-def test_each_part_is_reported_once_with_its_own_number(device):
+def test_each_workpiece_is_reported_once_with_its_own_number(device):
     answers = itertools.count()
 
     def scan(_):
+        """Advances the PLC before each response. A workpiece stays for 19 responses, and is ready during the first 9."""
         part, step = divmod(next(answers), 19)
         plc.write_devices("D0", [part], bit_unit=False)
         plc.write_devices("M0", [step < 9], bit_unit=True)
 
-    with virtual() as port, other_client(port) as plc, Proxy(port) as proxy:
+    with virtual_plc_port() as port, independent_client(port) as plc, Proxy(port) as proxy:
         proxy.before_answer = scan
         device.start("mitsubishi", settings_for(proxy.port) | {"read": {"ready": "M0", "part": "D0"}, "every": 10, "onlyChanges": True})
         assert [device.take_where(lambda values: values["ready"])["part"] for _ in range(6)] == list(range(6))

@@ -1,10 +1,15 @@
-"""Tests how the bytes at a Modbus address are decoded and encoded."""
+"""Tests how the bytes at a Modbus address are decoded and encoded.
+
+An address is a register, then optionally a type, a byte order (A is the most significant byte), and a factor and offset. `data` is the registers'
+content in hex.
+"""
 
 import pytest
 from addresses import parse_point
 from readymade.schema import accepts, schema_of
 from readymade.values import Doubtful, ValueRefusedError
 
+# The JSON schema of each of the connector's settings.
 KEYS = schema_of(__file__)
 
 
@@ -27,7 +32,8 @@ def test_value_round_trips_through_decode_and_encode(address, data, value):
     assert parse_point(address, "ABCD").layout.encode(value).hex() == data
 
 
-def test_an_array_keeps_the_elements_that_are_numbers():
+def test_nan_in_an_array_becomes_none_and_the_other_elements_are_kept():
+    # The floats are 1.0, NaN and 2.0. `Doubtful` is a value with a warning.
     zones = parse_point("40001 REAL[3] CDAB * 10", "ABCD").decode(bytes.fromhex("00003f80 00007fc0 00004000"))
     assert zones == Doubtful([10, None, 20], "at 1, it is NaN, which is not a number")
 

@@ -1,4 +1,7 @@
-"""Simulates Modbus units on one wire, using libmodbus. The wire ends in a pseudo-terminal or a TCP port, and can imitate real faults."""
+"""Simulates Modbus units on one wire, using libmodbus. The wire ends in a pseudo-terminal or a TCP port, and can imitate real faults.
+
+This module has no tests of its own: test_wire.py uses it. A unit is a Modbus server (slave).
+"""
 
 import contextlib
 import ctypes
@@ -17,6 +20,8 @@ REGISTERS = 1_000
 
 
 class Mapping(ctypes.Structure):
+    """The struct modbus_mapping_t of libmodbus: the four data tables of one unit."""
+
     _fields_ = [("sizes", ctypes.c_int * 8), *((name, ctypes.POINTER(kind)) for name, kind in [
         ("coil", ctypes.c_uint8), ("discrete", ctypes.c_uint8), ("input", ctypes.c_uint16), ("holding", ctypes.c_uint16)
     ])]  # fmt: skip
@@ -33,6 +38,7 @@ class Wire:
         self._context = ctypes.c_void_p(c.modbus_new_rtu(b"unused", 9600, ord("N"), 8, 1) if rtu else c.modbus_new_tcp(b"127.0.0.1", 0))
         self._outer, self._inner = socket.socketpair()
         c.modbus_set_socket(self._context, self._inner.fileno())
+        # The offset of the unit id in a frame.
         self._unit_at = 0 if rtu else 6
         self._stop = threading.Event()
         self._thread = None
@@ -41,12 +47,14 @@ class Wire:
             for address in range(REGISTERS):
                 memory.holding[address] = address or unit
         self.requests = []
-        """Unit id, function, address and count of each."""
+        """The unit id, function code, address and count of each request so far."""
+        # Tests set the following attributes to inject faults. `ignores` selects the requests that get no response, and `delay` is in seconds.
         self.ignores = lambda unit, function, address, count: False
         self.delay = lambda unit, function, address, count: 0
         self.echo = False
         self.baud = termios.B9600
         self.closes_after_answer = False
+        # Whether to close the connection instead of ignoring a request.
         self.closes_for_silence = False
         self.connections = 0
 
@@ -58,15 +66,15 @@ class Wire:
 
     def plug(self, path):
         """Creates a serial port at this path."""
-        ours, theirs = os.openpty()
-        tty.setraw(theirs)
-        os.symlink(os.ttyname(theirs), path)
+        master_end, serial_end = os.openpty()
+        tty.setraw(serial_end)
+        os.symlink(os.ttyname(serial_end), path)
 
         def serve():
-            self._serve(ours, lambda: termios.tcgetattr(theirs)[4] == self.baud)
+            self._serve(master_end, lambda: termios.tcgetattr(serial_end)[4] == self.baud)
             os.unlink(path)
-            os.close(theirs)
-            os.close(ours)
+            os.close(serial_end)
+            os.close(master_end)
 
         self._start(serve)
         return str(path)
@@ -103,6 +111,7 @@ class Wire:
         return False
 
     def _serve(self, descriptor, same_baud):
+        # 260 bytes is the largest Modbus frame.
         while self._readable(descriptor) and (frame := os.read(descriptor, 260)):
             unit, function, *fields = frame[self._unit_at : self._unit_at + 6]
             request = (unit, function, int.from_bytes(fields[:2]), int.from_bytes(fields[2:]))
@@ -117,6 +126,7 @@ class Wire:
             time.sleep(self.delay(*request))
             # Sends the response in two pieces, as USB adapters do.
             for piece in (answer[:3], answer[3:]):
+                # A wrong baud rate garbles the bytes.
                 os.write(descriptor, piece if same_baud() else bytes(byte << 1 & 0xFE | 0x80 for byte in piece))
             if self.closes_after_answer:
                 return

@@ -1,4 +1,9 @@
-"""Tests the `machines` setting, which the other PLC connectors share, with machine lists and a plant of small Modbus servers."""
+"""Tests the `machines` setting, which the other PLC connectors share, with machine lists and a plant of small Modbus servers.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. A kanban with a field that `write` lists is written to the machine that it names.
+`every` and `timeout` are in milliseconds, and `maxAge` is in seconds.
+"""
 
 import asyncio
 import contextlib
@@ -43,6 +48,7 @@ def plant():
                 request = await reader.readexactly(size - 1)
                 while port in state.silent:
                     await asyncio.sleep(0.02)
+                # Function 3 reads holding registers. Any other request is a write.
                 if request[0] != 3:
                     state.written[port].append(int.from_bytes(request[-2:]))
                 answer = bytes([3, 2, 0, unit]) if request[0] == 3 else request[:5]
@@ -71,7 +77,7 @@ def refusing():
         yield add
 
 
-def write(device, name, speed):
+def put_write(device, name, speed):
     return device.put({"speed": speed, "machine": {"name": name}})
 
 
@@ -87,6 +93,7 @@ def test_readings_share_a_message_only_while_batches_have_a_route(device, plant,
     device.start("modbus", {"machines": machines, "read": READ})
     batch = until(lambda: len(members := reading_batch.members(*device._next("batches")[1:])) == len(machines) and members)
     assert sorted(json.loads(body)["metadata"]["machine"]["name"] for _, body in batch) == list(machines)
+    # After their timestamp, the ids differ only in a counter in the last two digits.
     assert [own.message_id[14:] for own, _ in batch] == [f"{batch[0][0].message_id[14:34]}0{number}" for number in range(5)]
     assert warnings(device) == []
 
@@ -94,9 +101,9 @@ def test_readings_share_a_message_only_while_batches_have_a_route(device, plant,
 def test_slow_machine_does_not_delay_others_and_gets_its_own_writes_in_order(device, plant):
     slow, fast = plant.add(), plant.add()
     plant.silent.add(slow["port"])
-    waiting = [write(device, "slow", speed) for speed in range(100)]
+    waiting = [put_write(device, "slow", speed) for speed in range(100)]
     device.start("modbus", {"machines": {"slow": slow, "fast": fast}, "read": READ, "write": WRITE, "every": 20, "timeout": 60_000, "maxAge": 3600})
-    device.await_handled(write(device, "fast", 7))
+    device.await_handled(put_write(device, "fast", 7))
     assert {device.take()["metadata"]["machine"]["name"] for _ in range(10)} == {"fast"}
     assert plant.written == {fast["port"]: [7]} and warnings(device) == []
     plant.silent.clear()
@@ -105,7 +112,7 @@ def test_slow_machine_does_not_delay_others_and_gets_its_own_writes_in_order(dev
 
 
 def test_machines_that_hang_on_connect_or_flood_the_socket_do_not_delay_others(device, plant):
-    def babble():
+    def flood():
         with contextlib.suppress(OSError), noisy.accept()[0] as connection:
             while True:
                 connection.sendall(struct.pack(">HHHB", 0, 0, 254, 1).ljust(260) * 100)
@@ -116,7 +123,7 @@ def test_machines_that_hang_on_connect_or_flood_the_socket_do_not_delay_others(d
         socket.create_connection(full.getsockname()),
         socket.create_server(("127.0.0.1", 0)) as noisy,
     ):
-        threading.Thread(target=babble, daemon=True).start()
+        threading.Thread(target=flood, daemon=True).start()
         machines = {name: {"host": "127.0.0.1", "port": one.getsockname()[1]} for name, one in (("hangs", full), ("noisy", noisy))}
         device.start("modbus", {"machines": machines | {"named": plant.add() | {"host": "localhost"}}, "read": READ, "every": 20, "timeout": 60_000})
         assert {device.take()["metadata"]["machine"]["name"] for _ in range(3)} == {"named"} and warnings(device) == []
@@ -141,8 +148,8 @@ def test_writes_for_an_unreachable_machine_do_not_block_other_machines(device, p
     device.start("modbus", {"machines": machines, "write": WRITE, "maxAge": 3600})
     channel, device.channel = device.channel, device.channel.connection.channel()  # a channel without publisher confirms
     for _ in range(MAX_CONCURRENT_WRITES + 1):
-        write(device, "away", 1)
-    write(device, "near", 2)
+        put_write(device, "away", 1)
+    put_write(device, "near", 2)
     device.channel = channel
     until(lambda: plant.written[machines["near"]["port"]] == [2])
     assert "too many kanban are waiting" in device.take_dead()[1]
@@ -155,11 +162,11 @@ def test_edited_machine_list_applies_to_pending_writes_and_an_invalid_list_is_ig
     file, near, corrected = tmp_path / "plcs.csv", plant.add(), plant.add()
     save(near=near, typo=refusing())
     device.start("modbus", {"machines": str(file), "read": READ, "write": WRITE, "maxAge": 3600})
-    waiting = [write(device, "typo", speed) for speed in range(20)]
+    waiting = [put_write(device, "typo", speed) for speed in range(20)]
     device.take()
     save()
     device.await_outage_report("the earlier list stays in effect")
-    device.await_handled(write(device, "near", 7))
+    device.await_handled(put_write(device, "near", 7))
     save(near=near, typo=corrected, added=plant.add())
     device.take_where(lambda values: values["machine"]["name"] == "added")
     device.await_handled(waiting[-1])
@@ -175,10 +182,10 @@ def test_machines_behind_one_gateway_share_its_connection(device, plant):
     assert readings[0]["machine"].items() >= {"source": "a", "interval": 1000}.items()
 
 
-def test_a_write_may_name_a_unit_by_its_identity(device, plant):
+def test_write_may_name_a_unit_as_microservice_slash_unit(device, plant):
     device.start("modbus", plant.add() | {"units": [{"unit": 1, "name": "left"}, {"unit": 2}], "write": WRITE, "maxAge": 3600})
-    foreign = write(device, "other/left", 1)
-    device.await_handled(write(device, "a/left", 2))
+    foreign = put_write(device, "other/left", 1)
+    device.await_handled(put_write(device, "a/left", 2))
     assert device.take_dead()[0] == foreign and list(plant.written.values()) == [[2]]
 
 
@@ -186,8 +193,8 @@ def test_redelivered_writes_for_an_unreachable_machine_do_not_block_others(devic
     settings = {"machines": {"away": refusing(), "near": plant.add()}, "write": WRITE, "maxAge": 3600}
     for speed in range(2):
         device.start("modbus", settings)
-        write(device, "away", speed)
-        device.await_handled(write(device, "near", speed))
+        put_write(device, "away", speed)
+        device.await_handled(put_write(device, "near", speed))
         device.kill()
     assert list(plant.written.values()) == [[0, 1]] and device.count("dead") == 0
 
@@ -199,6 +206,7 @@ def test_changes_are_tracked_per_machine_and_deadbands_per_tag(device, tmp_path)
         writes = {"coarse": "40012", "fine": "40011"}
         device.start("modbus", {"machines": machines, "read": str(tmp_path / "tags.csv"), "write": writes, "deadband": "5", "every": 50})
         device.take_where(lambda values: values["machine"]["name"] == "b" and values.keys() == {"machine"})
+        # `coarse` stays within the default deadband of 5, and `fine` exceeds its own deadband of 0.
         device.put({"coarse": 5, "fine": 1, "machine": {"name": "b"}})
         moved = device.take_where(lambda values: values["machine"]["partial"] and len(values) > 1)
     assert moved.pop("machine")["name"] == "b" and moved == {"fine": 1}
@@ -232,6 +240,7 @@ def test_log_reports_the_number_of_suppressed_messages(caplog):
 
 
 def read_machine_list(tmp_path, text, encoding="utf-8", **settings):
+    """Parses the CSV text, and returns the host, port and unit id of each machine, by name."""
     (tmp_path / "plcs.csv").write_text(text, encoding)
     machines = machines_of({"machines": str(tmp_path / "plcs.csv"), "port": 502, "unit": 1, **settings}, schema_of(__file__))
     return {name: (own["host"], own["port"], own["unit"]) for name, own in machines.items()}

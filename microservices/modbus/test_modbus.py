@@ -1,4 +1,10 @@
-"""Tests the Modbus connector against its simulator, a pymodbus server. Also covers the behaviour that `s7` and `opcua` share with it."""
+"""Tests the Modbus connector against its simulator, a pymodbus server. Also covers the behaviour that `s7` and `opcua` share with it.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, `take_dead`
+returns the id and reason of its next dead letter, and `await_outage_report("")` waits until its health alert clears. A kanban with a field that
+`write` lists is written to the PLC, unless it is older than `maxAge` seconds. The register 40011 is `holding 10`, which the test's own client calls
+address 10.
+"""
 
 import struct
 import time
@@ -50,6 +56,7 @@ class TestContract(MachineContract):
 
 
 def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, proxy):
+    # -2, the float 21.3, the integer 65538, the text "ABC", and 213.
     plc.write_registers(10, [0xFFFE, 0x41AA, 0x6666, 0x0001, 0x0002, 0x4142, 0x4300, 213])
     plc.write_coils(0, [False, False, True])
     read = {
@@ -67,11 +74,13 @@ def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, prox
         "input": ("30011", 0),
     }
     requests = set()
+    # Only records each request without its header. The predicate returns None, so the proxy cuts nothing.
     proxy.cut_after = lambda data: requests.add(data[7:])
     start(device, proxy, read={name: address for name, (address, _) in read.items()})
     metadata = device.take()["metadata"]
     assert metadata.pop("machine")["faults"] == {}
     assert metadata == {name: value for name, (_, value) in read.items()}
+    # One distinct request for each of the four Modbus tables.
     assert len(requests) == 4
 
 
@@ -93,6 +102,7 @@ def test_byte_order_applies_to_reading_and_writing(device, plc, proxy, order, st
 
 
 def test_missing_register_and_nan_are_logged_once_and_do_not_affect_other_values(device, plc, proxy):
+    # The float NaN. The simulator has 1,000 registers.
     plc.write_registers(10, [0x7FC0, 0])
     start(device, proxy, read={"nan": "40011 REAL", "last": "41000", "beyond": "41001", "far": "499999"})
     for _ in range(5):
@@ -201,6 +211,7 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     device.await_handled(device.put({"a": 1}))
     proxy.cut()
     device.await_handled(device.put({"a": 2}))
+    # Loses the response to the write (function 6) of address 11, which is `b`.
     proxy.cut_after = lambda data: data[7:10] == bytes([6, 0, 11])
     unconfirmed = device.put({"b": 3, "a": 3})
     id, reason = device.take_dead()
@@ -216,5 +227,6 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     id, reason = device.take_dead()
     assert id == unconfirmed and "was redelivered" in reason
     assert registers(plc, 10, 2) == [4, 3]
+    # This header marks a kanban that an operator has resent.
     device.await_handled(device.put({"b": 6}, unconfirmed, {"aion-resent": 1}))
     assert registers(plc, 10, 2) == [4, 6]

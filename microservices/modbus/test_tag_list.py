@@ -1,4 +1,8 @@
-"""Tests the parsing of register lists in vendors' formats."""
+"""Tests the parsing of register lists in vendors' formats.
+
+A list is a CSV file with one tag (a named value) per row. The parser turns each row into an address such as `40001 INT * 0.1`, which gives the
+register, type and scaling.
+"""
 
 import functools
 import re
@@ -13,6 +17,7 @@ from tests.address_contract import assert_reads_only_valid_addresses
 
 @pytest.fixture
 def tags(tmp_path, monkeypatch):
+    """Returns a function that parses CSV text with the given connector settings, and returns each tag's address by name."""
     monkeypatch.setenv("AION_SERVICES_DIR", str(tmp_path))
 
     def read(text, encoding="utf-8", **settings):
@@ -129,7 +134,7 @@ def test_the_connector_and_check_agree_on_addresses(tmp_path):
     assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, {}), tmp_path)
 
 
-def test_a_mapping_replaces_built_in_headers(tags):
+def test_columns_setting_overrides_the_built_in_headers(tags):
     text = 'Meter 3\nName;"Point\nid";REG;Gain;Offset;Type\nx;heat;40 001;１０;-1 200;analog\n'
     columns = {"tag": "Point id", "address": "reg", "divisor": "Gain", "valueOffset": "5", "type": "", "host": "IP"}
     assert tags(text, columns=columns) == {"heat": "40001 * 0.1 - 1200"}

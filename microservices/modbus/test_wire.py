@@ -1,4 +1,9 @@
-"""Tests the Modbus connector against libmodbus: RTU, several units, and faults of wires and devices."""
+"""Tests the Modbus connector against libmodbus: RTU, several units, and faults of wires and devices.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. `Wire` simulates the units (Modbus servers) with the given ids. In each, holding
+register 0 contains the unit id, and every other one its own address. `timeout`, `pause` and `every` are in milliseconds.
+"""
 
 import contextlib
 import math
@@ -32,6 +37,7 @@ class Master:
         self.outages = []
 
     def read(self):
+        """Reads once. Returns None if the unit does not respond, and adds any confirmed outage to `outages`."""
         try:
             return self.connection.read(self.unit, math.inf)[0].metadata({})
         except NoResponseError as silence:
@@ -39,6 +45,7 @@ class Master:
             return None
 
     def reading(self):
+        """Reads until the unit responds. Returns the values, and the error of each tag that could not be read."""
         values = until(self.read)
         return values, values.pop("machine")["faults"]
 
@@ -47,6 +54,7 @@ class Master:
 
 
 def tcp(wire):
+    """Starts the wire's TCP gateway, and returns the settings that connect to it."""
     return {"host": "127.0.0.1", "port": wire.listen()}
 
 
@@ -87,6 +95,7 @@ def test_reads_respect_block_size_and_pause():
         values, _ = Master(**tcp(wire), blockSize=3, pause=30, read={"a": "holding 1", "b": "holding 3", "c": "holding 4 DINT[2]"}).reading()
         assert time.monotonic() - began >= 0.09
     assert values == {"a": 1, "b": 3, "c": [0x40005, 0x60007]}
+    # Each request is (unit, function, address, count).
     assert wire.requests == [(1, 3, 1, 3), (1, 3, 4, 2), (1, 3, 6, 2)]
 
 
@@ -141,11 +150,12 @@ def test_gateway_that_closes_for_dead_units_counts_as_failed_only_if_all_units_a
             connection.read(alive, math.inf)
 
 
-def test_a_silent_unit_gets_only_the_spare_time():
+def test_wait_budget_shortens_the_timeout_for_a_silent_unit():
     with Wire([1]) as wire:
         settings = DEFAULTS | tcp(wire) | {"framing": "rtu", "unit": 2, "read": {"id": "40001"}, "timeout": 60_000}
         began = time.monotonic()
         with pytest.raises(NoResponseError):
+            # The 0.1 s that the other units can spare replaces the timeout of 60 s.
             ModbusConnection(settings, devices := devices_of(settings)).read(*devices, 0.1)
         assert 0.1 <= time.monotonic() - began < 30
 
@@ -231,7 +241,7 @@ def test_all_invalid_settings_are_reported_together():
         devices_of(DEFAULTS | {"serial": "/dev/a", "units": [{"unit": 0, "countsFrom": 1}, *[{"unit": 1, "read": {"a": "40001"}}] * 2]})
 
 
-def test_look_shows_an_address_in_each_type_and_order(tmp_path):
+def test_look_command_shows_an_address_in_each_type_and_byte_order(tmp_path):
     def look(*arguments):
         command = [Path(__file__).parent.with_name("run"), "--look", "modbus", "--serial", tmp_path / "tty", "--timeout", "60000", *arguments]
         done = subprocess.run(command, capture_output=True, text=True, timeout=WAIT_SECONDS, check=False)
@@ -247,7 +257,7 @@ def test_look_shows_an_address_in_each_type_and_order(tmp_path):
 
 
 def test_each_environment_fault_is_logged_once_and_readings_continue(device, tmp_path):
-    def reads(value):
+    def set_and_await(value):
         wire.memory[1].holding[0] = value
         device.take_where(lambda values: values["a"] == value)
 
@@ -258,18 +268,19 @@ def test_each_environment_fault_is_logged_once_and_readings_continue(device, tmp
         device.start("modbus", {"serial": port, "read": str(tmp_path / "list.csv"), "every": 50})
         device.await_log("check 'baud'")
         wire.baud = termios.B9600
-        reads(11)
+        set_and_await(11)
         assert [device.log.count(words) for words in ("line 2 already has the same name", "check 'baud'", "echoes each request")] == [1, 1, 1]
         wire.unplug()
         device.await_log("can't be opened")
         wire.plug(port)
-        reads(12)
+        set_and_await(12)
         assert device.log.count("can't be opened") == 1
 
 
 def test_unit_that_listens_for_a_dead_neighbours_response_misses_only_one_request():
     with Wire([1]) as wire:
         settings = DEFAULTS | tcp(wire) | {"framing": "rtu", "timeout": 300}
+        # The request reads one holding register, and its response has 4 bytes. After each request to a dead unit, unit 1 is deaf for 0.5 s.
         line, request, answers = Line(settings), bytes([3, 0, 0, 0, 1]), []
         for dead in range(5, 10):
             deaf_until = time.monotonic() + 0.5

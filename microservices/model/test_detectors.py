@@ -1,4 +1,10 @@
-"""Tests single-file detectors and accelerators. The tests of examples/camera-watch cover each output format of the decoders."""
+"""Tests the model connector with single-file object detectors and accelerators. The tests of examples/camera-watch cover each output format.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, `take_dead`
+returns the id and reason of its next dead letter, and `await_outage_report("")` waits until its health alert clears. Frames and annotated snapshots
+travel as payloads: files that a kanban refers to, and that are kept until each of their `readers` has released them. A zone is a polygon of x,y
+fractions of the picture.
+"""
 
 import base64
 import contextlib
@@ -23,8 +29,9 @@ from PIL import Image
 
 OPENVINO = "onnxruntime-openvino==1.24.1"
 # Boxes in 64 x 64 pixels, of which the bottom 16 rows are padding: a person, a duplicate of that person, a car in the same place, and a person at the
-# bottom edge.
+# bottom edge. Each row is centre x, centre y, width, height, person score and car score.
 BOXES = [[16, 12, 16, 24, 0.9, 0], [17, 12, 16, 24, 0.8, 0], [16, 12, 16, 24, 0, 0.7], [48, 40, 16, 24, 0.6, 0]]
+# The expected detections. A box is left, top, right and bottom, as fractions of the picture.
 FOUND = [
     {"label": "person", "score": 0.9, "box": [0.125, 0, 0.375, 0.5]},
     {"label": "car", "score": 0.7, "box": [0.125, 0, 0.375, 0.5]},
@@ -46,6 +53,7 @@ def yolo(tmp_path):
 
 
 def boxes_in(device, colour):
+    """Sends a picture of one colour, and returns the detections."""
     Image.new("RGB", (320, 240), colour).save(file := io.BytesIO(), "PNG")
     device.put({"bodyBase64": base64.b64encode(file.getvalue()).decode()})
     return device.take()["metadata"]["boxes"]
@@ -58,6 +66,7 @@ def test_zone_keeps_only_objects_that_stand_inside_it(device, yolo):
 
 
 def put_frame(device, colour, readers):
+    """Sends a frame from the camera `gate`, which that many microservices read. Returns its file."""
     (file := device.home / "Data/gate_1/payload" / ids.first_id(0)).parent.mkdir(parents=True, exist_ok=True)
     Image.new("RGB", (160, 120), colour).save(file, "PNG")
     frame = {"in": "file", "of": "gate_1", "key": file.name, "bytes": file.stat().st_size, "readers": readers}
@@ -76,6 +85,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
         frame, snapshot = device.take()["metadata"]["aion-payloads"].values()
         assert (frame["of"], frame["readers"], snapshot["readers"]) == (owner, 3, 3)
         with Image.open(device.data / "payload" / snapshot["key"]) as shown:
+            # The snapshot is red on a box, yellow on the zone's border, and white elsewhere.
             assert [tuple(shade > 127 for shade in shown.getpixel(at)) for at in ((101, 100), (40, 83), (9, 9))] == [(1, 0, 0), (1, 1, 0), (1, 1, 1)]
     until(file.with_name(f"{file.name}.a_1").exists)
     device.await_outage_report("")
@@ -90,7 +100,7 @@ def test_unknown_label_is_reported_with_the_closest_match(monkeypatch, label, an
     assert re.findall("'(.*?)'", fault) == (["shop", label, nearest] if nearest else [])
 
 
-def test_live_view_shows_the_lines_and_zones_of_track_and_an_unknown_label_is_not_fatal(device, yolo, monkeypatch, tmp_path):
+def test_live_view_shows_the_lines_and_zones_of_a_tracking_rule_and_an_unknown_label_is_not_fatal(device, yolo, monkeypatch, tmp_path):
     shapes = {"door": "0.5,0.3 0.9,0.3", "press": "0,0.7 0.4,0.7 0.4,1"}
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": "persn", "anyCase": True}], "tracks": [shapes]}))
     monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
@@ -116,6 +126,7 @@ def test_payloads_of_a_stream_do_not_pile_up_for_an_absent_next_service(device, 
         put_frame(device, "white", 2)
         for one in device.take()["metadata"]["aion-payloads"].values():
             (device.data / "payload" / f"{one['key']}.alarm_1").touch()
+    # The connector keeps 64 payloads for a lagging reader.
     assert len(list((device.data / "payload").iterdir())) == 2 * 64  # each payload has one release marker
 
 
@@ -128,6 +139,7 @@ def test_connector_skips_only_shared_frames_that_the_camera_has_deleted(device, 
 
 
 @pytest.mark.parametrize(
+    # The shape of the model's output, the start of each output row, and the `head` entry of the model's metadata.
     ("shape", "row", "head", "refused"),
     [
         pytest.param((300, 6), [0, 0, 0, 0, 0, 0], "RTDETRDecoder", True, id="RT-DETR"),

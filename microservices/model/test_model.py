@@ -1,4 +1,8 @@
-"""Tests the model connector with Whisper and MiniLM from Hugging Face, and with tiny models that decide by a picture's colour."""
+"""Tests the model connector with Whisper and MiniLM from Hugging Face, and with tiny models that decide by a picture's colour.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter.
+"""
 
 import base64
 import io
@@ -20,6 +24,7 @@ TIMEOUT = 300  # seconds; the first start compiles large libraries, on a machine
 WHISPER = "Xenova/whisper-tiny"
 MINILM = "Xenova/all-MiniLM-L6-v2"
 PICTURES = {"do_resize": True, "size": {"height": 8, "width": 8}, "image_mean": [0, 0, 0], "image_std": [0.1, 0.1, 0.1]}
+# An ONNX node that averages each colour channel. The tiny models use the three means as their class scores.
 COLOURS = "colours = ReduceMean <axes = [2, 3], keepdims = 0> (pixel_values)"
 
 
@@ -28,7 +33,7 @@ def patience(monkeypatch):
     monkeypatch.setattr("conftest.WAIT_SECONDS", TIMEOUT)
 
 
-def export(folder, architecture, labels, graph):
+def create_model_folder(folder, architecture, labels, graph):
     """Creates a model folder in the layout of Hugging Face's exporter."""
     folder.mkdir()
     (folder / "config.json").write_text(json.dumps({"architectures": [architecture], "model_type": "vit", "id2label": dict(enumerate(labels))}))
@@ -43,7 +48,7 @@ def picture(colour, mode="RGB", format="PNG"):
     return file.getvalue()
 
 
-def saved(file, content):
+def write_file(file, content):
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_bytes(content)
     return str(file)
@@ -52,7 +57,7 @@ def saved(file, content):
 def payload(device, content):
     """Stores a payload in a file, as a camera does, and returns the reference to it."""
     key = f"0191e0a0-0000-7000-8000-{uuid.uuid4().hex[:12]}"
-    saved(device.home / "Data/camera_1/payload" / key, content)
+    write_file(device.home / "Data/camera_1/payload" / key, content)
     return {"in": "file", "of": "camera_1", "key": key, "bytes": len(content), "readers": 1}
 
 
@@ -80,19 +85,19 @@ def download(name, monkeypatch):
 def test_connector_classifies_each_file_and_dead_letters_non_pictures(device, tmp_path, monkeypatch):
     monkeypatch.setenv("AION_LAST_SERVICE", "true")
     graph = f"g (float[1, 3, 8, 8] pixel_values) => (float[1, 3] logits) {{ {COLOURS} logits = Identity (colours) }}"
-    device.start("model", {"folder": export(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
+    device.start("model", {"folder": create_model_folder(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
     os.mkfifo(tmp_path / "pipe")
     for fields, reason in (
-        ({"fileList": [saved(tmp_path / "a.txt", b"text")]}, "the input is not a picture"),
-        ({"fileList": [saved(tmp_path / "half.jpg", picture("red", format="JPEG")[:-20])]}, "the picture can't be read"),
-        ({"fileList": [saved(tmp_path / "thread.pgm", b"P5 1 9000 255 " + bytes(9000))]}, "too narrow"),
+        ({"fileList": [write_file(tmp_path / "a.txt", b"text")]}, "the input is not a picture"),
+        ({"fileList": [write_file(tmp_path / "half.jpg", picture("red", format="JPEG")[:-20])]}, "the picture can't be read"),
+        ({"fileList": [write_file(tmp_path / "thread.pgm", b"P5 1 9000 255 " + bytes(9000))]}, "too narrow"),
         ({"fileList": [str(tmp_path / "pipe")]}, "is not a file"),
         ({}, "the kanban has no input for the model"),
     ):
         id = device.put({}, **fields)
         dead = device.take_dead()
         assert dead[0] == id and reason in dead[1]
-    files = [saved(tmp_path / "1.jpg", picture("blue", format="JPEG")), saved(tmp_path / "2.png", picture((0, 255, 0, 255), "RGBA"))]
+    files = [write_file(tmp_path / "1.jpg", picture("blue", format="JPEG")), write_file(tmp_path / "2.png", picture((0, 255, 0, 255), "RGBA"))]
     device.put({"part": 7}, fileList=files)
     for file, label in zip(files, ("blue", "green"), strict=True):
         output = device.take()
@@ -112,12 +117,14 @@ def test_connector_detects_objects_in_camera_frames_and_skips_old_frames(device,
     graph = f"""g (float[1, 3, 8, 8] pixel_values) => (float[1, 1, 3] logits, float[1, 1, 4] pred_boxes) {{
         {COLOURS} axis = Constant <value = int64[1] {{1}}> () logits = Unsqueeze (colours, axis)
         pred_boxes = Constant <value = float[1, 1, 4] {{0.5, 0.9, 0.5, 0.4}}> () }}"""
-    device.start("model", {"folder": export(tmp_path / "d", "DetrForObjectDetection", ["person", "car"], graph), "maxAge": 3600})
+    device.start("model", {"folder": create_model_folder(tmp_path / "d", "DetrForObjectDetection", ["person", "car"], graph), "maxAge": 3600})
+    # The time in this id is long past `maxAge`, so the frame is skipped.
     device.put({"aion-payloads": {"frame": payload(device, picture("red"))}}, id="0191e0a0-0000-7000-8000-000000000000")
     frames = [{"camera": "gate", "aion-payloads": {"frame": payload(device, picture(colour))}} for colour in ("lime", "blue")]
     for frame, boxes in zip(frames, ([{"label": "car", "score": 1, "box": [0.25, 0.7, 0.75, 1]}], []), strict=True):
         id = device.put(frame, dataPath=str(device.data.with_name("gate_1")))
         assert device.take()["metadata"] == frame | {"boxes": boxes}
+        # The connector records the id of the last frame that it took in the camera's folder.
         assert (device.data.with_name("gate_1") / "taken").read_text() == id
     two = device.put({"aion-payloads": {"left": payload(device, b"1"), "right": payload(device, b"2")}})
     assert device.take_dead() == (two, "the kanban has the payloads left, right; set 'payload' to the name of the model's input payload")
@@ -125,7 +132,7 @@ def test_connector_detects_objects_in_camera_frames_and_skips_old_frames(device,
 
 def test_unavailable_model_exits_with_a_one_line_error(device, tmp_path, monkeypatch):
     assert "has no readable config.json" in exit_message(device, {"folder": str(tmp_path)})
-    saved(tmp_path / "config.json", b'{"architectures": ["ResNetForImageClassification"]}')
+    write_file(tmp_path / "config.json", b'{"architectures": ["ResNetForImageClassification"]}')
     assert "has no model.onnx; run 'microservices/model/export" in exit_message(device, {"folder": str(tmp_path)})
     with open(tmp_path / "model.onnx", "wb") as sparse:
         sparse.truncate(2**40)
@@ -151,7 +158,7 @@ def test_connector_downloads_whisper_once_and_transcribes_speech_offline(device,
     with wave.open(str(tmp_path / "long.wav"), "wb") as recording:
         recording.setparams((1, 2, 22_050, 0, "NONE", ""))
         recording.writeframes(spoken("The machine has stopped.") + bytes(2 * 22_050 * 29) + spoken("Please call the manager."))
-    bad = device.put({}, fileList=[saved(tmp_path / "a.wav", b"no sound")])
+    bad = device.put({}, fileList=[write_file(tmp_path / "a.wav", b"no sound")])
     device.put({}, fileList=[str(tmp_path / "long.wav")])
     dead = device.take_dead()
     assert dead[0] == bad and "is not a complete recording" in dead[1]
@@ -179,5 +186,6 @@ def test_text_embeddings_match_the_model_card(device, monkeypatch):
     # The card's numbers are from the quantized network.
     assert embedding("This is an example sentence")[:3] == pytest.approx([0.0459, 0.0733, 0.0540], abs=0.03)
     stop, alike, other, long, empty = map(embedding, ("The press has stopped", "Machine is down", "Lunch is at noon", "word " * 5000, ""))
+    # The embeddings have unit length, so @ gives their cosine similarity.
     assert stop @ alike > stop @ other + 0.1
     assert [(len(one), one @ one) for one in (stop, long, empty)] == [(384, pytest.approx(1, abs=1e-4))] * 3

@@ -1,4 +1,9 @@
-"""Tests the model connector on readings, with scikit-learn models exported by skl2onnx."""
+"""Tests the model connector on readings, with scikit-learn models exported by skl2onnx.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, `take_dead`
+returns the id and reason of its next dead letter, and `await_outage_report("")` waits until its health alert clears. A partial reading has only the
+fields that changed.
+"""
 
 import aion
 import numpy as np
@@ -15,6 +20,7 @@ from sklearn.pipeline import make_pipeline
 from sklearn.preprocessing import OneHotEncoder, StandardScaler
 
 FIELDS = ["bar.mean", "amps"]
+# 1,000 training rows and 1,000 test rows. The regression target is bar.mean + 10 * amps.
 X, UNSEEN = np.random.default_rng(1).normal((100, 5), (20, 2), (2, 1000, 2)).astype(np.float32)
 SUM = X @ (1, 10)
 
@@ -29,6 +35,7 @@ def export(tmp_path):
 
 
 def results(file, fields=FIELDS):
+    """Runs the ONNX file on each row of UNSEEN. Returns the list of values of each output."""
     estimator = Estimator(Runtime("cpu", 1, file.parent).open(file), fields)
     rows = [estimator(dict(zip(FIELDS, row, strict=True))) for row in UNSEEN.tolist()]
     return {name: [row[name] for row in rows] for name in rows[0]}
@@ -60,23 +67,24 @@ def test_named_inputs_are_found_in_any_order(export):
     assert results(file, FIELDS[::-1])["value"] == pytest.approx(model.predict(UNSEEN), rel=1e-5)
 
 
-def test_each_machine_keeps_its_own_values_and_none_is_invented(device, export):
+def test_partial_readings_are_completed_per_machine_and_incomplete_ones_give_no_result(device, export):
     device.start("model", {"file": str(export(LinearRegression().fit(X, SUM))), "fields": FIELDS})
 
-    def read(unit, partial, **values):
+    def put_reading(unit, partial, **values):
         device.put(values | {"machine": {"unit": unit, "partial": partial, "time": "2026-03-02T08:15:07Z"}})
 
-    read("left", False, bar={"mean": 100}, amps=1)
-    read("right", True, amps=9)  # as after a restart
-    read("right", False, bar={"mean": 200}, amps=2)
-    read("left", True, amps=3)
-    read("left", True, bar=None)
-    read("left", True, amps=4)
-    read("right", True)
+    put_reading("left", False, bar={"mean": 100}, amps=1)
+    put_reading("right", True, amps=9)  # as after a restart
+    put_reading("right", False, bar={"mean": 200}, amps=2)
+    put_reading("left", True, amps=3)
+    put_reading("left", True, bar=None)
+    put_reading("left", True, amps=4)
+    put_reading("right", True)
     outputs = [device.take()["metadata"] for _ in range(4)]
+    # Only four readings give a result, because the others leave a field of their machine unknown.
     assert [round(one["value"]) for one in outputs] == [110, 220, 130, 220] and outputs[0]["machine"]["source"] == "sensor"
     device.await_outage_report("1 of 2 machines: sensor/left has no value for bar.mean")
-    read("left", True, bar={"mean": 50})
+    put_reading("left", True, bar={"mean": 50})
     assert round(device.take()["metadata"]["value"]) == 90
     device.await_outage_report("")
     for amps, reason in (None, "no value for amps"), ("7", "expects float32"), (1e300, "expects float32"):

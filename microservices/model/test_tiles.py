@@ -1,4 +1,8 @@
-"""Tests the tiling of large pictures, with the model and the video of examples/camera-watch."""
+"""Tests the tiling of large pictures, with the model and the video of examples/camera-watch.
+
+The detector runs on the whole picture and on overlapping tiles, and each such pass is a look. A box is left, top, right and bottom, as fractions of
+its picture or tile.
+"""
 
 import itertools
 import subprocess
@@ -30,6 +34,7 @@ def test_a_small_person_is_found_in_a_large_frame(zone):
 
 
 def test_the_number_of_tiles_is_bounded():
+    # The picture's size, and the side of the model's square input.
     cases = ((896, 504), 300), ((1920, 1080), 300), ((1280, 720), 640), ((1920, 1080), 640), ((16000, 16000), 300)
     assert [len(tiles(size, (side, side), [])) for size, side in cases] == [0, 12, 0, 2, 16]
 
@@ -37,6 +42,7 @@ def test_the_number_of_tiles_is_bounded():
 def test_box_cut_off_by_a_tile_border_is_dropped():
     nothing = Candidates(np.zeros((0, 4)), np.zeros(0), np.zeros(0, int))
     two = Candidates(np.array([[0.2, 0.5, 0.4, 1], [0.8, 0, 1, 0.5]]), np.ones(2), np.zeros(2, int))
+    # The tile is the picture's upper right quarter. The first box touches its lower border, and the second only the picture's edge.
     assert merge_boxes(nothing, {(500, 0, 1000, 500): two}, (1000, 1000))[0].corners.tolist() == [[0.9, 0, 1, 0.25]]
 
 
@@ -44,6 +50,7 @@ BODY, LEGS, DISTANT = [0.4, 0.1, 0.6, 0.9], [0.42, 0.55, 0.58, 0.9], [0.41, 0.2,
 
 
 @pytest.mark.parametrize(
+    # For each box, its class and the look that found it (0 is the whole picture). `kept` has the indexes that remain of boxes 0 and 1.
     ("corners", "classes", "looks", "kept"),
     [
         pytest.param([BODY, LEGS], [0, 0], [0, 1], [0], id="legs"),
@@ -54,4 +61,5 @@ BODY, LEGS, DISTANT = [0.4, 0.1, 0.6, 0.9], [0.42, 0.55, 0.58, 0.9], [0.41, 0.2,
 )
 def test_only_a_part_of_a_larger_object_is_dropped(corners, classes, looks, kept):
     found = Candidates(np.array(corners), np.ones(len(corners)), np.array(classes))
+    # 0.4 is the minimum score.
     assert without_parts([0, 1], found, np.array(looks), 0.4) == kept

@@ -1,4 +1,8 @@
-"""Tests the recipes of docs/guides/clouds.md. Each cloud is simulated by Mosquitto with its limits, behind a TLS server with its rules."""
+"""Tests the recipes of docs/guides/clouds.md. Each cloud is simulated by Mosquitto with its limits, behind a TLS server with its rules.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. A recipe is a YAML example of the MQTT connector's settings.
+"""
 
 import contextlib
 import getpass
@@ -24,6 +28,8 @@ PAGE = Path(__file__).parents[2] / "docs" / "guides" / "clouds.md"
 
 
 class Cloud(NamedTuple):
+    """A cloud's rules for clients. `certificate` requires a client certificate, and `in_connect` has bytes that the CONNECT packet must contain."""
+
     port: int
     max_packet: int
     alpn: str | None = None
@@ -76,7 +82,8 @@ def front(cloud, pem, serve):
 
 
 @contextlib.contextmanager
-def counterpart(cloud, pem, folder):
+def simulated_cloud(cloud, pem, folder):
+    """Yields the cloud's TLS port, and `next`, which returns the next reading that it received. One retained order awaits the connector."""
     port, received = free_port(), queue.Queue()
     lines = [f"user {getpass.getuser()}", "allow_anonymous true", f"max_packet_size {cloud.max_packet}", f"listener {port} 127.0.0.1", "max_qos 1"]
     (folder / "conf").write_text("\n".join(lines) + "\n")
@@ -115,10 +122,11 @@ def recipe(name, pem, port):
 
 @pytest.mark.parametrize("name", CLOUDS)
 def test_recipe_works_in_both_directions_and_dead_letters_oversized_messages(device, pem, tmp_path, name):
-    with counterpart(CLOUDS[name], pem, tmp_path) as cloud:
+    with simulated_cloud(CLOUDS[name], pem, tmp_path) as cloud:
         limit = CLOUDS[name].max_packet
         fitting = {"text": "x" * (limit - 1000)}
         device.start("mqtt", recipe(name, pem, cloud.port) | {"text": "{$metadata}{more?}{more?}"})
+        # The template repeats `more`, so the message has it three times and exceeds the limit.
         large = device.put({"more": "x" * (limit // 3)})
         device.put(fitting)
         assert cloud.next() == fitting
@@ -128,7 +136,7 @@ def test_recipe_works_in_both_directions_and_dead_letters_oversized_messages(dev
 
 
 def test_aws_refuses_clients_on_port_443_without_alpn(device, pem, tmp_path):
-    with counterpart(CLOUDS["AWS IoT Core"], pem, tmp_path) as cloud:
+    with simulated_cloud(CLOUDS["AWS IoT Core"], pem, tmp_path) as cloud:
         settings = recipe("AWS IoT Core", pem, cloud.port)
         del settings["alpn"]
         device.start("mqtt", settings)
@@ -149,6 +157,7 @@ def test_only_the_message_whose_topic_makes_aws_disconnect_is_dead_lettered(devi
                 packets.read()
             else:
                 taken.append(packet[2:3].decode())
+                # PUBACK with the packet id, which follows the one-letter topic.
                 client.sendall(b"\x40\x02" + packet[3:5])
 
     with front(CLOUDS["AWS IoT Core"], pem, refuse_a_topic) as port:

@@ -1,4 +1,9 @@
-"""Tests the MQTT connector against Mosquitto."""
+"""Tests the MQTT connector against Mosquitto.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. Each received MQTT message starts a flow: a new chain of kanban. The connector
+reaches the broker through `broker.proxy`, which can cut its connections.
+"""
 
 import getpass
 import json
@@ -63,7 +68,7 @@ protocol websockets
         client.loop_stop()
 
 
-def subscribed(device, broker, topics="in/#", url=None, **settings):
+def start_subscribed(device, broker, topics="in/#", url=None, **settings):
     """Starts the connector, and returns once a retained message shows that it has subscribed."""
     broker.publish(topics.replace("#", "hello"), "hello", retain=True)
     device.start("mqtt", {"url": broker.url, "subscribe": [topics], **settings}, url)
@@ -84,7 +89,7 @@ class TestContract(Contract):
 class TestSourceContract(SourceContract):
     @pytest.fixture
     def offer(self, device, broker):
-        subscribed(device, broker)
+        start_subscribed(device, broker)
         return lambda messages: [broker.publish("in/n", one) for one in messages]
 
 
@@ -100,10 +105,12 @@ def test_connector_respects_receive_maximum_and_accepts_acknowledgements_in_any_
                 ids = []
                 while not ids or select.select([client], [], [], 0.05)[0]:  # the round trip
                     packet = client.recv(client.recv(2, socket.MSG_WAITALL)[1], socket.MSG_WAITALL)
+                    # The packet id follows the topic. The packet ends with the kanban's id and the payload.
                     ids.append(packet[5:7])
                     assert packet.endswith(f"{sent[sum(windows) + len(ids) - 1]}{sum(windows) + len(ids) - 1}".encode())
                 windows.append(len(ids))
                 # The message with the id 30 is invalid.
+                # 0x40 is PUBACK, and the reason code 0x99 means an invalid payload format.
                 client.sendall(b"".join(b"\x40\x03" + id + (b"\x99" if int.from_bytes(id) == 30 else b"\x00") for id in reversed(ids)))
             device.await_handled(sent[-1])
     assert max(windows) == 8 and device.take_dead()[0] == sent[29] and device.count("dead") == 0
@@ -124,7 +131,7 @@ def test_message_redelivered_after_a_dropped_connection_starts_no_second_flow(de
     def first_puback_of_each_sixth(data):
         return to_lose and b"\x40\x02" + to_lose[0].to_bytes(2) in data and to_lose.pop(0)
 
-    subscribed(device, broker)
+    start_subscribed(device, broker)
     to_lose = list(range(6, 301, 6))  # Mosquitto counts its packet ids from 1
     # The first 100 messages have their own ids. The rest have only the broker's packet id, and come in pairs with equal payloads.
     sent = [*range(100), *(100 + n // 2 for n in range(200))]
@@ -141,7 +148,7 @@ def test_message_redelivered_after_a_dropped_connection_starts_no_second_flow(de
 
 @pytest.mark.parametrize("version", ["5", "3.1.1"])
 def test_dropped_connections_and_a_kill_lose_no_message_and_keep_the_order(device, broker, version):
-    subscribed(device, broker, version=version)
+    start_subscribed(device, broker, version=version)
     received = {}
     for n in range(200):
         broker.publish("in/n", json.dumps({"n": n}))
@@ -160,7 +167,7 @@ def test_a_message_is_not_acknowledged_before_rabbitmq_has_it(device, broker):
     rabbit = urlsplit(device.url)
     with Proxy(rabbit.port, rabbit.hostname) as proxy:
         url = device.url.replace(f"{rabbit.hostname}:{rabbit.port}", f"127.0.0.1:{proxy.port}")
-        subscribed(device, broker, url=url)
+        start_subscribed(device, broker, url=url)
         proxy.is_unreachable = True
         proxy.cut()
         broker.publish("in/large", b"x" * 1_500_000)
@@ -171,8 +178,8 @@ def test_a_message_is_not_acknowledged_before_rabbitmq_has_it(device, broker):
     assert Path(files[0]).read_bytes() == b"x" * 1_500_000
 
 
-def test_any_payload_begins_a_flow(device, broker):
-    subscribed(device, broker)
+def test_any_payload_is_converted_to_kanban_metadata(device, broker):
+    start_subscribed(device, broker)
     for payload, fields in [
         ('{"load": 0.5}', {"load": 0.5}),
         ("21.5", {"body": 21.5}),
@@ -193,14 +200,14 @@ def test_retained_message_starts_one_flow_and_a_lost_session_is_logged(device, b
         device.start("mqtt", {"url": broker.url, "subscribe": ["in/#", "out/#"], "version": version, **more})
         return device.take()["metadata"]["body"]
 
-    subscribed(device, broker, version=version)
+    start_subscribed(device, broker, version=version)
     broker.publish("out/a", "of the new filter", retain=True)
     assert restart_and_take() == "of the new filter" and "has not kept" not in device.log
     assert restart_and_take(clientId="other") == "hello" and device.log.count("has not kept the session") == 1
 
 
 def test_connector_subscribes_even_if_it_missed_the_connack_of_a_new_session(device, broker):
-    subscribed(device, broker, version="3.1.1", clientId="press")
+    start_subscribed(device, broker, version="3.1.1", clientId="press")
     device.stop()
     single("in/x", hostname="127.0.0.1", port=broker.proxy.port, client_id="press")  # ends the session
     broker.proxy.cut_after = lambda _data: not broker.proxy.cuts
@@ -218,10 +225,10 @@ def test_named_levels_of_a_topic_become_fields(device, broker):
 
 
 def test_filter_removed_from_the_settings_delivers_no_more_messages(device, broker):
-    subscribed(device, broker, "in/old/#")
+    start_subscribed(device, broker, "in/old/#")
     device.stop()
     (device.data / ".subscriptions").write_text('["in/old/#"]')  # as earlier versions wrote it
-    subscribed(device, broker, "in/new/#")
+    start_subscribed(device, broker, "in/new/#")
     broker.publish("in/old/a", "old")
     broker.publish("in/new/a", "new")
     assert device.take()["metadata"]["body"] == "new"

@@ -1,4 +1,9 @@
-"""Tests the OData connector, in V2 and V4, against the stand-in for SAP Gateway in examples/press-orders."""
+"""Tests the OData connector, in V2 and V4, against the stand-in for SAP Gateway in examples/press-orders.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. In settings, `{name}` is a placeholder for a kanban's field. Each polled entity
+starts a flow: a new chain of kanban.
+"""
 
 import base64
 import runpy
@@ -21,6 +26,7 @@ from tests.token_endpoint import token_endpoint
 
 STAND_IN = runpy.run_path(str(Path(__file__).parents[2] / "examples/press-orders/gateway.py"))
 EntitySet, Gateway, GatewayError = STAND_IN["EntitySet"], STAND_IN["Gateway"], STAND_IN["GatewayError"]
+# Text with the characters that are special in OData filters, URLs, templates and batch requests.
 HOSTILE = "O'Neil') or Name ne '' &$top=1#/?%27+{x} ü\r\n--b--"
 GUID = "0b1f6a52-7c1e-4d0a-9f6e-3a5b8c9d0e1f"
 NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
@@ -28,6 +34,8 @@ NOON = datetime(2026, 3, 1, 12, tzinfo=UTC)
 
 @pytest.fixture(params=["V2", "V4"])
 def sap(request):
+    """Yields a gateway with the entity sets Orders and Items, whose rows are in `orders` and `items`. It refuses positions above 99."""
+
     def check(item):
         if item["Position"] > 99:
             raise GatewayError(400, "Position ist größer als 99")
@@ -179,18 +187,20 @@ def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
 
 # The tests below call the connector's functions directly, which is faster than starting it.
 
-TIMES = b"""<Edmx Version="1.0" xmlns="urn:x" xmlns:sap="http://www.sap.com/Protocols/SAPData"><Schema Namespace="N"><EntityType Name="J">
+METADATA_XML = b"""<Edmx Version="1.0" xmlns="urn:x" xmlns:sap="http://www.sap.com/Protocols/SAPData"><Schema Namespace="N"><EntityType Name="J">
 <Property Name="Day" Type="Edm.DateTime" sap:display-format="Date"/><Property Name="Clock" Type="Edm.DateTime"/>
 <Property Name="At" Type="Edm.DateTimeOffset"/><Property Name="Long" Type="Edm.Int64"/><Property Name="Float" Type="Edm.Double"/>
 <Property Name="Short" Type="Edm.Single"/><Property Name="Amount" Type="Edm.Decimal" Scale="2"/></EntityType>
 </Schema></Edmx>"""
 
 
-def v2(time, offset=""):
+def v2_date(time, offset=""):
+    """Formats an ISO time, read as UTC, as an OData V2 date."""
     return f"/Date({round(datetime.fromisoformat(time + 'Z').timestamp() * 1000)}{offset})/"
 
 
 @pytest.mark.parametrize(
+    # The configured time zone, the values sent for the properties Day, Clock and At, and Day as it is read back.
     ("zone", "day", "clock", "at", "read_day"),
     [
         (None, "2026-03-03T00:00", "2026-03-03T23:00", "2026-03-04T08:00", "2026-03-03T00:00:00.000Z"),
@@ -199,10 +209,10 @@ def v2(time, offset=""):
     ],
 )
 def test_dates_and_times_use_the_time_zone_and_round_trip(zone, day, clock, at, read_day):
-    schema = Schema(TIMES, zone and ZoneInfo(zone))
+    schema = Schema(METADATA_XML, zone and ZoneInfo(zone))
     job = schema.structures["N.J"]
     sent = values.to_json(schema, job, {"Day": "2026-03-03T23:00:00.000Z", "Clock": "2026-03-03T23:00:00.000Z", "At": "2026-03-04 08:00:00"})
-    assert sent == {"Day": v2(day), "Clock": v2(clock), "At": v2(at, "+0000")}
+    assert sent == {"Day": v2_date(day), "Clock": v2_date(clock), "At": v2_date(at, "+0000")}
     back = values.from_json(schema, job, sent)
     assert back["Day"] == read_day and values.to_json(schema, job, back) == sent
     ends = {"Day": "/Date(-62135769600000)/", "Clock": "/Date(253402214400000)/", "At": "/Date(999999999999999999)/"}
@@ -210,7 +220,7 @@ def test_dates_and_times_use_the_time_zone_and_round_trip(zone, day, clock, at, 
 
 
 def test_long_numbers_keep_their_digits_or_are_refused():
-    schema = Schema(TIMES)
+    schema = Schema(METADATA_XML)
     job = schema.structures["N.J"]
     assert values.from_json(schema, job, {"Long": "340000000000000000"}) == {"Long": "340000000000000000"}
     for fields, reason in (({"Float": 340123450000000017}, "'340123450000000017' does not fit"), ({"Day": ""}, "'' does not fit Day")):
@@ -220,7 +230,7 @@ def test_long_numbers_keep_their_digits_or_are_refused():
 
 def test_a_number_is_never_rounded():
     def sent(**fields):
-        schema = Schema(TIMES)
+        schema = Schema(METADATA_XML)
         return values.to_json(schema, schema.structures["N.J"], fields)
 
     for given, wanted in ((12.300000190734863, "12.30"), (0.1 + 0.2, "0.30"), ("1.500", "1.50"), (7, "7.00")):
@@ -237,6 +247,7 @@ def test_a_number_is_never_rounded():
 def create(sap, name, **more):
     """Creates an order and returns the entity that the connector passes on."""
     entry, found = {"entitySet": "Orders", "operation": "create", "fields": {"Name": name, "Quantity": "2"}} | more, []
+    # `hand` calls a handler with a test kanban, and returns the outcome.
     assert hand(lambda work: found.extend(writer.write(Session(settings(sap)), [entry], work))).failure is None
     return found[0]
 

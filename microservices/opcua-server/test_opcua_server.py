@@ -1,4 +1,9 @@
-"""Tests the OPC UA server against the node-opcua client in test_scada.cjs."""
+"""Tests the OPC UA server against the node-opcua client in test_scada.cjs.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), and `take_dead` returns the id and reason of
+its next dead letter. The server exposes each field of a kanban as the variable `<machine>/<field>`, which the client reads as [value, type, status,
+source time].
+"""
 
 import asyncio
 import json
@@ -31,13 +36,15 @@ def scada(tmp_path_factory):
         process.kill()
 
 
-def started(device, port, **settings):
+def start_server(device, port, **settings):
+    """Starts the connector, waits until it listens or exits, and returns its URL."""
     device.start("opcua-server", {"listen": port, **settings})
     until(lambda: device.process.poll() is not None or is_listening(port))
     return f"opc.tcp://127.0.0.1:{port}"
 
 
 def machine(name, time, **facts):
+    """Returns the `machine` field of a reading: the machine's name, the measurement time, and any further entries."""
     return {"machine": {"name": name, "time": time, "history": False, "faults": {}, **facts}}
 
 
@@ -46,19 +53,21 @@ def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kil
     values = {"heat": 20, "on": True, "order": "温度 7", "zones": [1.5, 2], "serial": 2**53 + 1, "level": 101, "broken": None}
     device.put(values | machine("press/1", FIRST, faults={"level": "UncertainEngineeringUnitsExceeded", "broken": "it is NaN"}))
     last = device.put(tags | machine("oven", FIRST))
-    url = started(device, port, **CREDENTIALS)
+    url = start_server(device, port, **CREDENTIALS)
     device.await_handled(last)
     certificate = scada("connect", url, "SignAndEncrypt", "admin", "sesame")
 
     def read(*names):
         return scada("read", *(f"press%2F1/{name}" for name in names))
 
+    # i=85 is the standard Objects folder.
     assert {"press/1", "oven"} < set(scada("browse", "i=85")) and scada("browse", "ns=2;s=oven") == [*tags, "machine.time"]
     assert scada("read", *(f"oven/{name}" for name in tags)) == [[n, "Double", "Good", FIRST] for n in tags.values()]
     assert [found[:3] for found in read("on", "order", "zones.1", "serial", "level", "broken")] == [
         [True, "Boolean", "Good"],
         ["温度 7", "String", "Good"],
         [2, "Double", "Good"],
+        # node-opcua gives an Int64 as its high and low 32 bits.
         [[2**21, 1], "Int64", "Good"],
         [101, "Double", "Uncertain"],
         [None, "Null", "Bad"],
@@ -76,9 +85,10 @@ def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kil
     assert scada("changes") == [[20, "Double", "Good", FIRST], [20.5, "Double", "Good", SECOND], unreachable]
 
     device.kill()
+    # Imitates a power cut during a write to the saved list of variables.
     with open(device.data / ".nodes", "a") as file:
         file.write('\n[["cut by a power')
-    started(device, port, **CREDENTIALS)
+    start_server(device, port, **CREDENTIALS)
     assert scada("connect", url, "SignAndEncrypt", "admin", "sesame") == certificate
     bad, last = device.put({"t2": 9, "t3": "\ud83d"} | machine("oven", THIRD)), device.put({"t1": 9} | machine("oven", THIRD))
     device.await_handled(last)
@@ -108,23 +118,24 @@ async def sign_in_on_the_channel_for_discovery(url):
 
 
 def test_subscription_survives_a_restart_and_a_dropped_connection_and_failed_logins_are_throttled(device, scada, monkeypatch):
-    def arrives(heat):
+    def put_and_await_change(heat):
         device.put({"heat": heat} | machine("press", FIRST))
         until(lambda: [heat, "Double", "Good", FIRST] in scada("changes"), heat)
 
     monkeypatch.setenv("AION_NODE_IP", "192.0.2.7")
-    url = started(device, port := free_port(), **CREDENTIALS)
+    url = start_server(device, port := free_port(), **CREDENTIALS)
     device.await_handled(device.put({"heat": 0} | machine("press", FIRST)))
     with Proxy(port) as proxy:
+        # -1 makes the client reconnect indefinitely.
         scada("connect", f"opc.tcp://127.0.0.1:{proxy.port}", "SignAndEncrypt", "admin", "sesame", -1)
         scada("watch", "press/heat")
-        arrives(11)
+        put_and_await_change(11)
         with proxy.refusing():
             device.stop()
-            started(device, port, **CREDENTIALS)
-        arrives(22)
+            start_server(device, port, **CREDENTIALS)
+        put_and_await_change(22)
         proxy.cut()
-        arrives(33)
+        put_and_await_change(33)
         assert "login" not in device.log and "BadUserAccessDenied" in scada("connect", url, "SignAndEncrypt", "admin", "wrong")
     began = time.monotonic()
     for _ in range(3):
@@ -139,9 +150,9 @@ def test_subscription_survives_a_restart_and_a_dropped_connection_and_failed_log
 
 def test_unencrypted_client_reads_values_that_come_from_no_machine(device, scada, certificate):
     port = free_port()
-    started(device, port, certificate=certificate[0].read_text(), privateKey=certificate[1].read_text())
+    start_server(device, port, certificate=certificate[0].read_text(), privateKey=certificate[1].read_text())
     assert device.process.wait(WAIT_SECONDS) == 1 and "with a URI in its subjectAltName" in device.log
-    url = started(device, port, unencrypted=True, folder="{fridge}")
+    url = start_server(device, port, unencrypted=True, folder="{fridge}")
     device.await_handled(device.put({"fridge": "f07", "door": {"open": False}}))
     scada("connect", url, "None")
     assert scada("read", "f07/door.open")[0][:3] == [False, "Boolean", "Good"]

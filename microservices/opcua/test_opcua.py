@@ -1,4 +1,9 @@
-"""Tests the OPC UA connector against asyncua (a server that the tests control, and the simulator), node-opcua and Eclipse Milo."""
+"""Tests the OPC UA connector against asyncua (a server that the tests control, and the simulator), node-opcua and Eclipse Milo.
+
+The `device` fixture runs the connector as the microservice `a`: `put` sends it a kanban (a message), `take` returns its next output, and
+`take_dead` returns the id and reason of its next dead letter. A kanban with a field that `write` lists is written to the server. The standard node
+i=2259 is the server's state, which is 0 while it runs.
+"""
 
 import subprocess
 from datetime import UTC, datetime, timedelta
@@ -42,6 +47,7 @@ def pems(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def plc(pems):
+    """Yields an asyncua server. `add` creates the variable `ns=1;s=<name>`."""
     port, server = free_port(), sync.Server()
     inner, run = server.aio_obj, server.tloop.post
     inner.iserver.set_user_manager(Users())
@@ -96,6 +102,7 @@ def test_the_simulator_is_read_by_a_tag_list_and_written(device, tmp_path):
 
 def test_connector_converts_types_reports_faults_and_picks_up_nodes_created_later(device, plc):
     values = {
+        # Each entry is the node's value, its OPC UA type, and the expected JSON value.
         "real": (21.3, KINDS.Float, 21.3),
         "list": ([1, 2], KINDS.Int16, [1, 2]),
         "when": (BEGIN, None, "2026-01-01T00:00:00.000Z"),
@@ -130,7 +137,7 @@ def test_connector_converts_types_reports_faults_and_picks_up_nodes_created_late
     assert device.log.count("'later'") == 1
 
 
-def test_a_write_has_the_type_of_its_node_and_no_status(device, plc):
+def test_write_uses_the_nodes_type_and_sends_no_status_and_invalid_writes_are_dead_lettered(device, plc):
     speed = plc.add("speed", 0, KINDS.Int16, writable=True)
     plc.add("fixed", 0)
     plc.add("recipe", [1, 2], KINDS.Int16, writable=True).write_value_rank(1)
@@ -197,7 +204,7 @@ def test_server_without_a_free_subscription_is_polled(device, plc, monkeypatch):
     assert device.take()["metadata"]["n"] == 2 and "BadTooManySubscriptions" in device.log
 
 
-def test_look_browses_below_a_node(plc):
+def test_look_command_lists_the_variables_below_a_node(plc):
     space = plc.server.register_namespace("urn:line")
     line = plc.server.nodes.objects.add_object(ua.NodeId("Line", space), "Line")
     for machine, degrees in (("Press", 40.0), ("Oven", 850.0)):
@@ -210,9 +217,10 @@ def test_look_browses_below_a_node(plc):
     ]
 
 
-def test_look_names_the_folders_that_it_leaves_out(plc):
+def test_look_command_names_the_folders_that_it_leaves_out(plc):
     space = plc.server.register_namespace("urn:hall")
     hall = plc.server.nodes.objects.add_folder(ua.NodeId("Hall", space), "Hall")
+    # The command lists at most 500 variables.
     for name, count in (("Inputs", 501), ("Oven", 1)):
         folder = hall.add_folder(ua.NodeId(name, space), name)
         for n in range(count):
@@ -228,6 +236,7 @@ def test_look_names_the_folders_that_it_leaves_out(plc):
 
 def test_namespace_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
     def resolved(address, *uris):
+        """Resolves the address as after a restart, on a server whose namespaces from index 2 on are `uris`."""
         return Namespaces(tmp_path / ".namespaces", "opc.tcp://plc", [("t", address)]).resolve(["ua", "own", *uris])["t", address]
 
     assert resolved("ns=2;s=T", "urn:press", "urn:oven") == ua.NodeId("T", 2) and not caplog.text

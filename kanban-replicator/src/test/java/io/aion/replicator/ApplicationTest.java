@@ -25,7 +25,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the whole service through its HTTP API. */
+/**
+ * Tests the replicator, which copies kanban (messages) from RabbitMQ to a database, through its HTTP API. The log holds
+ * the kanban k0 to k29, each with its {@code number} as metadata. They form flows (traces) of three, named after their
+ * first kanban: flow k3 is k3, k4 and k5.
+ */
 @OnRabbitMq
 @OnMongoDb
 class ApplicationTest {
@@ -73,10 +77,10 @@ class ApplicationTest {
         return get("local.server.port", path);
     }
 
-    private static Answer get(String port, String path) throws Exception {
+    private static Answer get(String portProperty, String path) throws Exception {
         HttpResponse<String> response = HTTP.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:"
-                                + application.getEnvironment().getProperty(port) + path))
+                                + application.getEnvironment().getProperty(portProperty) + path))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         return new Answer(response.statusCode(), JsonMapper.shared().readTree(response.body()));
@@ -112,6 +116,7 @@ class ApplicationTest {
         assertThat(trace.path("hops")).hasSize(3);
         JsonNode second = trace.path("hops").get(1);
         assertThat(second.path("parents").get(0).stringValue()).isEqualTo("k3");
+        // The test data gives each handler 40 microseconds.
         assertThat(second.path("workMs").doubleValue()).isEqualTo(0.04);
         assertThat(second.path("hopMs").isNumber()).isTrue();
     }

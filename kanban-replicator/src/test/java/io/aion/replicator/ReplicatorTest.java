@@ -31,11 +31,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicates a real RabbitMQ stream to a real store, through restarts, outages and invalid messages. */
+/**
+ * Replicates kanban (messages) from a real RabbitMQ stream to a real store, through restarts, outages and invalid
+ * messages. {@code stream.publish(from, to)} publishes the kanban {@code k<from>} to {@code k<to - 1>}, in flows
+ * (traces) of three.
+ *
+ * <p>The meters count kanban that were new ({@code WRITTEN}), already stored ({@code KNOWN}), stored without their
+ * invalid body ({@code BAD}), or dropped by the stream before they were read ({@code MISSED}).
+ */
 @OnRabbitMq
 class ReplicatorTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path folder;
@@ -65,7 +72,7 @@ class ReplicatorTest {
     }
 
     private static void awaitStored(Running running, int count) {
-        await().atMost(LIMIT)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(running.store().size().kanbanCount()).isEqualTo(count));
     }
@@ -101,10 +108,11 @@ class ReplicatorTest {
     @Test
     void batchesAreStoredFromTheirBodiesAndTheirSummariesAreIgnored() throws Exception {
         stream.make(Map.of());
+        // Two batches of 74 kanban. Every 37th kanban has an invalid body, so each batch has 2.
         for (int from = 0; from < 148; from += 74) {
             stream.publish(withWrongSummary(Entries.batch("sensor", from, from + 74)));
             try (Running running = start()) {
-                await().atMost(LIMIT).until(() -> running.progress().readCount() >= 74);
+                await().atMost(TIMEOUT).until(() -> running.progress().readCount() >= 74);
                 running.replicator().close();
 
                 assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(74);
@@ -134,12 +142,12 @@ class ReplicatorTest {
     void crashBetweenStoringABatchAndItsPositionCreatesNoDuplicates() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);
-        LogPosition early;
+        LogPosition positionAfter100;
         try (Running running = start()) {
             awaitStored(running, 100);
             // close() waits for the position, which is written after the kanban.
             running.replicator().close();
-            early = Objects.requireNonNull(running.store().position(Names.LOG_STREAM));
+            positionAfter100 = Objects.requireNonNull(running.store().position(Names.LOG_STREAM));
         }
         stream.publish(100, 400);
         try (Running running = start()) {
@@ -148,11 +156,11 @@ class ReplicatorTest {
         // Recreates the state after the crash: the kanban are stored, but the position is from before them.
         try (Running other = start()) {
             other.replicator().close();
-            other.store().setPosition(Names.LOG_STREAM, early);
+            other.store().setPosition(Names.LOG_STREAM, positionAfter100);
             other.store().flush();
         }
         try (Running running = start()) {
-            await().atMost(LIMIT).until(() -> running.progress().readCount() == 300);
+            await().atMost(TIMEOUT).until(() -> running.progress().readCount() == 300);
             running.replicator().close();
             assertThat(running.count(AionMeter.KNOWN)).isEqualTo(300);
             assertThat(running.count(AionMeter.WRITTEN)).isZero();
@@ -185,8 +193,9 @@ class ReplicatorTest {
                 "no kanban at all".getBytes(StandardCharsets.UTF_8));
         stream.publish(1, 2);
         try (Running running = start()) {
+            // k0, k1 and the five messages between them. The one that is not in kanban format is stored as foreign.
             awaitStored(running, 7);
-            await().atMost(LIMIT).until(() -> running.count(AionMeter.BAD) == 3);
+            await().atMost(TIMEOUT).until(() -> running.count(AionMeter.BAD) == 3);
             List<StoredKanban> all = running.store().find(LogSelection.ALL, 10).kanban();
             assertThat(all)
                     .filteredOn(kanban -> !kanban.bodyError().isEmpty())
@@ -200,7 +209,7 @@ class ReplicatorTest {
     @Test
     void replicatorWaitsForAMissingStream() throws Exception {
         try (Running running = start()) {
-            await().atMost(LIMIT)
+            await().atMost(TIMEOUT)
                     .until(() -> running.replicator().state() instanceof LogState.Waiting waiting
                             && waiting.reason().contains("does not exist yet"));
             stream.make(Map.of());
@@ -217,7 +226,7 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 100);
             host.closeConnections();
-            await().atMost(LIMIT).ignoreExceptions().until(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
                 stream = new LogStream(host);
                 return true;
             });
@@ -237,9 +246,9 @@ class ReplicatorTest {
             embedded.close();
             // These are more kanban than the replicator buffers in memory.
             stream.publish(100, 2_100);
-            await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Waiting);
+            await().atMost(TIMEOUT).until(() -> running.replicator().state() instanceof LogState.Waiting);
             embedded = EmbeddedStore.open(StoreOptions.inFolder(folder).withPort(port));
-            await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Reading);
+            await().atMost(TIMEOUT).until(() -> running.replicator().state() instanceof LogState.Reading);
             awaitStored(running, 2_100);
             assertAllStored(running, 2_100);
         }
@@ -252,10 +261,11 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 10);
         }
+        // Each is padded with 1,000 bytes, so together they exceed the stream's limit.
         stream.publish(10, 1_010, 1_000);
-        await().atMost(LIMIT).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             try (Running running = Running.start(host.amqp(), Stores.newDatabase(embedded.url()))) {
-                await().atMost(LIMIT).until(() -> running.progress().readCount() > 0);
+                await().atMost(TIMEOUT).until(() -> running.progress().readCount() > 0);
                 return running.store()
                         .findByIds(List.of("k10"), LogSelection.ALL)
                         .kanban()
@@ -263,7 +273,7 @@ class ReplicatorTest {
             }
         });
         try (Running running = start()) {
-            await().atMost(LIMIT)
+            await().atMost(TIMEOUT)
                     .until(() -> !running.store()
                             .findByIds(List.of("k1009"), LogSelection.ALL)
                             .kanban()

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills the store with {@code kill -9} while kanban arrive. Afterwards no kanban is missing, and the count is correct.
+ * Kills the database with {@code kill -9} while the replicator copies kanban (messages) into it from a RabbitMQ stream.
+ * Afterwards no kanban is missing, and the count is correct. {@code stream.publish(from, to)} publishes the kanban
+ * {@code k<from>} to {@code k<to - 1>}.
  */
 @OnRabbitMq
 @OnMongoDb
@@ -73,22 +75,22 @@ class StoreKillTest {
                     stream.publish(sent, sent += BATCH_SIZE);
                     store = startStore(port);
                 }
-                int all = sent;
+                int total = sent;
                 await().atMost(Duration.ofSeconds(120)).ignoreExceptions().until(() -> {
                     Set<String> ids = new HashSet<>();
                     // Queries in pages, because the size of a response is limited.
-                    for (int from = 0; from < all; from += 1_000) {
+                    for (int from = 0; from < total; from += 1_000) {
                         List<String> wanted = new ArrayList<>();
-                        for (int i = from; i < Math.min(all, from + 1_000); i++) {
+                        for (int i = from; i < Math.min(total, from + 1_000); i++) {
                             wanted.add("k" + i);
                         }
                         running.store().findByIds(wanted, LogSelection.ALL).kanban().stream()
                                 .map(StoredKanban::id)
                                 .forEach(ids::add);
                     }
-                    return ids.size() == all;
+                    return ids.size() == total;
                 });
-                assertThat(running.store().size().kanbanCount()).isEqualTo(all);
+                assertThat(running.store().size().kanbanCount()).isEqualTo(total);
                 assertThat(running.store().find(LogSelection.ALL, 10).kanban()).hasSize(10);
             }
         } finally {
@@ -96,6 +98,9 @@ class StoreKillTest {
         }
     }
 
+    /**
+     * Starts an external MongoDB if one is configured for the tests, and otherwise the embedded store, as a process.
+     */
     private Process startStore(int port) throws IOException {
         Path data = Files.createDirectories(folder.resolve("data"));
         List<String> embedded = List.of(

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the watermark: the send time, in microseconds, up to which the stream of kanban (messages) has been stored.
+ * {@code recordBatch} takes the send time of a batch's newest kanban, and the current time.
+ */
 class StoreWatermarkTest {
 
     private static final long SECOND = 1_000_000;
@@ -40,6 +44,7 @@ class StoreWatermarkTest {
         assertThat(watermark.get()).isEqualTo(NOW);
     }
 
+    /** After five empty polls in a row, the reader counts as caught up. */
     private void pollUntilCaughtUp(long now) {
         for (int poll = 0; poll < 5; poll++) {
             watermark.recordEmptyPoll(now);

@@ -13,8 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that a change does not pass a rollout step until kanban have exercised it. Each test starts with no traffic,
- * as at night.
+ * Checks that a change does not pass a step of a staged rollout until kanban (messages) have exercised it. Each test
+ * starts with three workers and no traffic, as at night.
+ *
+ * <p>A master device deploys services.yml to simulated workers. {@code text(mode)} is a services.yml whose microservice
+ * {@code press} behaves as the mode says: "good" (the initial mode) and "better" work, "givesUp" fails on 10 % of its
+ * kanban, and "failsAll" on all. {@code run} takes simulated seconds, and a step normally lasts 60 to 300 of them.
  */
 class IdleRolloutTest {
 
@@ -23,7 +27,7 @@ class IdleRolloutTest {
     @BeforeEach
     void open(@TempDir Path folder) throws Exception {
         fleet = new SimulatedFleet(folder, 3, new Random(1));
-        kanbanEachSecond(0);
+        setKanbanPerSecond(0);
         fleet.run(310);
     }
 
@@ -36,13 +40,14 @@ class IdleRolloutTest {
     void rolloutWaitsAtTheFirstWorkerUntilKanbanArrive() throws Exception {
         fleet.apply(text("givesUp"));
         fleet.run(60);
+        // A step is untried if it has had no kanban by the end of its maximum duration.
         assertThat(fleet.rollout().untried()).isFalse();
         fleet.run(3_600);
 
         assertThat(fleet.rollout().summary())
                 .contains("step 1 of 2: waiting for enough kanban to evaluate press on press-01");
         assertThat(fleet.rollout().untried()).isTrue();
-        kanbanEachSecond(10);
+        setKanbanPerSecond(10);
         fleet.runToEnd();
         assertThat(fleet.rollout().state()).isEqualTo("stopped");
         assertThat(fleet.everRan("givesUp")).containsExactly("press-01");
@@ -50,7 +55,7 @@ class IdleRolloutTest {
 
     @Test
     void kanbanOfAnotherMicroserviceDoNotCountForTheEvaluation() throws Exception {
-        kanbanEachSecond(10);
+        setKanbanPerSecond(10);
         fleet.run(310);
         fleet.apply(text("good") + "  alarm: {targetNode: press-*}\n");
         fleet.run(400);
@@ -65,7 +70,7 @@ class IdleRolloutTest {
     @Test
     void failuresThatAreFarApartAddUp() throws Exception {
         fleet.apply(text("failsAll"));
-        kanbanEachSecond(0.001);
+        setKanbanPerSecond(0.001);
 
         fleet.run(20_000);
 
@@ -78,13 +83,14 @@ class IdleRolloutTest {
         fleet.apply(text("failsAll"));
         fleet.run(400);
 
+        // An operator promotes the change, which skips the remaining steps.
         assertThat(fleet.workers().changeRollout(State.PROMOTED).summary()).contains("promoted", "keeps evaluating");
         assertThat(fleet.rollout().steps()).extracting(StepView::state).containsOnly("skipped");
         fleet.run(400);
         assertThat(fleet.running("failsAll")).hasSize(3);
         fleet.close();
         fleet.open();
-        kanbanEachSecond(1);
+        setKanbanPerSecond(1);
         fleet.run(60);
 
         assertThat(fleet.rollout().state()).isEqualTo("stopped");
@@ -93,22 +99,23 @@ class IdleRolloutTest {
 
     @Test
     void evaluationContinuesAfterTheLastStepUntilEnoughKanbanHaveArrived() throws Exception {
-        kanbanEachSecond(0.02);
+        setKanbanPerSecond(0.02);
         fleet.apply(text("better"));
         fleet.runToEnd();
         assertThat(fleet.rollout().summary()).contains("is done. AION keeps evaluating");
 
-        kanbanEachSecond(10);
+        setKanbanPerSecond(10);
         fleet.run(20);
         assertThat(fleet.rollout().summary()).isEqualTo("The roll-out is done.");
         fleet.surroundings = load -> load.shareGivenUp = 1;
         fleet.run(60);
+        // Every kanban has failed since the evaluation ended, but that no longer causes a rollback.
         assertThat(fleet.running("better")).hasSize(3);
     }
 
     @Test
     void failuresAfterALastStepWithFewKanbanStillCauseARollback() throws Exception {
-        kanbanEachSecond(0.02);
+        setKanbanPerSecond(0.02);
         fleet.apply(text("better"));
         fleet.runToEnd();
 
@@ -119,7 +126,7 @@ class IdleRolloutTest {
         assertThat(fleet.running("good")).hasSize(3);
     }
 
-    private void kanbanEachSecond(double count) {
+    private void setKanbanPerSecond(double count) {
         fleet.surroundings = load -> load.perSecond = count;
     }
 }

@@ -31,10 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which version of a program folder the master gives to its workers, with real files. */
+/**
+ * Tests which version of a program folder the master gives to its workers (the devices that it manages), with real
+ * files. Applying services.yml pins each folder to a content hash in the worker's part: the services.yml that the
+ * master generates for it.
+ */
 class ProgramApplierTest {
 
-    private static final String FILE = """
+    private static final String SERVICES_YML = """
             microservices:
               orders: {}
               press: {targetNode: press-*, command: [./press/run]}
@@ -50,8 +54,10 @@ class ProgramApplierTest {
 
     @BeforeEach
     void start() throws IOException {
+        // Keeps 3 revisions of services.yml.
         settings = new DesiredSettings(home.resolve("config"), 1 << 20, 3, Duration.ofHours(1));
         write("config/press/run", "one");
+        // A microservice without a command runs from Runtime/<name>.
         write("Runtime/pack/run", "pack");
         write("Runtime/orders/run", "stays here");
         open();
@@ -65,16 +71,17 @@ class ProgramApplierTest {
 
     @Test
     void changedCodeAffectsOnlyTheWorkersThatRunIt() throws Exception {
-        apply(FILE);
-        String before = id("press-1");
+        apply(SERVICES_YML);
+        String before = programId("press-1");
         String other = part("pack-1").text();
         assertThat(programs("press-1")).containsOnlyKeys("./press");
         assertThat(programs("pack-1")).containsOnlyKeys("Runtime/pack");
         assertThat(file.current().programs()).isEmpty();
-        assertThat(apply(FILE).changed()).isFalse();
+        assertThat(apply(SERVICES_YML).changed()).isFalse();
 
         write("config/press/run", "two");
-        ApplyResult plan = programApply().preview(bytes(FILE), false);
+        ApplyResult plan = newApplier().preview(bytes(SERVICES_YML), false);
+        // Only the first versions of press and pack are stored, because a preview stores nothing.
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
         // The text in effect still pins the old versions, like the output of `aionctl get file`.
         ApplyResult applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
@@ -83,52 +90,52 @@ class ProgramApplierTest {
         assertThat(applied.workers().getFirst().changes())
                 .map(Change::toString)
                 .containsExactly("~ microservice press program ./press: " + before.substring(0, 12) + " -> "
-                        + id("press-1").substring(0, 12));
+                        + programId("press-1").substring(0, 12));
         assertThat(part("pack-1").text()).isEqualTo(other);
     }
 
     @Test
-    void aRollbackTakesTheProgramsOfItsRevision() throws Exception {
+    void rollbackRestoresTheProgramVersionsOfItsRevision() throws Exception {
         Files.move(home.resolve("config/press"), home.resolve("away"));
-        apply(FILE);
+        apply(SERVICES_YML);
         byte[] installedOnWorker = file.validText();
         Files.move(home.resolve("away"), home.resolve("config/press"));
-        apply(FILE);
+        apply(SERVICES_YML);
         byte[] first = file.validText();
-        String one = id("press-1");
+        String one = programId("press-1");
         write("config/press/run", "two");
-        apply(FILE);
+        apply(SERVICES_YML);
 
         rollback(first);
-        assertThat(id("press-1")).isEqualTo(one);
+        assertThat(programId("press-1")).isEqualTo(one);
         rollback(installedOnWorker);
         assertThat(programs("press-1")).isEmpty();
-        apply(FILE);
+        apply(SERVICES_YML);
         Files.move(home.resolve("config/press"), home.resolve("away"));
-        apply(FILE);
+        apply(SERVICES_YML);
         assertThat(programs("press-1")).isEmpty();
     }
 
     @Test
     void aRestartSendsNoCodeThatWasNotApplied() throws Exception {
-        apply(FILE);
-        String applied = id("press-1");
+        apply(SERVICES_YML);
+        String applied = programId("press-1");
         write("config/press/run", "half edited");
 
-        restartWith(FILE);
-        assertThat(id("press-1")).isEqualTo(applied);
+        restartWith(SERVICES_YML);
+        assertThat(programId("press-1")).isEqualTo(applied);
         assertThat(file.revisions()).hasSize(1);
 
-        restartWith(FILE + "  more: {}\n");
-        assertThat(id("press-1")).isNotEqualTo(applied);
+        restartWith(SERVICES_YML + "  more: {}\n");
+        assertThat(programId("press-1")).isNotEqualTo(applied);
     }
 
     @Test
     void firstWorkerOfAGroupGetsTheFolderAsItIsWhenTheWorkerJoins() throws Exception {
         join("pack-1");
-        apply(FILE);
+        apply(SERVICES_YML);
         join("pack-1", "press-7");
-        assertThat(paths("press-7")).containsExactly("run");
+        assertThat(programFiles("press-7")).containsExactly("run");
     }
 
     @Test
@@ -148,9 +155,9 @@ class ProgramApplierTest {
         write("config/press/.dockerignore", "# built here\r\n/bin/\r\n**/*.l[a-z]g\r\n!bin/kept\r\n");
         Files.createSymbolicLink(home.resolve("config/press/a/again"), Path.of("../run"));
 
-        apply(FILE);
+        apply(SERVICES_YML);
 
-        assertThat(paths("press-1")).containsExactly(".dockerignore", "a/again", "a/bin/x", "bin/kept", "run");
+        assertThat(programFiles("press-1")).containsExactly(".dockerignore", "a/again", "a/bin/x", "bin/kept", "run");
     }
 
     @Test
@@ -159,7 +166,7 @@ class ProgramApplierTest {
         Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
         Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
 
-        ApplyResult refused = programApply().apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
+        ApplyResult refused = newApplier().apply(bytes(SERVICES_YML), false, _ -> true, Author.UNKNOWN);
 
         assertThat(refused.faults())
                 .map(Fault::toString)
@@ -172,32 +179,33 @@ class ProgramApplierTest {
                         "lost points to a file that does not exist");
         assertThat(file.isLoaded()).isFalse();
 
-        restartWith(FILE);
+        restartWith(SERVICES_YML);
         assertThat(part("press-1").errors()).hasSize(1);
-        assertThat(paths("pack-1")).containsExactly("run");
+        assertThat(programFiles("pack-1")).containsExactly("run");
     }
 
     @Test
     void singleFileNextToServicesYmlIsSentWithoutItsFolder() throws Exception {
         write("config/press.py", "x");
 
-        apply(FILE.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"));
+        apply(SERVICES_YML.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"));
 
         assertThat(programs("press-1")).containsOnlyKeys("file press.py");
-        assertThat(paths("press-1")).containsExactly("press.py");
+        assertThat(programFiles("press-1")).containsExactly("press.py");
     }
 
     @Test
     void programsThatNoRevisionUsesAreDeleted() throws Exception {
-        apply(FILE);
+        apply(SERVICES_YML);
         ProgramStore store = new ProgramStore(home);
-        String oldest = id("press-1");
+        String oldest = programId("press-1");
         Files.createDirectories(store.versionPath(oldest).resolve(".venv"));
         for (String code : List.of("two", "three", "four")) {
             write("config/press/run", code);
-            apply(FILE);
+            apply(SERVICES_YML);
         }
 
+        // An unused version is deleted only when it is a day old.
         new ProgramSweeper(file, fleet, () -> true, Clock.systemUTC()).sweep();
         assertThat(store.readManifest(oldest)).isPresent();
         new ProgramSweeper(file, fleet, () -> true, Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).sweep();
@@ -218,7 +226,7 @@ class ProgramApplierTest {
                 settings.createFolderSource(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
     }
 
-    private ProgramApplier programApply() {
+    private ProgramApplier newApplier() {
         return new ProgramApplier(
                 file,
                 settings,
@@ -238,6 +246,7 @@ class ProgramApplierTest {
         open();
     }
 
+    /** Makes these devices the master's only workers. */
     private void join(String... names) throws IOException {
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
         fleet.workerList()
@@ -250,13 +259,13 @@ class ProgramApplierTest {
     }
 
     private ApplyResult apply(String text) throws ApplyException {
-        ApplyResult applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
+        ApplyResult applied = newApplier().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
         assertThat(applied.wasRejected()).as(applied.faults().toString()).isFalse();
         return applied;
     }
 
     private void rollback(byte[] revision) throws ApplyException {
-        assertThat(programApply()
+        assertThat(newApplier()
                         .apply(revision, true, _ -> true, Author.UNKNOWN)
                         .changed())
                 .isTrue();
@@ -266,18 +275,19 @@ class ProgramApplierTest {
         return Objects.requireNonNull(file.workerParts().get(worker));
     }
 
+    /** Returns the ID of each program version that the worker gets, by folder. */
     private Map<String, String> programs(String worker) {
         return part(worker).file().programs();
     }
 
-    private String id(String worker) {
+    private String programId(String worker) {
         assertThat(programs(worker)).hasSize(1);
         return programs(worker).values().iterator().next();
     }
 
-    private List<String> paths(String worker) throws IOException {
+    private List<String> programFiles(String worker) throws IOException {
         return new ProgramStore(home)
-                .readManifest(id(worker)).orElseThrow().files().stream()
+                .readManifest(programId(worker)).orElseThrow().files().stream()
                         .map(ProgramFile::path)
                         .toList();
     }

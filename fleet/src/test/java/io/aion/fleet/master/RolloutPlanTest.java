@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** Tests how long a rollout keeps watching for regressions after an operator has promoted it, which skips its steps. */
 class RolloutPlanTest {
 
     @Test
-    void changeWithoutKanbanIsEvaluatedForAWeek() {
+    void changeWithoutTrafficIsStillEvaluatedAfterSixDaysButNotAfterEight() {
+        // A reachable worker that already runs the change, but whose microservice "web" gets no kanban (messages).
         List<AffectedWorker> idle = List.of(new AffectedWorker(
                 "press-1", true, false, false, true, true, false, true, Set.of("web"), Map.of("web", Activity.NONE)));
+        // A rollout to 1 worker, which has shown no regression.
         Rollout promoted =
                 RolloutPlan.promote(Rollout.begin(1, false, Instant.EPOCH), idle, StepVerdict.NONE, Instant.EPOCH);
 

@@ -12,24 +12,29 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how the master recognizes a services.yml that it has rolled back. A pin is a line that the master adds to that
+ * file, and that fixes a program folder to the SHA-256 of its content.
+ */
 class RolloutStateTest {
 
     /** Otherwise the file on disk would take effect again after each stopped rollout, and harm the next worker. */
     @Test
     void rolledBackFileIsRecognizedWithAnySubsetOfItsPins() {
-        byte[] written = "microservices: {a: {}, b: {}}".getBytes(StandardCharsets.UTF_8);
-        String one = "1".repeat(64);
-        byte[] pinned = ProgramPins.replace(written, Map.of("./a", one, "./b", one));
+        byte[] unpinned = "microservices: {a: {}, b: {}}".getBytes(StandardCharsets.UTF_8);
+        String programHash = "1".repeat(64);
+        byte[] pinned = ProgramPins.replace(unpinned, Map.of("./a", programHash, "./b", programHash));
         Rollout stopped = Rollout.begin(2, false, Instant.EPOCH)
                 .ended(Rollout.State.STOPPED, StepVerdict.NONE, "harm", Instant.EPOCH);
 
+        // Release 1 is in effect, and the rollout of release 2 was stopped.
         RolloutState state = RolloutState.of(new Release("1", "1", "microservices: {}\n"))
                 .withNewRollout(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of());
 
-        assertThat(state.matchesRolledBackTarget(written)).isTrue();
-        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(written, Map.of("./a", one))))
+        assertThat(state.matchesRolledBackTarget(unpinned)).isTrue();
+        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(unpinned, Map.of("./a", programHash))))
                 .isTrue();
-        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(written, Map.of("./a", "2".repeat(64)))))
+        assertThat(state.matchesRolledBackTarget(ProgramPins.replace(unpinned, Map.of("./a", "2".repeat(64)))))
                 .as("with a corrected program")
                 .isFalse();
     }

@@ -19,7 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests which version of the file each worker runs during a rollout, including stops, restarts and unreachable workers.
+ * Tests which version of services.yml each worker runs during a staged rollout, including stops, restarts and
+ * unreachable ({@code away}) workers. The three steps add 1, 2 and 17 workers, and last at least 60 s each.
+ *
+ * <p>A master device deploys services.yml to simulated workers. {@code text(mode)} is a services.yml whose microservice
+ * {@code press} behaves as the mode says: "good" (the initial mode) and "better" work, "givesUp" fails on 10 % of its
+ * kanban (messages), and "halves" handles half as many. {@code run} takes simulated seconds, and workers report every 2
+ * s.
  */
 class RolloutStepsTest {
 
@@ -127,7 +133,7 @@ class RolloutStepsTest {
     }
 
     @Test
-    void aStopGoesBackToTheLastFileThatPassedAllItsSteps() throws Exception {
+    void stoppedRolloutRollsBackToTheLastFileThatPassedAllSteps() throws Exception {
         fleet.apply(text("better"));
         fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
 
@@ -171,6 +177,7 @@ class RolloutStepsTest {
 
     @Test
     void failuresThatAppearAfterTheFirstStepStillStopTheRollout() throws Exception {
+        // This version starts to fail after 80 s, during the second step.
         fleet.apply(text("givesUpLate"));
 
         fleet.runToEnd();
@@ -181,6 +188,7 @@ class RolloutStepsTest {
 
     @Test
     void deviceThatStopsReportingMetricsStopsTheRollout() throws Exception {
+        // This version brings down the worker's RabbitMQ, and with it the metrics.
         fleet.apply(text("endsRabbitMq"));
 
         fleet.runToEnd();
@@ -202,6 +210,7 @@ class RolloutStepsTest {
 
     @Test
     void newEdgeFromTheMasterReachesAllWorkersAtOnce() throws Exception {
+        // An edge is a route between microservices. "orders" runs on the master.
         fleet.apply(text("givesUp") + "  orders: {nextService: {default: [{name: press}]}}\n");
         assertAllRun("givesUp");
 
@@ -212,7 +221,8 @@ class RolloutStepsTest {
     }
 
     /**
-     * An apply writes services.yml, its revision and the rollout state. A stop writes the rollout state and a revision.
+     * Kills the master after the given number of its five writes. An apply writes services.yml, its revision and the
+     * rollout state. A stop writes the rollout state and a revision.
      */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
@@ -267,6 +277,7 @@ class RolloutStepsTest {
         }
     }
 
+    /** Asserts that after the next report all workers, and the master itself, run this mode. */
     private void assertAllRun(String mode) {
         fleet.run(2);
         assertThat(fleet.running(mode)).hasSize(WORKERS);

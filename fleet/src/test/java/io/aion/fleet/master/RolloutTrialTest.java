@@ -20,8 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how a dry run (trial) on a worker's kanban log decides a rollout step when there is no traffic. The tests
- * supply the results; {@code WorkerTrialTest} in system-tests performs a real dry run.
+ * Tests how a dry run (trial) on a worker's logged kanban (messages) decides a step of a staged rollout when there is
+ * no traffic. Each test changes the threshold of the filter rule {@code zfilter} on three simulated workers, and
+ * supplies the dry run's result; {@code WorkerTrialTest} in system-tests performs a real dry run.
+ *
+ * <p>{@code run} takes simulated seconds, and a step normally lasts 60 to 300 of them. It is {@code untried} if it is
+ * still untested after that.
  */
 class RolloutTrialTest {
 
@@ -45,9 +49,9 @@ class RolloutTrialTest {
 
     @Test
     void identicalOutputsPassEachStepAndTheEvaluationContinues() throws Exception {
-        change("good").complete(result(false, 864_000, 3, 3));
+        applyChangeAndAwaitDryRun("good").complete(dryRunResult(false, 864_000, 3, 3));
         fleet.runUntil(() -> fleet.trials.containsKey("press-02"));
-        trial("press-02").complete(result(false, 864_000, 0, 0));
+        trial("press-02").complete(dryRunResult(false, 864_000, 0, 0));
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary())
@@ -60,7 +64,7 @@ class RolloutTrialTest {
 
     @Test
     void moreFailuresInTheDryRunStopTheRollout() throws Exception {
-        change("good").complete(result(true, 864_000, 1, 40));
+        applyChangeAndAwaitDryRun("good").complete(dryRunResult(true, 864_000, 1, 40));
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary())
@@ -70,24 +74,25 @@ class RolloutTrialTest {
 
     @Test
     void differentOutputsWaitForKanbanOrAnOperator() throws Exception {
-        CompletableFuture<TrialResult> trial = change("good");
+        CompletableFuture<TrialResult> trial = applyChangeAndAwaitDryRun("good");
         fleet.run(400);
         assertThat(fleet.rollout().untried()).as("while the trial runs").isFalse();
-        trial.complete(result(true, 864_000, 0, 0));
+        trial.complete(dryRunResult(true, 864_000, 0, 0));
 
         assertStillWaiting("the outputs differ (zfilter finished 4, would finish 14)");
     }
 
     @Test
     void dryRunOnTooFewKanbanPassesNoStep() throws Exception {
-        change("good").complete(result(false, 99, 0, 0));
+        // A step needs at least 100 kanban.
+        applyChangeAndAwaitDryRun("good").complete(dryRunResult(false, 99, 0, 0));
 
         assertStillWaiting("not enough to verify zfilter");
     }
 
     @Test
     void dryRunPassesNoStepIfAProgramChangedToo() throws Exception {
-        change("better").complete(result(false, 864_000, 0, 0));
+        applyChangeAndAwaitDryRun("better").complete(dryRunResult(false, 864_000, 0, 0));
 
         assertStillWaiting("not enough to verify press");
     }
@@ -95,17 +100,17 @@ class RolloutTrialTest {
     @Test
     void aRuleWhoseOutputsWereNotComparedPassesNoStep() throws Exception {
         List<TrialResult.Untried> untried = List.of(new TrialResult.Untried("zfilter", "the span is too short"));
-        change("good")
+        applyChangeAndAwaitDryRun("good")
                 .complete(new TrialResult(
-                        864_000, false, result(false, 864_000, 0, 0).ran(), List.of(), untried));
+                        864_000, false, dryRunResult(false, 864_000, 0, 0).ran(), List.of(), untried));
 
         assertStillWaiting("zfilter was not tested: the span is too short");
     }
 
     @Test
-    void placeholderWithoutAFieldStopsTheRollout() throws Exception {
+    void receiverThatWouldMissAFieldStopsTheRollout() throws Exception {
         TrialResult.Receiver history = new TrialResult.Receiver("history", List.of(new Group("no field 'bar'", 40)), 0);
-        change("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
+        applyChangeAndAwaitDryRun("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
         fleet.runToEnd();
 
         assertThat(fleet.rollout().summary()).contains("rolled back", "history fails on 40 kanban instead of 0");
@@ -113,14 +118,14 @@ class RolloutTrialTest {
 
     @Test
     void failedDryRunReportsItsReason() throws Exception {
-        change("good").completeExceptionally(new IOException("there is no kanban in this span"));
+        applyChangeAndAwaitDryRun("good").completeExceptionally(new IOException("there is no kanban in this span"));
 
         assertStillWaiting("could not do a dry run on the logged kanban of press-01: there is no kanban");
     }
 
     @Test
     void pausedRolloutDoesNotAdvanceAndAnUndoneOneCancelsItsDryRun() throws Exception {
-        CompletableFuture<TrialResult> first = change("good");
+        CompletableFuture<TrialResult> first = applyChangeAndAwaitDryRun("good");
         fleet.workers().changeRollout(State.UNDONE);
         assertThat(first).isCancelled();
 
@@ -128,12 +133,16 @@ class RolloutTrialTest {
         fleet.workers().changeRollout(State.RUNNING);
         fleet.runUntil(() -> !fleet.trials.isEmpty());
         fleet.workers().changeRollout(State.PAUSED);
-        trial("press-01").complete(result(false, 864_000, 0, 0));
+        trial("press-01").complete(dryRunResult(false, 864_000, 0, 0));
         fleet.run(400);
         assertThat(fleet.rollout().summary()).contains("paused at step 1");
     }
 
-    private CompletableFuture<TrialResult> change(String mode) throws Exception {
+    /**
+     * Changes the rule, and returns the first worker's dry run. The mode "good" leaves the program {@code press} as it
+     * is, and "better" changes it too.
+     */
+    private CompletableFuture<TrialResult> applyChangeAndAwaitDryRun(String mode) throws Exception {
         fleet.apply(text(mode) + RULE.formatted(2));
         fleet.runUntil(() -> !fleet.trials.isEmpty());
         return trial("press-01");
@@ -149,14 +158,18 @@ class RolloutTrialTest {
         assertThat(fleet.rollout().untried()).isTrue();
     }
 
-    private static TrialResult result(boolean differs, long kanban, long gaveUp, long wouldGiveUp) {
+    /**
+     * Returns the result of a dry run on {@code kanban} logged kanban, with the rule's failures before and after the
+     * change.
+     */
+    private static TrialResult dryRunResult(boolean outputsDiffer, long kanban, long failuresBefore, long failuresAfter) {
         TriedRule rule = new TriedRule(
                 "zfilter",
                 "finished 4, would finish 14",
                 kanban,
-                differs ? List.of(new Group("", 10)) : List.of(),
-                wouldGiveUp == 0 ? List.of() : List.of(new Group("raw is null", wouldGiveUp)),
-                gaveUp);
-        return new TrialResult(kanban, differs, List.of(rule), List.of(), List.of());
+                outputsDiffer ? List.of(new Group("", 10)) : List.of(),
+                failuresAfter == 0 ? List.of() : List.of(new Group("raw is null", failuresAfter)),
+                failuresBefore);
+        return new TrialResult(kanban, outputsDiffer, List.of(rule), List.of(), List.of());
     }
 }

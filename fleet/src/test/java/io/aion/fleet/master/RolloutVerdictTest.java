@@ -15,7 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that a regression stops a rollout, and that random noise does not. */
+/**
+ * Checks that a regression stops a staged rollout, and that random noise does not.
+ *
+ * <p>A master device deploys services.yml to simulated workers. {@code text(mode)} is a services.yml whose microservice
+ * {@code press} behaves as the mode says: "good" (the initial mode) and "better" work, and the other modes are
+ * regressions. {@code run} takes simulated seconds; 310 of them fill the five minutes of history that serve as the
+ * baseline.
+ */
 class RolloutVerdictTest {
 
     @TempDir
@@ -26,6 +33,8 @@ class RolloutVerdictTest {
     }
 
     @ParameterizedTest
+    // The mode, the metric that reveals it, and the seconds within which the rollout must stop. "givesUp" fails on 10 %
+    // of its messages, "halves" handles half as many, "swallows" sends no output, and "complains" logs errors.
     @CsvSource({
         "givesUp, givenUp, 60",
         "halves, rate, 60",
@@ -35,14 +44,15 @@ class RolloutVerdictTest {
         "crashes, restarts, 60",
         "hangs, rate, 180"
     })
-    void regressionStopsTheRolloutAtTheFirstDevice(String mode, String figure, long within) {
+    void regressionStopsTheRolloutAtTheFirstDevice(String mode, String figure, long maxSeconds) {
         withFleet(4, (fleet, _) -> {
             fleet.apply(text(mode));
 
-            assertThat(fleet.runToEnd()).isLessThanOrEqualTo(within);
+            assertThat(fleet.runToEnd()).isLessThanOrEqualTo(maxSeconds);
             assertThat(fleet.rollout().state()).isEqualTo("stopped");
             Evidence first = fleet.rollout().evidence().getFirst();
             assertThat(first.figure()).isEqualTo(figure);
+            // Every simulated microservice reports this reason.
             assertThat(first.reason()).isEqualTo("its reason");
             assertThat(fleet.rollout().summary()).contains("press ", " on press-01");
             assertThat(fleet.everRan(mode)).containsExactly("press-01");
@@ -53,12 +63,13 @@ class RolloutVerdictTest {
     @Test
     void failuresThatExistedBeforeTheChangeAreNotARegression() {
         withFleet(3, (fleet, random) -> {
+            // 0.02 to 40 messages per second, of which up to 20 % fail.
             double perSecond = 0.02 * Math.pow(2_000, random.nextDouble());
-            double share = 0.2 * random.nextDouble() * random.nextInt(2);
+            double failureShare = 0.2 * random.nextDouble() * random.nextInt(2);
             double errors = random.nextDouble() * random.nextInt(2);
             fleet.surroundings = load -> {
                 load.perSecond = perSecond;
-                load.shareGivenUp = share;
+                load.shareGivenUp = failureShare;
                 load.errorsPerSecond = errors;
             };
             fleet.startsIn = random.nextInt(100);
@@ -72,6 +83,7 @@ class RolloutVerdictTest {
         withFleet(1, (fleet, random) -> {
             AtomicInteger reports = new AtomicInteger();
             int period = 10 + random.nextInt(50);
+            // A burst lasts for 3 of the worker's reports.
             fleet.surroundings = load -> load.perSecond = reports.incrementAndGet() % period < 3 ? 200 : 0;
             fleet.run(310);
             assertPasses(fleet);
@@ -102,7 +114,7 @@ class RolloutVerdictTest {
     }
 
     @Test
-    void aNewMicroserviceMayChangeTheRates() {
+    void lowerRateIsNotARegressionIfTheChangeAddsAMicroservice() {
         withFleet(2, (fleet, _) -> {
             fleet.apply(text("halves") + "  zfilter: {targetNode: press-*}\n");
             fleet.runToEnd();

@@ -16,7 +16,13 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the master's side of an AION upgrade. {@code testing/system-tests/upgrade} tests it with real workers. */
+/**
+ * Tests how a master device rolls out a new AION version to three simulated workers.
+ * {@code testing/system-tests/upgrade} tests it with real workers.
+ *
+ * <p>A worker runs the mode "good" before the upgrade, and "new" after it. Workers in {@code away} are unreachable, and
+ * {@code run} takes simulated seconds.
+ */
 class UpgradeRolloutTest {
 
     /** The folder of services.yml. AION stores programs next to this folder. */
@@ -28,7 +34,7 @@ class UpgradeRolloutTest {
 
     @Test
     void workerThatIsUnreachableDuringItsRestartIsNotReplaced() throws Exception {
-        try (SimulatedFleet fleet = upgrading()) {
+        try (SimulatedFleet fleet = startUpgrade()) {
             fleet.away.add("press-01");
             fleet.run(200);
             assertThat(fleet.everRan("new")).containsExactly("press-01");
@@ -41,8 +47,9 @@ class UpgradeRolloutTest {
     }
 
     @Test
-    void ruleThatNowReportsMixedMachinesDoesNotStopTheUpgrade() throws Exception {
-        try (SimulatedFleet fleet = upgrading("mixes")) {
+    void newAlertAboutMixedMachinesDoesNotStopTheUpgrade() throws Exception {
+        // In this mode, the new version raises a health alert: a rule gets the mixed readings of several machines.
+        try (SimulatedFleet fleet = startUpgrade("mixes")) {
             fleet.upgradeHangs = false;
             fleet.runToEnd();
             fleet.run(600);
@@ -53,7 +60,7 @@ class UpgradeRolloutTest {
 
     @Test
     void workerThatNeverReconnectsStopsTheUpgrade() throws Exception {
-        try (SimulatedFleet fleet = upgrading()) {
+        try (SimulatedFleet fleet = startUpgrade()) {
             fleet.away.add("press-01");
             fleet.runToEnd();
             assertThat(fleet.rollout().state()).isEqualTo("stopped");
@@ -63,7 +70,7 @@ class UpgradeRolloutTest {
 
     @Test
     void workerThatFailsToUpgradeStopsTheUpgradeWithItsReason() throws Exception {
-        try (SimulatedFleet fleet = upgrading()) {
+        try (SimulatedFleet fleet = startUpgrade()) {
             fleet.upgradeFault = "its Java does not run here";
             assertThat(fleet.runToEnd()).isLessThan(10);
             assertThat(fleet.rollout().summary()).contains("press-01 can't run the AION version from next: its Java");
@@ -73,7 +80,7 @@ class UpgradeRolloutTest {
 
     @Test
     void auditLogRecordsTheUpgradeAndItsRollback() throws Exception {
-        try (SimulatedFleet fleet = upgrading()) {
+        try (SimulatedFleet fleet = startUpgrade()) {
             fleet.upgradeFault = "its Java does not run here";
             fleet.runToEnd();
             List<AuditEntry> entries = new ArrayList<>();
@@ -89,11 +96,15 @@ class UpgradeRolloutTest {
         return new AuditLog(new AionHome(folder), Clock.systemUTC());
     }
 
-    private SimulatedFleet upgrading() throws Exception {
-        return upgrading("new");
+    private SimulatedFleet startUpgrade() throws Exception {
+        return startUpgrade("new");
     }
 
-    private SimulatedFleet upgrading(String mode) throws Exception {
+    /**
+     * Starts an upgrade to the archive in the folder "next". The first worker does not complete it until the test
+     * clears {@code upgradeHangs}.
+     */
+    private SimulatedFleet startUpgrade(String mode) throws Exception {
         Path archives = Files.createDirectories(folder.resolve("next"));
         new GZIPOutputStream(Files.newOutputStream(archives.resolve("aion-2.tar.gz"))).close();
         SimulatedFleet fleet = new SimulatedFleet(folder, 3, new Random(1));

@@ -16,8 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Tests held workers, which keep their part of services.yml. A worker is held by an operator, or because the master
- * does not know the part that it runs.
+ * Tests held workers, to which the master sends no changes. A worker is held by an operator, or because the master does
+ * not know its part: the services.yml that was generated for it.
+ *
+ * <p>A master device deploys services.yml to simulated workers. {@code text(mode)} is a services.yml whose microservice
+ * {@code press} behaves as the mode says: "good" (the initial mode), "better" and "best" work, and "givesUp" fails on
+ * 10 % of its messages. {@code run} takes simulated seconds, and workers report every 2 s.
  */
 class WorkerHoldsTest {
 
@@ -86,7 +90,7 @@ class WorkerHoldsTest {
 
     @Test
     void aRestoredMasterDowngradesOnlyTheWorkerThatAPersonReleases() throws Exception {
-        restoreAfterAChange();
+        restoreMasterFromAnOlderBackup();
         fleet.apply(text("good") + "  more: {}\n");
         fleet.run(400);
 
@@ -99,7 +103,7 @@ class WorkerHoldsTest {
 
     @Test
     void restoredMasterRollsOutANewFileInStepsWhileOtherWorkersKeepTheirs() throws Exception {
-        restoreAfterAChange();
+        restoreMasterFromAnOlderBackup();
 
         fleet.apply(text("givesUp"));
         fleet.runToEnd();
@@ -112,7 +116,7 @@ class WorkerHoldsTest {
 
     @Test
     void applyingTheFileThatTheWorkersRunReleasesThem() throws Exception {
-        restoreAfterAChange();
+        restoreMasterFromAnOlderBackup();
 
         fleet.apply(text("better"));
         fleet.run(4);
@@ -137,7 +141,8 @@ class WorkerHoldsTest {
         assertThat(fleet.running("better")).hasSize(3);
     }
 
-    private void restoreAfterAChange() throws Exception {
+    /** Leaves the workers running "better", while the restored master knows only "good". */
+    private void restoreMasterFromAnOlderBackup() throws Exception {
         FileSystemUtils.copyRecursively(folder, backup);
         fleet.apply(text("better"));
         fleet.workers().changeRollout(State.PROMOTED);

@@ -33,12 +33,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests how the master splits services.yml into a part for each worker. It uses real files, and simulates the workers'
- * reports.
+ * Tests how the master splits services.yml into a part for each worker (a device that it manages). It uses real files,
+ * and simulates the workers' reports. A worker is "pending" until it runs its part and "current" afterwards, "held" if
+ * it is sent none, and "away" if it is unreachable.
  */
 class WorkerPartsTest {
 
-    private static final String FILE = """
+    private static final String SERVICES_YML = """
             devices: {press-1: {values: {plc: a}}, press-2: {values: {plc: b}}}
             microservices:
               orders: {nextService: {default: [{name: press}]}}
@@ -76,32 +77,33 @@ class WorkerPartsTest {
     @Test
     void workerThatJoinsLaterGetsItsPartOrIsHeldWithoutBlockingOthers() throws Exception {
         connect("press-1");
-        apply(FILE);
+        apply(SERVICES_YML);
+        // The file has no value "plc" for this worker.
         connect("press-3");
 
         assertThat(connect("press-2")).containsOnlyKeys("press-1", "press-2");
         assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
         assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
-        assertThat(file.preview(bytes(FILE)).wasRejected()).isFalse();
-        ApplyResult other = file.preview(bytes(FILE.replace("plc: a", "plc: c")));
+        assertThat(file.preview(bytes(SERVICES_YML)).wasRejected()).isFalse();
+        ApplyResult other = file.preview(bytes(SERVICES_YML.replace("plc: a", "plc: c")));
         assertThat(other.wasRejected()).as("a change for another worker").isFalse();
         assertThat(other.workers()).extracting(ApplyResult.WorkerChanges::name).containsExactly("press-1");
-        assertThat(file.preview(bytes(FILE.replace("{plc: b}", "{}"))).wasRejected())
+        assertThat(file.preview(bytes(SERVICES_YML.replace("{plc: b}", "{}"))).wasRejected())
                 .as("a further worker lacks it")
                 .isTrue();
         assertThat(file.revisions()).hasSize(1);
-        ServicesView others = new ServicesView(folder.resolve("services.yml"));
-        others.reload();
-        assertThat(others.current().microservices()).containsOnlyKeys("orders");
-        assertThat(others.current().devices()).containsOnlyKeys("press-1", "press-2", "press-3");
+        ServicesView viewOfOtherServices = new ServicesView(folder.resolve("services.yml"));
+        viewOfOtherServices.reload();
+        assertThat(viewOfOtherServices.current().microservices()).containsOnlyKeys("orders");
+        assertThat(viewOfOtherServices.current().devices()).containsOnlyKeys("press-1", "press-2", "press-3");
     }
 
     @Test
     void revisionListsAChangeOnceForAllWorkers() throws Exception {
         connect("press-1");
         connect("press-2");
-        apply(FILE);
-        apply(FILE.replace("env: {", "env: {MODEL: new, "));
+        apply(SERVICES_YML);
+        apply(SERVICES_YML.replace("env: {", "env: {MODEL: new, "));
 
         assertThat(RevisionChanges.of(file, file.revisions().getFirst().id()).orElseThrow())
                 .extracting(change -> change.name() + " " + change.key())
@@ -110,12 +112,12 @@ class WorkerPartsTest {
 
     /** Simulates a kill between writing the file and writing its revision. */
     @Test
-    void restartedBrokerKnowsItsWorkersAndCompletesAnInterruptedApply() throws Exception {
+    void restartedMasterKnowsItsWorkersAndCompletesAnInterruptedApply() throws Exception {
         connect("press-1");
-        apply(FILE);
+        apply(SERVICES_YML);
         acceptPart("press-1");
         close();
-        Files.writeString(folder.resolve("services.yml"), FILE.replace("plc: a", "plc: c"));
+        Files.writeString(folder.resolve("services.yml"), SERVICES_YML.replace("plc: a", "plc: c"));
 
         open();
 
@@ -130,25 +132,25 @@ class WorkerPartsTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void allServicesRunOneConsistentFileAfterAKillAtAnyWrite(int written) throws Exception {
+    void allServicesRunOneConsistentFileAfterAKillAtAnyWrite(int completedWrites) throws Exception {
         connect("press-1");
-        apply(FILE);
-        apply(FILE + "  more: {}\n");
+        apply(SERVICES_YML);
+        apply(SERVICES_YML + "  more: {}\n");
         String revision = "revisions/" + file.revisions().getFirst().id();
         close();
         List<String> writes = List.of(revision + ServicesView.OWN_PART_SUFFIX, revision, revision + ".author");
-        for (String lost : writes.subList(written, writes.size())) {
+        for (String lost : writes.subList(completedWrites, writes.size())) {
             Files.delete(folder.resolve(lost));
         }
-        ServicesView others = new ServicesView(folder.resolve("services.yml"));
-        others.reload();
-        assertThat(others.current().microservices())
-                .containsOnlyKeys(written < 2 ? List.of("orders") : List.of("orders", "more"));
+        ServicesView viewOfOtherServices = new ServicesView(folder.resolve("services.yml"));
+        viewOfOtherServices.reload();
+        assertThat(viewOfOtherServices.current().microservices())
+                .containsOnlyKeys(completedWrites < 2 ? List.of("orders") : List.of("orders", "more"));
 
         open();
 
-        others.reload();
-        assertThat(others.current().microservices()).containsOnlyKeys("orders", "more");
+        viewOfOtherServices.reload();
+        assertThat(viewOfOtherServices.current().microservices()).containsOnlyKeys("orders", "more");
         assertThat(file.current().microservices()).containsOnlyKeys("orders", "more");
         assertThat(file.revisions()).hasSize(2);
     }
@@ -156,27 +158,27 @@ class WorkerPartsTest {
     @Test
     void refusalIsShownUntilThePartChangesOrIsAccepted() throws Exception {
         connect("press-1");
-        apply(FILE);
+        apply(SERVICES_YML);
         report("press-1", "own", part("press-1").version());
 
-        assertThat(update()).containsOnlyKeys("press-1");
+        assertThat(partsToSend()).containsOnlyKeys("press-1");
         assertThat(workers.status())
                 .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null, "", "", false));
-        apply(FILE.replace("plc: a", "plc: c"));
+        apply(SERVICES_YML.replace("plc: a", "plc: c"));
         assertThat(states()).containsExactly("press-1 pending");
         acceptPart("press-1");
-        assertThat(update()).isEmpty();
+        assertThat(partsToSend()).isEmpty();
         assertThat(states()).containsExactly("press-1 current");
     }
 
     @Test
     void aRemovedWorkerIsForgottenOnceTheFileDoesNotNeedIt() throws Exception {
         connect("press-1");
-        apply(FILE);
+        apply(SERVICES_YML);
         joined.clear();
         connected.clear();
 
-        update();
+        partsToSend();
         assertThat(states()).containsExactly("press-1 removed");
         assertThat(file.current().microservices()).containsOnlyKeys("orders");
 
@@ -219,7 +221,7 @@ class WorkerPartsTest {
         connect("press-1");
         apply("microservices: {a: {}}");
 
-        assertThat(update()).isEmpty();
+        assertThat(partsToSend()).isEmpty();
         assertThat(apply("microservices: {a: {targetNode: press-1}}").endsEverything())
                 .isFalse();
         acceptPart("press-1");
@@ -227,22 +229,27 @@ class WorkerPartsTest {
         assertThat(part("press-1").text()).endsWith("microservices: {}\n");
     }
 
+    /** Connects a worker with a dummy public key, and returns the parts that the master would now send. */
     private Map<String, Assignment> connect(String worker) {
         joined.put(worker, "a2V5");
         report(worker, "own", "");
-        return update();
+        return partsToSend();
     }
 
     private void acceptPart(String worker) {
         report(worker, part(worker).version(), "");
-        update();
+        partsToSend();
     }
 
     private Assignment part(String worker) {
         return Objects.requireNonNull(
-                update().get(worker), () -> workers.status().toString());
+                partsToSend().get(worker), () -> workers.status().toString());
     }
 
+    /**
+     * Sets the worker's report: the version that it runs ("own" for a file that is not from the master), and the
+     * version that it has refused because of a full disk, if any.
+     */
     private void report(String worker, String version, String refused) {
         FileStatus status = new FileStatus(version, !version.equals("own"), Set.of(), false, null, null);
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
@@ -250,7 +257,7 @@ class WorkerPartsTest {
                 worker, new WorkerReport(1, master, status, true, refused, refused.isEmpty() ? "" : "disk full", null));
     }
 
-    private Map<String, Assignment> update() {
+    private Map<String, Assignment> partsToSend() {
         return workers.update(new Roster(joined, connected, Map.of()));
     }
 

@@ -13,23 +13,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
+/** Tests the multiplexing of HTTP-like calls, in both directions, over one socket between a master and a worker. */
 class LinkCallsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
-    private final CompletableFuture<Boolean> entered = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> slowCallStarted = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> slowCallMayFinish = new CompletableFuture<>();
 
     @Test
     void slowCallBlocksNoOtherCallAndFailsWhenTheConnectionCloses() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Socket one = new Socket(server.getInetAddress(), server.getLocalPort());
-                Socket other = server.accept()) {
-            LinkCalls master = linkOver(one, "press-1");
-            LinkCalls worker = linkOver(other, "office");
+                Socket masterSocket = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket workerSocket = server.accept()) {
+            LinkCalls master = linkOver(masterSocket, "press-1");
+            LinkCalls worker = linkOver(workerSocket, "office");
             FutureTask<LinkAnswer> slow = new FutureTask<>(() -> master.call(LinkCall.get("/slow"), TIMEOUT));
             Thread.ofVirtual().start(slow);
-            entered.get();
+            slowCallStarted.get();
             byte[] largest = new byte[LinkCall.MAX_BODY_BYTES];
             new Random(1).nextBytes(largest);
 
@@ -42,19 +43,20 @@ class LinkCallsTest {
             assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).errorMessage())
                     .startsWith("press-1 did not respond");
 
-            other.shutdownOutput();
+            workerSocket.shutdownOutput();
 
             assertThat(slow.get().errorMessage()).isEqualTo("press-1 is not connected");
         } finally {
-            released.complete(true);
+            slowCallMayFinish.complete(true);
         }
     }
 
-    private LinkCalls linkOver(Socket socket, String other) throws IOException {
-        LinkCalls calls = new LinkCalls(new JsonSocket(socket, TIMEOUT), other, call -> {
+    /** Starts one end of the link. It echoes each call's body, but blocks on "/slow" until the test ends. */
+    private LinkCalls linkOver(Socket socket, String peerName) throws IOException {
+        LinkCalls calls = new LinkCalls(new JsonSocket(socket, TIMEOUT), peerName, call -> {
             if (call.path().equals("/slow")) {
-                entered.complete(true);
-                released.join();
+                slowCallStarted.complete(true);
+                slowCallMayFinish.join();
             }
             return new LinkAnswer(200, Map.of(), call.body());
         });

@@ -18,6 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests how a worker device builds the folder of a program version from its manifest (a list of files) and a
+ * content-addressed store.
+ */
 class ProgramUnpackerTest {
 
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000);
@@ -28,30 +32,30 @@ class ProgramUnpackerTest {
 
     @Test
     void newVersionReusesTheEarlierEnvironmentAndUnchangedFiles() throws IOException {
-        Path one = unpack(Map.of("requirements.txt", "numpy", "app/main.py", "one", "model", MODEL), "");
-        Files.setLastModifiedTime(one.resolve("requirements.txt"), LONG_AGO);
-        Files.setLastModifiedTime(one.resolve("app/main.py"), LONG_AGO);
-        Path bin = Files.createDirectories(one.resolve(".venv/bin"));
+        Path oldVersion = unpack(Map.of("requirements.txt", "numpy", "app/main.py", "one", "model", MODEL), "");
+        Files.setLastModifiedTime(oldVersion.resolve("requirements.txt"), LONG_AGO);
+        Files.setLastModifiedTime(oldVersion.resolve("app/main.py"), LONG_AGO);
+        Path bin = Files.createDirectories(oldVersion.resolve(".venv/bin"));
         Files.writeString(bin.resolve("tool"), "#!" + bin.resolve("python"));
         Files.createSymbolicLink(bin.resolve("python"), Path.of("python3"));
-        Files.writeString(one.resolve(".venv/made"), "");
+        Files.writeString(oldVersion.resolve(".venv/made"), "");
         Files.writeString(
-                Files.createDirectories(one.resolve("app/node_modules")).resolve("index.js"), "js");
+                Files.createDirectories(oldVersion.resolve("app/node_modules")).resolve("index.js"), "js");
 
-        Path two = unpack(
+        Path newVersion = unpack(
                 Map.of("requirements.txt", "numpy", "app/main.py", "two", "model", MODEL),
-                String.valueOf(one.getFileName()));
+                String.valueOf(oldVersion.getFileName()));
 
-        assertThat(Files.getLastModifiedTime(two.resolve("requirements.txt"))).isEqualTo(LONG_AGO);
-        assertThat(Files.getLastModifiedTime(two.resolve("app/main.py"))).isGreaterThan(LONG_AGO);
-        assertThat(two.resolve(".venv/bin/tool")).hasContent("#!" + two.resolve(".venv/bin/python"));
-        assertThat(two.resolve(".venv/bin/python")).isSymbolicLink();
+        assertThat(Files.getLastModifiedTime(newVersion.resolve("requirements.txt"))).isEqualTo(LONG_AGO);
+        assertThat(Files.getLastModifiedTime(newVersion.resolve("app/main.py"))).isGreaterThan(LONG_AGO);
+        assertThat(newVersion.resolve(".venv/bin/tool")).hasContent("#!" + newVersion.resolve(".venv/bin/python"));
+        assertThat(newVersion.resolve(".venv/bin/python")).isSymbolicLink();
         for (String shared : List.of(".venv/made", "app/node_modules/index.js", "model")) {
-            assertThat(Files.isSameFile(one.resolve(shared), two.resolve(shared)))
+            assertThat(Files.isSameFile(oldVersion.resolve(shared), newVersion.resolve(shared)))
                     .as(shared)
                     .isTrue();
         }
-        assertThat(one.resolve("app/main.py")).hasContent("one");
+        assertThat(oldVersion.resolve("app/main.py")).hasContent("one");
         assertThat(bin.resolve("tool")).hasContent("#!" + bin.resolve("python"));
     }
 
@@ -87,7 +91,8 @@ class ProgramUnpackerTest {
         assertThat(store.versionPath(huge.id())).doesNotExist();
     }
 
-    private Path unpack(Map<String, String> contents, String earlier) throws IOException {
+    /** Stores and unpacks files, given as text by path, and returns their folder. The previous ID may be empty. */
+    private Path unpack(Map<String, String> contents, String previousVersionId) throws IOException {
         ProgramStore store = new ProgramStore(home);
         List<ProgramFile> files = new ArrayList<>();
         contents.forEach((path, text) -> files.add(
@@ -100,7 +105,7 @@ class ProgramUnpackerTest {
                 assertThat(store.verifyAndCommit(file)).isTrue();
             }
         }
-        new ProgramUnpacker(store).unpack(manifest, earlier);
+        new ProgramUnpacker(store).unpack(manifest, previousVersionId);
         return store.versionPath(manifest.id());
     }
 }

@@ -33,15 +33,19 @@ import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests erasure on the embedded store, and on FerretDB or MongoDB if one is available. */
+/**
+ * Tests the erasure of personal data from the log of kanban (messages), on the embedded store, and on FerretDB or
+ * MongoDB if one is available. An erasure, here "e1", finds kanban and marks them. The last argument of a
+ * {@code MarkRequest} says whether to remove them too; it is false while their files still exist.
+ */
 @OnMongoDb
 @OnServers
 @Tag("more")
 class LogErasureTest {
 
     private static final String ID_WITH_SPECIAL_CHARACTERS = "Jane \"$JJ\" *O'Neil";
-    private static final Instant END = Instant.parse("2026-01-02T00:00:00Z");
-    private static final Clock AT_END = Clock.fixed(END, ZoneOffset.UTC);
+    private static final Instant CUTOFF = Instant.parse("2026-01-02T00:00:00Z");
+    private static final Clock CLOCK_AT_CUTOFF = Clock.fixed(CUTOFF, ZoneOffset.UTC);
 
     private static void onEachStore(Consumer<KanbanStore> test) {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
@@ -53,23 +57,25 @@ class LogErasureTest {
         }
     }
 
-    private static Document kanban(String id, String flow, int at, Map<String, ?> metadata, String... parents) {
-        return Entries.document(Entries.trail(id, flow, flow.equals("f3") ? "door" : "camera", at, parents), metadata);
+    /** Creates a kanban in a flow (a trace). Its sender is "camera", or "door" in the flow "f3". */
+    private static Document kanban(String id, String flow, int micros, Map<String, ?> metadata, String... parents) {
+        return Entries.document(Entries.trail(id, flow, flow.equals("f3") ? "door" : "camera", micros, parents), metadata);
     }
 
+    /** Matches kanban that have this ID in the metadata field {@code person.id} or {@code names}. */
     private static ErasureCriteria person(String id) {
-        return new ErasureCriteria(Person.of("key", id, List.of("person.id", "names")), null, END, List.of(), false);
+        return new ErasureCriteria(Person.of("key", id, List.of("person.id", "names")), null, CUTOFF, List.of(), false);
     }
 
-    private static ErasureCriteria span(long from, long to) {
-        return new ErasureCriteria(null, new ServiceTimeRange("camera", at(from), at(to)), END, List.of(), false);
+    private static ErasureCriteria cameraBetween(long from, long to) {
+        return new ErasureCriteria(null, new ServiceTimeRange("camera", instantAt(from), instantAt(to)), CUTOFF, List.of(), false);
     }
 
-    private static Instant at(long micros) {
+    private static Instant instantAt(long micros) {
         return Instant.EPOCH.plus(Entries.START + micros, ChronoUnit.MICROS);
     }
 
-    private static List<Ref> found(LogErasure erasure, ErasureCriteria wanted) {
+    private static List<Ref> findAll(LogErasure erasure, ErasureCriteria wanted) {
         List<Ref> found = new ArrayList<>();
         String next = "";
         do {
@@ -91,7 +97,11 @@ class LogErasureTest {
                 .toList();
     }
 
-    private static void write(KanbanStore store) {
+    /**
+     * Writes seven kanban. "b" names the person, "c" derives from "b", and "h" from "c" and "e". "a" is the parent of
+     * "b" and "d". "g" names the person 4711, and is the only one that "camera" did not send.
+     */
+    private static void writeSampleLog(KanbanStore store) {
         store.prepare();
         Documents.write(
                 store,
@@ -113,12 +123,12 @@ class LogErasureTest {
     @Test
     void erasingAPersonAlsoErasesDerivedKanban() {
         onEachStore(store -> {
-            write(store);
-            LogErasure erasure = new LogErasure(store, AT_END);
-            List<Ref> toErase = found(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
+            writeSampleLog(store);
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            List<Ref> toErase = findAll(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
             assertThat(ids(toErase)).as("not the frame before").containsExactly("b", "c", "h");
-            assertThat(ids(found(erasure, person("4711")))).containsExactly("g");
-            assertThat(found(erasure, person("x\"}"))).isEmpty();
+            assertThat(ids(findAll(erasure, person("4711")))).containsExactly("g");
+            assertThat(findAll(erasure, person("x\"}"))).isEmpty();
             assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", toErase, true)))
                     .isEqualTo(3);
             assertThat(remainingIds(store)).containsExactly("a", "d", "e", "g");
@@ -128,36 +138,38 @@ class LogErasureTest {
     }
 
     @Test
-    void personIsErasedFromTheWholeBatchesOfRelease33a86859() throws IOException {
+    void personIsErasedFromALogInTheBatchFormatOfAnEarlierRelease() throws IOException {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = StoredBatches.open(embedded.url())) {
-            LogErasure erasure = new LogErasure(store, AT_END);
-            List<Ref> flow = found(erasure, person("operator 47"));
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            // The recorded log has 80 flows of 3 kanban, each for another operator.
+            List<Ref> flow = findAll(erasure, person("operator 47"));
 
             assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", flow, true)))
                     .isEqualTo(3);
             assertThat(remainingIds(store)).hasSize(237).doesNotContainAnyElementsOf(ids(flow));
-            assertThat(found(erasure, person("operator 47"))).isEmpty();
-            assertThat(ids(found(erasure, person("operator 48")))).hasSize(3);
+            assertThat(findAll(erasure, person("operator 47"))).isEmpty();
+            assertThat(ids(findAll(erasure, person("operator 48")))).hasSize(3);
         }
     }
 
     @Test
     void lateCopiesAndDescendantsOfErasedKanbanAreFound() {
         onEachStore(store -> {
-            write(store);
-            LogErasure erasure = new LogErasure(store, AT_END);
+            writeSampleLog(store);
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
             erasure.markErased(
-                    new LogCalls.MarkRequest("e1", found(erasure, person(ID_WITH_SPECIAL_CHARACTERS)), true));
+                    new LogCalls.MarkRequest("e1", findAll(erasure, person(ID_WITH_SPECIAL_CHARACTERS)), true));
             Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ID_WITH_SPECIAL_CHARACTERS)), "a");
             Documents.write(store, List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
-            ErasureCriteria noCriteria = new ErasureCriteria(null, null, END, List.of(), false);
-            List<Ref> late = found(erasure, noCriteria);
+            // Without criteria, a search finds only the copies and descendants of kanban that the erasure has marked.
+            ErasureCriteria noCriteria = new ErasureCriteria(null, null, CUTOFF, List.of(), false);
+            List<Ref> late = findAll(erasure, noCriteria);
             assertThat(ids(late)).containsExactly("b", "late");
             erasure.deleteRecordsExcept(List.of("e1"));
-            assertThat(found(erasure, noCriteria)).hasSameSizeAs(late);
+            assertThat(findAll(erasure, noCriteria)).hasSameSizeAs(late);
             erasure.deleteRecordsExcept(List.of("another"));
-            assertThat(found(erasure, noCriteria)).isEmpty();
+            assertThat(findAll(erasure, noCriteria)).isEmpty();
         });
     }
 
@@ -165,21 +177,23 @@ class LogErasureTest {
     @Test
     void retentionKeepsKanbanWhoseFilesStillAwaitErasure() {
         onEachStore(store -> {
-            write(store);
-            LogErasure erasure = new LogErasure(store, AT_END);
-            List<Ref> toErase = found(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
+            writeSampleLog(store);
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            List<Ref> toErase = findAll(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
             erasure.markErased(new LogCalls.MarkRequest("e1", toErase, false));
-            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(100))))
+            // Only the unmarked kanban are removed: first a, d and e, and then g.
+            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, instantAt(100))))
                     .isEqualTo(3);
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(1);
             assertThat(remainingIds(store)).containsExactly("b", "c", "h");
-            assertThat(ids(found(erasure, new ErasureCriteria(null, null, END, List.of(), false))))
+            assertThat(ids(findAll(erasure, new ErasureCriteria(null, null, CUTOFF, List.of(), false))))
                     .containsExactly("b", "c", "h");
             List<Ref> many = IntStream.range(0, 600)
                     .mapToObj(i -> new Ref("many" + i, "f"))
                     .toList();
             erasure.markErased(new LogCalls.MarkRequest("e1", many, false));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isZero();
+            // Removes one of the three, and forgets the marks of the other two.
             erasure.markErased(new LogCalls.MarkRequest("e1", toErase.subList(0, 1), true));
             erasure.deleteRecordsExcept(List.of("another"));
             assertThat(store.removeOldest(LogSelection.ALL, 100)).isEqualTo(2);
@@ -189,16 +203,17 @@ class LogErasureTest {
     @Test
     void erasesAMicroservicesKanbanInATimeRange() {
         onEachStore(store -> {
-            write(store);
+            writeSampleLog(store);
             List<Document> many = new ArrayList<>();
             for (int i = 0; i < 1_200; i++) {
                 many.add(kanban("m" + i, "m" + i, 1_000 + i, Map.of()));
             }
             Documents.write(store, many);
-            LogErasure erasure = new LogErasure(store, AT_END);
-            assertThat(ids(found(erasure, span(4, 5)))).containsExactly("e", "h");
-            assertThat(ids(found(erasure, span(1_000, 3_000)))).hasSize(1_200);
-            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, at(2_100))))
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            assertThat(ids(findAll(erasure, cameraBetween(4, 5)))).containsExactly("e", "h");
+            assertThat(ids(findAll(erasure, cameraBetween(1_000, 3_000)))).hasSize(1_200);
+            // The camera's 6 sample kanban, and m0 to m1099.
+            assertThat(erasure.removeSpan(new ServiceTimeRange("camera", Instant.EPOCH, instantAt(2_100))))
                     .isEqualTo(6 + 1_100);
             assertThat(remainingIds(store)).contains("g", "m1150").doesNotContain("a", "m1");
         });
@@ -219,9 +234,9 @@ class LogErasureTest {
             Documents.write(
                     store,
                     List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
-            LogErasure erasure = new LogErasure(store, AT_END);
-            assertThat(ids(found(erasure, person("7")))).containsExactly("k7");
-            assertThat(ids(found(erasure, span(0, 100)))).hasSize(19);
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            assertThat(ids(findAll(erasure, person("7")))).containsExactly("k7");
+            assertThat(ids(findAll(erasure, cameraBetween(0, 100)))).hasSize(19);
         }
     }
 
@@ -235,10 +250,10 @@ class LogErasureTest {
             for (int i = 0; i < 19; i++) {
                 Documents.write(store, List.of(kanban("k" + i, "f", i, Map.of("text", text), "frame")));
             }
-            LogErasure erasure = new LogErasure(store, AT_END);
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
             erasure.markErased(new LogCalls.MarkRequest("e1", List.of(new Ref("frame", "f")), true));
             LogCalls.SearchRequest question =
-                    new LogCalls.SearchRequest("e1", new ErasureCriteria(null, null, END, List.of(), false), "");
+                    new LogCalls.SearchRequest("e1", new ErasureCriteria(null, null, CUTOFF, List.of(), false), "");
             int answers = 0;
             for (LogCalls.SearchResponse answer = erasure.find(question); ; answer = erasure.find(question)) {
                 answers++;
@@ -257,13 +272,14 @@ class LogErasureTest {
     void personIsAlsoFoundInKanbanFromAClockThatWasAhead() {
         onEachStore(store -> {
             store.prepare();
+            // Seconds from the cutoff. A kanban more than an hour after it must come from a wrong clock.
             Map.of("before", -600L, "soon after", 600L, "ahead", 9 * 3_600L).forEach((id, seconds) -> {
-                long sent = ChronoUnit.MICROS.between(at(0), END.plusSeconds(seconds));
+                long sent = ChronoUnit.MICROS.between(instantAt(0), CUTOFF.plusSeconds(seconds));
                 Documents.write(
                         store, List.of(Entries.document(Entries.trail(id, id, "camera", sent), Map.of("names", 4711))));
             });
-            LogErasure erasure = new LogErasure(store, AT_END);
-            assertThat(ids(found(erasure, person("4711")))).containsExactly("ahead", "before");
+            LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            assertThat(ids(findAll(erasure, person("4711")))).containsExactly("ahead", "before");
             assertThat(erasure.find(new LogCalls.SearchRequest("e1", person("4711"), ""))
                             .kanban())
                     .as("names of files count from the folder of the instance")

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the signed download links for the files that are attached to a logged kanban (message). */
 @OnMongoDb
 class FileLinksTest {
 
@@ -36,13 +37,14 @@ class FileLinksTest {
     static Path home;
 
     @Test
-    void aLinkNamesTheFileAndTheDayUntilWhichItIsValid() {
+    void linkContainsThePathTheExpiryTimeAndASignature() {
+        // A link expires at the end of the next day, which is 172,800 s after the epoch.
         assertThat(links("", List.of("/var/lib/aion/Data/camera_1/a b.jpg")).getFirst())
                 .startsWith("/api/data?path=%2Fvar%2Flib%2Faion%2FData%2Fcamera_1%2Fa+b.jpg&until=172800&proof=");
     }
 
     @Test
-    void aRelativeNameIsBelowTheFolderOfTheKanbanOrOfItsInstance() {
+    void relativeNameIsResolvedInTheKanbansFolderOrElseInTheSendersFolder() {
         assertThat(links("/data", List.of("a.jpg")).getFirst()).contains("path=%2Fdata%2Fa.jpg&");
         assertThat(links("", List.of("a.jpg")).getFirst()).contains("path=camera.front_1%2Fa.jpg&");
     }
@@ -53,6 +55,10 @@ class FileLinksTest {
                 .hasSize(FileLinks.MAX_LINKS);
     }
 
+    /**
+     * Logs a kanban from instance 1 of "camera.front" with these files, and returns their links at the epoch.
+     * {@code dataPath} is the kanban's own folder, or empty.
+     */
     private static List<String> links(String dataPath, List<String> files) {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())))) {

@@ -36,6 +36,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests traces and searches in the log of kanban (messages). A flow is a first kanban and all that derive from it, and
+ * its trace has one hop for each. Times are in microseconds since 2026-01-01.
+ *
+ * <p>A {@code Trail} holds a kanban's ID, flow, parents, sender, instance number, send time, and the start and end of
+ * the handler that produced it. {@code hopMs} is the time from the parent's sending to the handler's start, and
+ * {@code workMs} is the handler's duration.
+ */
 @OnMongoDb
 class KanbanLogTest {
 
@@ -61,7 +69,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void aTraceHasTheTimeOfEachHop() {
+    void traceReportsTheTransitAndWorkTimeOfEachHop() {
         write(
                 new Trail("a", "a", List.of(), "sensor", 1, at(0), 0, 0, ""),
                 new Trail("b", "a", List.of("a"), "watch", 2, at(9_000), at(1_500), at(8_000), ""),
@@ -77,6 +85,7 @@ class KanbanLogTest {
 
     @Test
     void hopTimeOfAResentKanbanCountsFromTheResend() {
+        // After 6 minutes, an operator resends "a" to "watch" only.
         long later = 360_000_000;
         write(
                 new Trail("a", "a", List.of(), "sensor", 1, at(0), 0, 0, ""),
@@ -109,6 +118,7 @@ class KanbanLogTest {
                 store, List.of(KanbanDocument.of(entry, at(later)).getFirst().document()));
 
         List<Trace.Hop> hops = log.trace("a").orElseThrow().hops();
+        // The hops are a, the resend, b (counted from the resend) and c (counted from a).
         assertThat(hops).extracting(Trace.Hop::hopMs).containsExactly(null, null, 2.0, 360_008.0);
         assertThat(hops.get(1).key()).isEqualTo("sent-again");
     }
@@ -148,9 +158,9 @@ class KanbanLogTest {
         store.flush();
         // The trace has the ancestors and descendants of flow a. It excludes b3, which only shares an ancestor, and x1,
         // which only shares a descendant.
-        assertThat(ids("a")).containsExactly("a1", "b1", "b2", "ab", "ab1", "x2", "x3");
-        assertThat(ids("b")).contains("b1", "b2", "b3", "ab", "ab1", "x3");
-        assertThat(ids("other")).containsExactly("other");
+        assertThat(idsInTrace("a")).containsExactly("a1", "b1", "b2", "ab", "ab1", "x2", "x3");
+        assertThat(idsInTrace("b")).contains("b1", "b2", "b3", "ab", "ab1", "x3");
+        assertThat(idsInTrace("other")).containsExactly("other");
         assertThat(log.trace("none")).isEmpty();
     }
 
@@ -168,8 +178,9 @@ class KanbanLogTest {
     }
 
     @Test
-    void kanbanOfAClockThatWasAheadHideNoNewerOnes() {
+    void futureDatedKanbanAreListedOnlyOnRequest() {
         long now = Micros.now(Clock.systemUTC()) - Entries.START;
+        // "ahead" is dated 9 hours in the future.
         write(trail("ahead", "f", now + 9 * 3_600_000_000L), trail("newest", "g", now));
         assertThat(search(Map.of("limit", List.of("1")))).containsExactly("newest");
         assertThat(search(Map.of("flow", List.of("f")))).containsExactly("ahead");
@@ -177,7 +188,7 @@ class KanbanLogTest {
     }
 
     @Test
-    void aPageSaysHowFarBackTheLogReaches() {
+    void pageReportsTheTimeOfTheOldestKanbanInTheLog() {
         assertThat(log.find(Map.of()).oldest()).isNull();
         write(trail("packed", "f", 1_000));
         store.flush();
@@ -205,6 +216,7 @@ class KanbanLogTest {
 
     @Test
     void excludesReceiptsInsideAndOutsideOfBuckets() {
+        // A receipt is an entry without a routing key. All but the first entry of each group are receipts.
         for (int count : List.of(600, 2)) {
             List<Document> documents = new ArrayList<>();
             for (int i = 0; i < count; i++) {
@@ -236,7 +248,7 @@ class KanbanLogTest {
         }
     }
 
-    private List<String> ids(String flow) {
+    private List<String> idsInTrace(String flow) {
         return log.trace(flow).orElseThrow().hops().stream().map(Trace.Hop::id).toList();
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests how the query parameters of a search in the log of kanban (messages) are parsed and validated. */
 class KanbanQueryTest {
 
     private static final Instant NOW = Instant.ofEpochSecond(1_000);
@@ -29,6 +30,8 @@ class KanbanQueryTest {
                         "meta.a%2Eb.$c", List.of("1")),
                 NOW);
         assertThat(query.limit()).isEqualTo(7);
+        // The range is in microseconds, from 90 s before NOW to an hour after it, which allows for clock skew. The "$"
+        // is escaped for MongoDB, and the value matches as text or as a number.
         assertThat(query.selection())
                 .isEqualTo(new LogSelection(
                         "",

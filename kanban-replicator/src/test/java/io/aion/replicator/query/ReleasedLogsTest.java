@@ -21,7 +21,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the log of each release in {@code testing/system-tests/stored} still gives the recorded responses. */
+/**
+ * Checks that the kanban (message) log of each earlier release can still be read. Each archive in
+ * {@code testing/system-tests/stored} has a release's database, and that release's API responses in answers.json.
+ */
 class ReleasedLogsTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -43,7 +46,7 @@ class ReleasedLogsTest {
                 KanbanStore store = Stores.open(embedded.url() + "/aion")) {
             store.prepare();
             KanbanLog log = new KanbanLog(store, Clock.systemUTC());
-            List<KanbanView> all = all(log);
+            List<KanbanView> all = allKanban(log);
             assertThat(all).hasSize(recorded.size()).isNotEmpty();
             for (JsonNode kanban : recorded) {
                 KanbanView view =
@@ -58,7 +61,7 @@ class ReleasedLogsTest {
         }
     }
 
-    private static List<KanbanView> all(KanbanLog log) {
+    private static List<KanbanView> allKanban(KanbanLog log) {
         return log.find(Map.of("limit", List.of("500"), "to", List.of("2999-01-01T00:00:00Z")))
                 .kanban();
     }

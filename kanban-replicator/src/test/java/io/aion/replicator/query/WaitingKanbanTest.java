@@ -36,8 +36,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the log infers which kanban are queued for "reader", which receives the kanban of "camera" with any key but
- * "blurred". Times are in seconds.
+ * Tests how the log infers which kanban (messages) are queued for "reader", which receives the kanban of "camera" with
+ * any routing key but "blurred". RabbitMQ supplies only the queue's length, which may be a few seconds old. Times are
+ * in seconds.
  */
 @OnMongoDb
 class WaitingKanbanTest {
@@ -55,12 +56,13 @@ class WaitingKanbanTest {
     @Test
     void headOfALongQueueIsListedWithArrivalRateAndWorkTime() {
         for (int i = 0; i < 1_200; i++) {
-            sent("k" + i, "default", i);
+            cameraSent("k" + i, "default", i);
         }
         for (int i = 0; i < 200; i++) {
-            handled("k" + i, 1, 5 * i + 5);
+            readerHandled("k" + i, 1, 5 * i + 5);
         }
-        WaitingKanban waiting = waiting(1_000, 1_199, "1");
+        WaitingKanban waiting = findQueued(1_000, 1_199, "1");
+        // Of the 1,000 queued kanban, 100 are listed, and the rest are counted as behind them.
         assertThat(ids(waiting)).hasSize(100).startsWith("k200", "k201");
         assertThat(waiting.behind()).isEqualTo(900);
         assertThat(waiting.missing()).isZero();
@@ -70,46 +72,47 @@ class WaitingKanbanTest {
 
     @Test
     void kanbanAreQueuedByTheirKeyOrBecauseTheyWereSentDirectly() {
-        sent("dropped earlier", "default", 0);
-        sent("other key", "sharp", 1);
-        sent("blurred", "blurred", 2);
-        sent("receipt", "", 3);
+        cameraSent("dropped earlier", "default", 0);
+        cameraSent("other key", "sharp", 1);
+        cameraSent("blurred", "blurred", 2);
+        cameraSent("receipt", "", 3);
         sentDirectly("by hand", "(by hand)", "reader", 4);
         sentDirectly("by hand to another", "(by hand)", "recorder", 5);
-        sent("after the count", "default", 11);
-        assertThat(ids(waiting(2, 10, "1"))).containsExactly("other key", "by hand");
+        cameraSent("after the count", "default", 11);
+        assertThat(ids(findQueued(2, 10, "1"))).containsExactly("other key", "by hand");
     }
 
     @Test
-    void anInstanceThatIsDownKeepsKanbanOlderThanThoseThatAnotherHasHandled() {
-        sent("for 1", "default", 1);
-        sent("for 2", "default", 2);
-        handled("for 2", 2, 8);
-        assertThat(ids(waiting(1, 10, "1"))).containsExactly("for 1");
+    void kanbanOfAStoppedInstanceIsListedAlthoughAnotherInstanceHandledANewerOne() {
+        cameraSent("for 1", "default", 1);
+        cameraSent("for 2", "default", 2);
+        readerHandled("for 2", 2, 8);
+        assertThat(ids(findQueued(1, 10, "1"))).containsExactly("for 1");
     }
 
     @Test
     void queueCountThatIsTooHighDoesNotListOldKanban() {
-        sent("given up", "default", 1);
-        sent("handled", "default", 2);
-        handled("handled", 1, 8);
-        sent("handled after the count", "default", 3);
-        handled("handled after the count", 1, 13);
-        sent("waits", "default", 4);
-        WaitingKanban waiting = waiting(3, 10, "1");
+        cameraSent("given up", "default", 1);
+        cameraSent("handled", "default", 2);
+        readerHandled("handled", 1, 8);
+        cameraSent("handled after the count", "default", 3);
+        readerHandled("handled after the count", 1, 13);
+        cameraSent("waits", "default", 4);
+        WaitingKanban waiting = findQueued(3, 10, "1");
         assertThat(ids(waiting)).containsExactly("waits");
+        // Of the 3 counted kanban, the log explains only "waits" and "handled after the count".
         assertThat(waiting.missing()).isEqualTo(1);
     }
 
     @Test
     void queueCountThatIsTooLowOmitsNoKanbanAtTheHead() {
         for (int i = 1; i <= 20; i++) {
-            sent("k" + i, "default", i);
+            cameraSent("k" + i, "default", i);
         }
-        WaitingKanban waiting = waiting(18, 20, "1");
+        WaitingKanban waiting = findQueued(18, 20, "1");
         assertThat(ids(waiting)).hasSize(20).startsWith("k1");
         assertThat(waiting.headFound()).isTrue();
-        assertThat(ids(waiting(16, 20, "1", "k2")))
+        assertThat(ids(findQueued(16, 20, "1", "k2")))
                 .as("behind one that was given up")
                 .startsWith("k3");
     }
@@ -117,27 +120,27 @@ class WaitingKanbanTest {
     @Test
     void theHeadIsUnknownWhereTheLogAndTheCountDisagree() {
         for (int i = 1; i <= 20; i++) {
-            sent("k" + i, "default", i);
+            cameraSent("k" + i, "default", i);
         }
-        WaitingKanban fewer = waiting(8, 20, "1");
+        WaitingKanban fewer = findQueued(8, 20, "1");
         assertThat(ids(fewer)).hasSize(8).startsWith("k13");
         assertThat(fewer.headFound()).isFalse();
-        assertThat(waiting(21, 20, "1").headFound())
+        assertThat(findQueued(21, 20, "1").headFound())
                 .as("one came from another device")
                 .isFalse();
-        assertThat(waiting(8, 60, "1").headFound())
+        assertThat(findQueued(8, 60, "1").headFound())
                 .as("none came while RabbitMQ counted")
                 .isTrue();
     }
 
     @Test
     void resentKanbanWaitsSinceTheResendAndADroppedKanbanIsNotListed() {
-        sent("again", "default", 1);
-        sent("dropped", "default", 2);
+        cameraSent("again", "default", 1);
+        cameraSent("dropped", "default", 2);
         manualAction(ManualAction.DROPPED, "dropped", 3);
-        sent("new", "default", 4);
+        cameraSent("new", "default", 4);
         manualAction(ManualAction.SENT_AGAIN, "again", 5);
-        WaitingKanban waiting = waiting(3, 10, "1");
+        WaitingKanban waiting = findQueued(3, 10, "1");
         assertThat(ids(waiting)).containsExactly("new", "again");
         assertThat(waiting.kanban().getLast().since()).isEqualTo("2026-01-01T00:00:05.000000Z");
     }
@@ -145,23 +148,25 @@ class WaitingKanbanTest {
     @Test
     void microserviceWithoutALocalSenderListsKanbanFromOtherDevices() {
         sentDirectly("from afar", "far-camera", "reader", 1);
-        assertThat(ids(ask(Map.of("count", List.of("1"))))).containsExactly("from afar");
-        assertThatThrownBy(() -> ask(Map.of("count", List.of("-1"))))
+        assertThat(ids(runQuery(Map.of("count", List.of("1"))))).containsExactly("from afar");
+        assertThatThrownBy(() -> runQuery(Map.of("count", List.of("-1"))))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageStartingWith("400");
     }
 
-    private void sent(String id, String key, long at) {
+    private void cameraSent(String id, String key, long at) {
         entries.add(Entries.document(Trail.first(id, "camera", 1, micros(at)), Map.of())
                 .append(KanbanFields.KEY, key));
     }
 
-    private void handled(String id, int number, long at) {
+    /** Logs that this instance of "reader" finished the kanban at the given time, after 5 s of work. */
+    private void readerHandled(String id, int number, long at) {
         entries.add(Entries.document(
                 new Trail("of " + id, id, List.of(id), "reader", number, micros(at), micros(at - 5), micros(at), ""),
                 Map.of()));
     }
 
+    /** Logs that an operator resent or dropped a dead letter. */
     private void manualAction(String action, String id, long at) {
         Trail trail = new Trail(action + id, id, List.of(id), ManualAction.SERVICE, 0, micros(at), 0, 0, "");
         Kanban record = new ManualAction(action, new Names.Instance("reader", 1)).toKanban();
@@ -176,7 +181,11 @@ class WaitingKanbanTest {
         entries.add(KanbanDocument.of(entry, micros(at)).getFirst().document());
     }
 
-    private WaitingKanban waiting(int count, long at, String number, String... givenUp) {
+    /**
+     * Searches the log, given that RabbitMQ counted {@code count} kanban at the time {@code at} in the queue of the
+     * instance {@code number}. {@code givenUp} has the IDs of the dead letters.
+     */
+    private WaitingKanban findQueued(int count, long at, String number, String... givenUp) {
         Map<String, List<String>> parameters = new HashMap<>();
         parameters.put("givenUp", List.of(givenUp));
         parameters.put("count", List.of(Integer.toString(count)));
@@ -184,11 +193,11 @@ class WaitingKanbanTest {
         parameters.put("number", List.of(number));
         parameters.put("from", List.of("camera/default"));
         parameters.put("elsewhere", List.of("camera/blurred"));
-        return ask(parameters);
+        return runQuery(parameters);
     }
 
     /** Queries with a stopped clock, so that the search does not time out on a busy machine. */
-    private WaitingKanban ask(Map<String, List<String>> parameters) {
+    private WaitingKanban runQuery(Map<String, List<String>> parameters) {
         store.prepare();
         Documents.write(store, entries);
         return new KanbanLog(store, Clock.systemUTC(), new SteadyClock(Clock.systemUTC(), () -> 0))

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the {@link StoredBatches} give the same responses as in the release that wrote them. */
+/**
+ * Checks that a log in the batch format of an earlier release gives the same responses as in that release. The recorded
+ * log has 240 kanban (messages) in two buckets (stored groups) of 120. They form 80 flows through the microservices
+ * sensor, control and valve.
+ */
 class WholeBatchesTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-01-01T00:01:00Z"), ZoneOffset.UTC);
@@ -45,15 +49,16 @@ class WholeBatchesTest {
     }
 
     @Test
-    void thePagesHaveEveryKanban() {
-        assertMatchesRecorded(pages(Map.of()), 240);
+    void pagingReturnsEveryKanban() {
+        assertMatchesRecorded(findAll(Map.of()), 240);
     }
 
     @Test
-    void searchesFindTheirKanban() {
-        assertThat(pages(Map.of("service", List.of("valve")))).hasSize(80);
-        assertThat(pages(Map.of("text", List.of("弁")))).hasSize(79);
-        assertThat(pages(Map.of("meta.names", List.of("operator 47")))).hasSize(1);
+    void kanbanAreFoundBySenderTextMetadataAndId() {
+        assertThat(findAll(Map.of("service", List.of("valve")))).hasSize(80);
+        // The text is in the kanban of control, of which one has an invalid body.
+        assertThat(findAll(Map.of("text", List.of("弁")))).hasSize(79);
+        assertThat(findAll(Map.of("meta.names", List.of("operator 47")))).hasSize(1);
         assertThat(log.get(recorded.at("/kanban/200/id").asString(), "")).isPresent();
     }
 
@@ -69,15 +74,16 @@ class WholeBatchesTest {
 
     @Test
     void retentionDropsOneBucketAndSplitsTheOther() {
+        // Keeps 90 of the 240 kanban.
         RetentionLimits limits = new RetentionLimits(Duration.ofDays(1), 90, Long.MAX_VALUE);
         try (RetentionTask retention = new RetentionTask(store, limits, Duration.ofDays(1), CLOCK)) {
             assertThat(retention.sweep()).isEqualTo(150);
         }
-        assertMatchesRecorded(pages(Map.of()), 90);
+        assertMatchesRecorded(findAll(Map.of()), 90);
     }
 
     /** Reads all pages, as the recording for a dry run does. */
-    private List<KanbanView> pages(Map<String, List<String>> conditions) {
+    private List<KanbanView> findAll(Map<String, List<String>> conditions) {
         Map<String, List<String>> query = new HashMap<>(conditions);
         query.put("limit", List.of("50"));
         List<KanbanView> all = new ArrayList<>();

@@ -15,6 +15,9 @@ import org.bson.types.Decimal128;
 import org.bson.types.ObjectId;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the replicator's own BSON writer ({@code BsonBuffer}) and reader ({@code BsonMaps}) against MongoDB's library.
+ */
 class BsonBufferTest {
 
     @Test
@@ -26,6 +29,7 @@ class BsonBufferTest {
         Document large = new Document("many", Collections.nCopies(1_000, small)).append("long", "x".repeat(1 << 20));
 
         for (Document document : List.of(small, large)) {
+            // The initial capacity is tiny, so that the buffer must grow.
             BsonBuffer buffer = new BsonBuffer(8);
             document.forEach(buffer::add);
             RawBsonDocument expected = new RawBsonDocument(document, new DocumentCodec());
@@ -36,9 +40,10 @@ class BsonBufferTest {
     }
 
     @Test
-    void valuesThatOnlyOtherProgramsWriteAreReadToo() {
+    void readsBsonTypesThatTheWriterNeverProduces() {
         List<Object> values =
                 List.of(new ObjectId(), new Binary(new byte[3]), new Decimal128(7), new BsonTimestamp(1, 2), "last");
+        // A dot in a key is stored as %2E.
         Document stored = new Document("a%2Eb", values).append("next", 1);
 
         assertThat(BsonMaps.read(RawKanban.of(stored).bytes(), false)).isEqualTo(Map.of("a.b", values, "next", 1));

@@ -9,6 +9,10 @@ import org.bson.RawBsonDocument;
 import org.bson.codecs.DocumentCodec;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the decoding of a bucket: one database document that holds many kanban (messages), either as an array in the
+ * field "kanban" or compressed in the field "zlib". The second argument of {@code read} is an optional filter.
+ */
 class BucketContentsTest {
 
     private final List<Document> kanban = List.of(
@@ -28,7 +32,7 @@ class BucketContentsTest {
     }
 
     @Test
-    void leavesATruncatedBucketOut() {
+    void truncatedBucketIsReadAsEmpty() {
         assertThat(BucketContents.read(bucket("zlib", Arrays.copyOf(compressed, 60)), null))
                 .isEmpty();
     }

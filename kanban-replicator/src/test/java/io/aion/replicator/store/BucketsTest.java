@@ -42,7 +42,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a log stored in buckets gives the same results as a log that is still in memory. */
+/**
+ * Checks that a log of kanban (messages) gives the same results from buckets as from its write buffer in memory. A
+ * flush packs the buffered kanban into buckets: documents with up to 500 kanban from one minute, each with a separate
+ * header for the indexes. Earlier releases stored one document per kanban in the collection "kanban", which the store
+ * converts.
+ */
 @OnMongoDb
 class BucketsTest {
 
@@ -73,7 +78,7 @@ class BucketsTest {
     @Tag("more")
     void everyQueryGivesTheSameResultBeforeAndAfterRemovals() {
         Seeds.once(random -> {
-            List<Document> all = log(random, 900);
+            List<Document> all = randomLog(random, 900);
             Documents.write(inMemory, all);
             for (int from = 0; from < all.size(); ) {
                 int to = Math.min(all.size(), from + 1 + random.nextInt(128));
@@ -90,13 +95,13 @@ class BucketsTest {
             List<Ref> erased = random.ints(40, 0, all.size())
                     .mapToObj(i -> ref(all.get(i)))
                     .toList();
-            assertSame(store -> store.storedIds(erased));
-            assertSame(store -> store.remove(erased));
+            assertSameInBothStores(store -> store.storedIds(erased));
+            assertSameInBothStores(store -> store.remove(erased));
             long middle = all.get(400).getLong(KanbanFields.AT);
-            assertSame(store ->
+            assertSameInBothStores(store ->
                     store.removeOldest(LogSelection.ALL.ofServices(Set.of("s1")).before(middle), 1_000));
             assertSameAnswers(random, all);
-            assertSame(store -> store.removeOldest(LogSelection.ALL, 1_000));
+            assertSameInBothStores(store -> store.removeOldest(LogSelection.ALL, 1_000));
             assertThat(bucketed.size().kanbanCount()).isZero();
             assertThat(buckets().countDocuments()).isZero();
         });
@@ -111,14 +116,15 @@ class BucketsTest {
             bucketed.flush();
         }
 
+        // There are three buckets of 100. The arguments are the number to remove, and the most that may be removed.
         assertThat(bucketed.removeOldest(LogSelection.ALL, 10, 250)).isEqualTo(100);
         assertThat(bucketed.removeOldest(LogSelection.ALL, 150, 150)).isEqualTo(150);
-        assertThat(pages(bucketed, LogSelection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
+        assertThat(findAll(bucketed, LogSelection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
     }
 
     @Test
     void theTotalsStayExactWhenBucketsChangeBetweenThePagesOfACount() {
-        store(IntStream.range(0, 600).mapToObj(i -> reading("k" + i, i * 100)).toList());
+        writeAndFlush(IntStream.range(0, 600).mapToObj(i -> reading("k" + i, i * 100)).toList());
         try (StoreDatabase connection = StoreDatabase.connect(url, Duration.ofSeconds(30))) {
             var mongo = connection.template();
             var writer = new BucketWriter(
@@ -126,19 +132,21 @@ class BucketsTest {
                     new BucketContents(mongo),
                     new LogSummaries(mongo));
 
+            // The totals are counted page by page, and are returned only with the last page.
             assertThat(writer.countNextPage(true, 0)).isEmpty();
             writer.remove(Set.of("k0", "k1", "k599"), Set.of("k0", "k1", "k599"));
             writer.add(List.of(RawKanban.of(reading("early", 1)), RawKanban.of(reading("late", 70_000))));
             assertThat(writer.countNextPage(false, 0)).isEmpty();
 
             assertThat(writer.countNextPage(false, 0)).contains(bucketed.size());
+            // 600 - 3 removed + 2 added
             assertThat(bucketed.size().kanbanCount()).isEqualTo(599);
         }
     }
 
     @Test
-    void aKanbanThatComesAgainLaterIsShownOnce() {
-        store(List.of(reading("a", 1)));
+    void duplicateKanbanIsListedOnceWithItsFirstTime() {
+        writeAndFlush(List.of(reading("a", 1)));
         Documents.write(bucketed, List.of(reading("a", 2)));
 
         assertThat(bucketed.find(LogSelection.ALL, 10).kanban())
@@ -148,13 +156,14 @@ class BucketsTest {
 
     @Test
     void quietDeviceCreatesOneBucketPerMinute() {
+        // 12 readings, 11 s apart.
         for (int i = 0; i < 12; i++) {
-            store(List.of(reading("k" + i, i * 11)));
+            writeAndFlush(List.of(reading("k" + i, i * 11)));
         }
 
         assertThat(buckets().countDocuments()).isEqualTo(2);
-        assertThat(pages(bucketed, LogSelection.ALL, 5)).hasSize(12);
-        assertThat(pages(bucketed, LogSelection.ALL.before(Entries.START + 1), 5))
+        assertThat(findAll(bucketed, LogSelection.ALL, 5)).hasSize(12);
+        assertThat(findAll(bucketed, LogSelection.ALL.before(Entries.START + 1), 5))
                 .hasSize(1);
     }
 
@@ -171,7 +180,7 @@ class BucketsTest {
 
     @Test
     void aSearchDuringALongConversionIsRefusedRatherThanIncomplete() {
-        database.getCollection("kanban").insertMany(log(new Random(1), 600));
+        database.getCollection("kanban").insertMany(randomLog(new Random(1), 600));
         try (KanbanStore withoutWait =
                 new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(30)), Duration.ZERO, 1 << 20)) {
             assertThatThrownBy(() -> withoutWait.find(LogSelection.ALL, 1)).isInstanceOf(LogConvertingException.class);
@@ -181,12 +190,12 @@ class BucketsTest {
 
     @Test
     void logOfAnEarlierReleaseIsConvertedCompletely() {
-        List<Document> all = log(new Random(1), 1_199);
+        List<Document> all = randomLog(new Random(1), 1_199);
         all.add(reading("0123456789abcdef01234567", 1));
         database.getCollection("kanban").insertMany(all);
         Documents.write(inMemory, all);
 
-        assertSame(store -> pages(store, LogSelection.ALL, 1_000));
+        assertSameInBothStores(store -> findAll(store, LogSelection.ALL, 1_000));
         assertThat(database.getCollection("kanban").countDocuments()).isZero();
         try (KanbanStore restarted = Stores.open(url)) {
             assertThat(restarted.size()).isEqualTo(bucketed.size());
@@ -194,23 +203,23 @@ class BucketsTest {
     }
 
     @Test
-    void aCrashBetweenAHeaderAndItsKanbanLosesNone() {
-        List<Document> all = log(new Random(2), 100);
-        store(all);
+    void kanbanAreStoredAgainAfterACrashThatLeftOnlyTheirBucketHeader() {
+        List<Document> all = randomLog(new Random(2), 100);
+        writeAndFlush(all);
         buckets().deleteMany(new Document());
 
         assertThat(bucketed.find(LogSelection.ALL, 10).kanban()).isEmpty();
-        assertThat(store(all)).isEqualTo(100);
+        assertThat(writeAndFlush(all)).isEqualTo(100);
         assertThat(bucketed.size().kanbanCount()).isEqualTo(100);
     }
 
     @Test
     void crashDuringConversionShowsNoKanbanTwiceAndErasureRemovesBothCopies() {
-        List<Document> all = log(new Random(3), 100);
-        store(all);
+        List<Document> all = randomLog(new Random(3), 100);
+        writeAndFlush(all);
         database.getCollection("kanban").insertMany(all);
 
-        assertThat(pages(bucketed, LogSelection.ALL, 30)).hasSize(100);
+        assertThat(findAll(bucketed, LogSelection.ALL, 30)).hasSize(100);
         bucketed.remove(List.of(ref(all.getFirst())));
         assertThat(bucketed.findByIds(List.of(ref(all.getFirst()).id()), LogSelection.ALL)
                         .kanban())
@@ -221,7 +230,7 @@ class BucketsTest {
 
     @Test
     void aDamagedBucketStopsNeitherSearchesNorRetention() {
-        store(log(new Random(4), 100));
+        writeAndFlush(randomLog(new Random(4), 100));
         for (Document bucket : buckets().find().into(new ArrayList<>())) {
             buckets().replaceOne(Filters.eq(bucket.get("_id")), new Document("zlib", new byte[] {1, 2, 3}));
         }
@@ -235,15 +244,15 @@ class BucketsTest {
     void onMongoDbAPlainQueryFindsAKanbanInItsBucket() {
         assumeTrue(
                 database.runCommand(new Document("collStats", "bucketHeaders")).containsKey("wiredTiger"));
-        List<Document> all = log(new Random(5), 100);
-        store(all);
+        List<Document> all = randomLog(new Random(5), 100);
+        writeAndFlush(all);
         Document found =
                 buckets().find(Filters.eq("kanban._id", all.get(7).get("_id"))).first();
         assertThat(requireNonNull(found).getList("kanban", Document.class)).contains(all.get(7));
     }
 
     private void assertSameAnswers(Random random, List<Document> all) {
-        assertSame(store -> store.size().kanbanCount());
+        assertSameInBothStores(store -> store.size().kanbanCount());
         Document one = all.get(random.nextInt(all.size()));
         LogSelection any = LogSelection.ALL;
         List<LogSelection> selections = List.of(
@@ -251,25 +260,26 @@ class BucketsTest {
                 any.ofFlow(one.getString(KanbanFields.FLOW)),
                 any.ofServices(Set.of("s1")).since(one.getLong(KanbanFields.AT)),
                 any.ofServices(Set.of("s0", "s2")).before(one.getLong(KanbanFields.AT)),
-                where("value", "1", 1L),
-                where("value", 9_007_199_254_740_992L),
-                where("value.deep", true),
-                where("value.0", 0L),
+                metadataEquals("value", "1", 1L),
+                // 2^53, which a double can't tell from 2^53 + 1.
+                metadataEquals("value", 9_007_199_254_740_992L),
+                metadataEquals("value.deep", true),
+                metadataEquals("value.0", 0L),
                 any.with(new MetadataCondition("value", Arrays.asList("null", null))));
         for (LogSelection selection : selections) {
             int limit = 20 + random.nextInt(200);
-            assertSame(store -> pages(store, selection, limit));
+            assertSameInBothStores(store -> findAll(store, selection, limit));
         }
         List<Ref> refs =
                 random.ints(30, 0, all.size()).mapToObj(i -> ref(all.get(i))).toList();
         List<String> ids = refs.stream().map(Ref::id).toList();
         List<String> flows = refs.stream().map(Ref::flow).toList();
-        assertSame(store -> sorted(store.findByIds(ids, LogSelection.ALL)));
-        assertSame(store -> sorted(store.findByRefs(refs)));
-        assertSame(store -> sorted(store.findByFlows(flows, 1_000)));
-        assertSame(store -> sorted(store.findLinkedTo(ids, 1_000)));
-        assertSame(store -> sorted(store.findChildren(ids, flows, 1_000)));
-        assertSame(store -> store.findByFlows(flows, 5).isComplete());
+        assertSameInBothStores(store -> sorted(store.findByIds(ids, LogSelection.ALL)));
+        assertSameInBothStores(store -> sorted(store.findByRefs(refs)));
+        assertSameInBothStores(store -> sorted(store.findByFlows(flows, 1_000)));
+        assertSameInBothStores(store -> sorted(store.findLinkedTo(ids, 1_000)));
+        assertSameInBothStores(store -> sorted(store.findChildren(ids, flows, 1_000)));
+        assertSameInBothStores(store -> store.findByFlows(flows, 5).isComplete());
     }
 
     private void assertMetadataMatchAsInTheDatabase(List<Document> all) {
@@ -277,19 +287,19 @@ class BucketsTest {
         plain.insertMany(all);
         for (String path : List.of("value", "value.deep", "value.0")) {
             for (Object value : List.of("1", 0L, 1L, 9_007_199_254_740_992L, true)) {
-                assertThat(pages(bucketed, where(path, value), 1_000))
+                assertThat(findAll(bucketed, metadataEquals(path, value), 1_000))
                         .as("%s = %s", path, value)
                         .hasSize((int) plain.countDocuments(Filters.eq("metadata." + path, value)));
             }
         }
     }
 
-    private <T> void assertSame(Function<KanbanStore, T> query) {
+    private <T> void assertSameInBothStores(Function<KanbanStore, T> query) {
         assertThat(query.apply(bucketed)).isEqualTo(query.apply(inMemory));
     }
 
     /** Generates flows that overlap and join, with AION's and foreign ids, equal times, and a clock that jumps. */
-    private static List<Document> log(Random random, int count) {
+    private static List<Document> randomLog(Random random, int count) {
         List<Object> values = List.of(
                 1L,
                 1.0,
@@ -328,12 +338,13 @@ class BucketsTest {
         return documents;
     }
 
-    private int store(List<Document> kanban) {
+    /** Returns the number of kanban that were new. */
+    private int writeAndFlush(List<Document> kanban) {
         Documents.write(bucketed, kanban);
         return bucketed.flush().added();
     }
 
-    private static List<StoredKanban> pages(KanbanStore store, LogSelection selection, int limit) {
+    private static List<StoredKanban> findAll(KanbanStore store, LogSelection selection, int limit) {
         KanbanResult page = store.find(selection, limit);
         List<StoredKanban> all = new ArrayList<>(page.kanban());
         while (!page.isComplete()) {
@@ -350,7 +361,7 @@ class BucketsTest {
                 .toList();
     }
 
-    private static LogSelection where(String path, Object... values) {
+    private static LogSelection metadataEquals(String path, Object... values) {
         return LogSelection.ALL.with(new MetadataCondition(path, Arrays.asList(values)));
     }
 

@@ -21,6 +21,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Runs the inherited database tests on AION's embedded, MongoDB-compatible store, and adds two that need this store. A
+ * kanban is a logged message, and the position is the stream offset up to which kanban are stored.
+ */
 class EmbeddedStoreContractTest extends StoreContract {
 
     private static EmbeddedStore embedded;
@@ -46,10 +50,11 @@ class EmbeddedStoreContractTest extends StoreContract {
         try (RecordingProxy proxy = new RecordingProxy(URI.create(embedded.url()));
                 KanbanStore store = Stores.open(Stores.newDatabase("mongodb://127.0.0.1:" + proxy.port()))) {
             assertThat(store.position("log")).isNull();
-            proxy.forget();
+            proxy.clearRecording();
             Documents.write(store, List.of(new Document("_id", "k1")));
             store.flush();
-            assertThat(proxy.seen()).contains("update", "buckets", "majority").doesNotContain("_class");
+            // The command, its collection and its write concern. "_class" is the type hint that Spring Data would add.
+            assertThat(proxy.recordedText()).contains("update", "buckets", "majority").doesNotContain("_class");
         }
     }
 
@@ -60,6 +65,8 @@ class EmbeddedStoreContractTest extends StoreContract {
         List<String> ids = new ArrayList<>();
         try (KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
             store.prepare();
+            // 19 kanban of 900 kB exceed one response. All are in the flow (trace) "f", and have the parents "a" and
+            // "b".
             for (int i = 0; i < 19; i++) {
                 ids.add("k" + i);
                 Documents.write(
@@ -98,11 +105,11 @@ class EmbeddedStoreContractTest extends StoreContract {
             return server.getLocalPort();
         }
 
-        void forget() {
+        void clearRecording() {
             sent.reset();
         }
 
-        String seen() {
+        String recordedText() {
             return sent.toString(StandardCharsets.ISO_8859_1);
         }
 

@@ -15,6 +15,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a message from RabbitMQ's log stream becomes a database document. A kanban is AION's message format, and
+ * its trail is the tracing data in the AMQP headers: ID, flow (trace ID), sender, send time and parents. Times are in
+ * microseconds.
+ *
+ * <p>A microservice publishes to the exchange {@code after.<name>} with the routing key {@code <key>.<instance>}. The
+ * first two arguments of a {@code LogEntry} locate it in the stream, and don't matter here.
+ */
 class KanbanDocumentTest {
 
     private static final long NOW = Entries.START + 5_000_000;
@@ -38,6 +46,8 @@ class KanbanDocumentTest {
                 KanbanCodec.toJson(kanban));
         KanbanDocument stored = KanbanDocument.of(entry, NOW).getFirst();
         assertThat(stored.bodyError()).isEmpty();
+        // The four times are: log timestamp, sent, handler start and handler end. Entries.trail puts the last two 300
+        // and 100 microseconds before the send time.
         StoredKanban read = StoredKanban.of(stored.raw());
         assertThat(read)
                 .isEqualTo(new StoredKanban(
@@ -63,6 +73,7 @@ class KanbanDocumentTest {
                         entry.body().length,
                         false,
                         ""));
+        // The links are the parents after the first.
         assertThat(stored.document().get(KanbanFields.LINKS)).isEqualTo(List.of("k0"));
     }
 
@@ -75,6 +86,7 @@ class KanbanDocumentTest {
                 .appId("who-sent-it-on-before")
                 .build();
         byte[] body = bytes("{\"connectionKey\":\"other\",\"n\":1}");
+        // The key is to.<sender>.<instance>.<queue>, in which a dot is escaped as %2E.
         for (String key : List.of("to.face%2Eid.012.my%2Equeue", "to.face%2Eid.012.my%2Equeue.vision")) {
             LogEntry entry = new LogEntry(9, 1, properties, "traced", key, body);
             StoredKanban read =
@@ -93,14 +105,14 @@ class KanbanDocumentTest {
         AMQP.BasicProperties properties =
                 TrailHeaders.toProperties(Entries.trail("k2", "k1", "watch", 900, "k1"), KanbanCodec.JSON_CONTENT_TYPE);
         Kanban kanban = Kanban.of(Map.of("load", 3)).withNextDeviceName("edge.2");
-        LogEntry left = new LogEntry(
+        LogEntry sentToDevice = new LogEntry(
                 9, 1, properties, "after.watch", Names.afterKey("x.y", 1, "edge.2"), KanbanCodec.toJson(kanban));
         StoredKanban read =
-                StoredKanban.of(KanbanDocument.of(left, NOW).getFirst().raw());
+                StoredKanban.of(KanbanDocument.of(sentToDevice, NOW).getFirst().raw());
         assertThat(read.toDevice()).isEqualTo("edge.2");
         assertThat(read.instanceNumber()).isEqualTo(1);
         StoredKanban unread = StoredKanban.of(
-                KanbanDocument.withoutBody(left, NOW, "no matter why").raw());
+                KanbanDocument.withoutBody(sentToDevice, NOW, "no matter why").raw());
         assertThat(unread.key()).isEqualTo("x.y");
         assertThat(unread.toDevice()).isEqualTo("edge.2");
         // status-kanban sent this one. It knows that no device has that name, so the kanban stayed on this device.
@@ -113,6 +125,7 @@ class KanbanDocumentTest {
         assertThat(KanbanDocument.of(malformed, NOW)).hasSize(1);
     }
 
+    /** A receipt lists the kanban that a microservice handled without sending an output. */
     @Test
     void receiptBecomesOneDocumentPerHandledKanban() {
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
@@ -120,9 +133,9 @@ class KanbanDocumentTest {
                 .appId("watch")
                 .headers(Map.of(TrailHeaders.INSTANCE_NUMBER, 2, TrailHeaders.SENT, Entries.START + 9))
                 .build();
-        String one = "{\"id\":\"x%d\",\"flow\":\"f\",\"parent\":\"k%d\",\"entered\":%d,\"left\":%d}";
-        byte[] body = bytes("[" + one.formatted(1, 1, Entries.START + 1, Entries.START + 2) + ","
-                + one.formatted(2, 2, Entries.START + 3, Entries.START + 4) + "]");
+        String itemTemplate = "{\"id\":\"x%d\",\"flow\":\"f\",\"parent\":\"k%d\",\"entered\":%d,\"left\":%d}";
+        byte[] body = bytes("[" + itemTemplate.formatted(1, 1, Entries.START + 1, Entries.START + 2) + ","
+                + itemTemplate.formatted(2, 2, Entries.START + 3, Entries.START + 4) + "]");
         LogEntry entry = new LogEntry(9, 1, properties, "after.watch", Names.receiptKey(2), body);
         List<StoredKanban> read = KanbanDocument.of(entry, NOW).stream()
                 .map(stored -> StoredKanban.of(stored.raw()))
@@ -152,6 +165,7 @@ class KanbanDocumentTest {
                 .correlationId("k1")
                 .headers(Map.of(TrailHeaders.SENT, Entries.START + 7))
                 .build();
+        // Entries.entry publishes as "camera.front" with the key "found".
         KanbanDocument stored = KanbanDocument.of(Entries.entry(properties, bytes("{\"metadata\": [")), NOW)
                 .getFirst();
         assertThat(stored.bodyError()).isNotEmpty();
@@ -184,6 +198,7 @@ class KanbanDocumentTest {
 
     @Test
     void implausibleSendTimeIsReplacedByTheCurrentTime() {
+        // No time, a time in 1970, and a time two hours ahead.
         for (long sent : new long[] {0, 86_400_000_000L, NOW + 7_200_000_000L}) {
             AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                     .messageId("k")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
+/** Tests the percent-encoding of metadata keys for use as MongoDB field names. */
 class MetadataKeysTest {
 
     @Test
@@ -21,7 +22,7 @@ class MetadataKeysTest {
     }
 
     @Test
-    void aPathSeparatesByDotsAndWritesADotInAKeyEscaped() {
+    void fieldPathKeepsSeparatorsAndEscapedDotsButEscapesDollarAndPercent() {
         assertThat(MetadataKeys.toFieldPath("a.b")).isEqualTo("a.b");
         assertThat(MetadataKeys.toFieldPath("a%2Eb.c")).isEqualTo("a%2Eb.c");
         assertThat(MetadataKeys.toFieldPath("$set.100%")).isEqualTo("%24set.100%25");

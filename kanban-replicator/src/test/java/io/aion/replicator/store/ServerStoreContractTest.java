@@ -5,7 +5,10 @@ import io.aion.testing.OnServers;
 import io.aion.testing.TestMongo;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the contract on the server that {@link TestMongo} finds. Fails if that server does not start. */
+/**
+ * Runs the database tests of {@code StoreContract} on a real MongoDB or FerretDB server, which {@code TestMongo} finds.
+ * Fails if that server does not start.
+ */
 @OnMongoDb
 @OnServers
 @Tag("more")

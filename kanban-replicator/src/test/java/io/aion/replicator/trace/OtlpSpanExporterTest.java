@@ -26,13 +26,16 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A small HTTP server stands in for the collector. */
+/**
+ * Tests the export of logged kanban (messages) as OpenTelemetry spans. A flow, which is a first kanban and all that
+ * derive from it, becomes one trace. A small HTTP server stands in for the collector.
+ */
 class OtlpSpanExporterTest {
 
     private static final String FLOW = "0190a1b2-c3d4-7e5f-8a9b-0c1d2e3f4a5b";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final ConcurrentLinkedQueue<Integer> answers = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Integer> errorStatuses = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<JsonNode> requests = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> authorizations = new ConcurrentLinkedQueue<>();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -50,7 +53,7 @@ class OtlpSpanExporterTest {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            Integer answer = answers.poll();
+            Integer answer = errorStatuses.poll();
             if (answer == null) {
                 authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
                 requests.add(JsonMapper.shared().readTree(body));
@@ -67,7 +70,7 @@ class OtlpSpanExporterTest {
         server.stop(0);
     }
 
-    private OtlpSpanExporter export(int queue, int batch) {
+    private OtlpSpanExporter newExporter(int queueSize, int batchSize) {
         Map<String, String> variables = Map.of(
                 "OTEL_EXPORTER_OTLP_ENDPOINT",
                 "http://127.0.0.1:" + server.getAddress().getPort(),
@@ -75,12 +78,16 @@ class OtlpSpanExporterTest {
                 "authorization=Bearer%20abc");
         return new OtlpSpanExporter(
                 OtlpCollector.of(variables::get, "", "cell-7").orElseThrow(),
-                new OtlpSpanExporter.Limits(queue, batch, Duration.ofMillis(100), Duration.ofSeconds(20)),
+                new OtlpSpanExporter.Limits(queueSize, batchSize, Duration.ofMillis(100), Duration.ofSeconds(20)),
                 meters);
     }
 
-    private static LogEntry entry(String id, String service, long sent, String... parents) {
-        return Entries.entry(Entries.trail(id, FLOW, service, sent, parents), Map.of("secret", "hunter2"));
+    /**
+     * Creates a kanban of {@code FLOW}. If it has parents, its handler ran from 300 to 100 microseconds before the
+     * send.
+     */
+    private static LogEntry entry(String id, String service, long sentMicros, String... parents) {
+        return Entries.entry(Entries.trail(id, FLOW, service, sentMicros, parents), Map.of("secret", "hunter2"));
     }
 
     private List<JsonNode> spans() {
@@ -106,8 +113,8 @@ class OtlpSpanExporterTest {
 
     @Test
     void aFlowArrivesAsOneTraceWhoseSpansConnect() {
-        try (OtlpSpanExporter export = export(100, 10)) {
-            export.offer(List.of(
+        try (OtlpSpanExporter exporter = newExporter(100, 10)) {
+            exporter.offer(List.of(
                     entry(FLOW, "sensor", 1_000),
                     entry("b", "watch", 2_000, FLOW),
                     entry("c", "record", 3_000, "b", "other")));
@@ -136,26 +143,27 @@ class OtlpSpanExporterTest {
 
     @Test
     void aTraceThatIsNotSampledIsLeftOut() {
+        // The last argument is a W3C traceparent, whose flags "00" mean not sampled.
         Trail unsampled = new Trail(
                 "q", FLOW, List.of(), "sensor", 1, 1, 0, 0, "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-00");
-        try (OtlpSpanExporter export = export(100, 10)) {
-            export.offer(List.of(Entries.entry(unsampled, Map.of()), entry("r", "sensor", 1)));
+        try (OtlpSpanExporter exporter = newExporter(100, 10)) {
+            exporter.offer(List.of(Entries.entry(unsampled, Map.of()), entry("r", "sensor", 1)));
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(spans()).hasSize(1));
         }
     }
 
     @Test
     void exporterRetriesABusyCollectorButNotARejectedRequest() {
-        answers.addAll(List.of(503, 429));
-        try (OtlpSpanExporter export = export(100, 10)) {
-            export.offer(List.of(entry("a", "sensor", 1)));
+        errorStatuses.addAll(List.of(503, 429));
+        try (OtlpSpanExporter exporter = newExporter(100, 10)) {
+            exporter.offer(List.of(entry("a", "sensor", 1)));
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(spans()).hasSize(1));
-            answers.add(400);
-            export.offer(List.of(entry("b", "sensor", 1)));
+            errorStatuses.add(400);
+            exporter.offer(List.of(entry("b", "sensor", 1)));
             await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(count("aion.traces.dropped")).isEqualTo(1));
-            export.offer(List.of(entry("c", "sensor", 1)));
+            exporter.offer(List.of(entry("c", "sensor", 1)));
             awaitSent(2);
         }
         assertThat(spans()).hasSize(2);
@@ -164,23 +172,24 @@ class OtlpSpanExporterTest {
     @Test
     void hangingCollectorDoesNotBlockTheCaller() {
         collectorGate = new CountDownLatch(1);
-        OtlpSpanExporter export = export(20, 5);
+        OtlpSpanExporter exporter = newExporter(20, 5);
         List<LogEntry> many = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             many.add(entry("k" + i, "sensor", i));
         }
-        export.offer(many);
+        exporter.offer(many);
         // offer() returned although the collector hangs. At most the queue and the batch in flight are kept.
         assertThat(count("aion.traces.dropped")).isGreaterThanOrEqualTo(1_000 - 20 - 5);
         collectorGate.countDown();
         // close() gives up after 3 s, and does not count the remaining spans.
         await().atMost(TIMEOUT).until(() -> count("aion.traces.dropped") + count("aion.traces.sent") >= 1_000);
-        export.close();
+        exporter.close();
         assertThat(count("aion.traces.dropped") + count("aion.traces.sent")).isEqualTo(1_000);
     }
 
     @Test
     void collectorAddressComesFromTheSettingOrTheEnvironment() {
+        // The arguments are the environment, the configured URL and the device's name.
         assertThat(OtlpCollector.of(name -> null, "", "d")).isEmpty();
         assertThat(OtlpCollector.of(Map.of("OTEL_SDK_DISABLED", "True")::get, "http://c:4318", "d"))
                 .isEmpty();
@@ -211,6 +220,7 @@ class OtlpSpanExporterTest {
                 .get(0)
                 .path("spans")
                 .get(0);
+        // 4 is SPAN_KIND_PRODUCER.
         assertThat(span.path("kind").intValue()).isEqualTo(4);
         assertThat(span.path("startTimeUnixNano").isString()).isTrue();
         assertThat(span.path("name").asString()).isEqualTo("send a\"b");

@@ -20,19 +20,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests trends of a microservice that was renamed from {@code old} to {@code mid}, and then to {@code new}. */
+/**
+ * Tests trends of a microservice that was renamed from {@code old} to {@code mid}, and then to {@code new}. A trend is
+ * the time series of one tag (a measured field) of one machine, read from the log of kanban (messages). A machine is
+ * identified by its {@code name}, or else by {@code source/unit} or {@code source}, where the source is the
+ * microservice that read it.
+ */
 class RenamedTrendTest {
 
     private static final long START = Entries.START / 1_000;
     private static final long MINUTE = 60_000;
+    /** Pairs of a former and the current name. */
     private static final String RENAMED = "mid=new,old=new,gone=other";
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
-    private final TrendController log =
+    private final TrendController controller =
             new TrendController(store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC));
     private int written;
 
+    /** Writes one reading per minute for each case. The value of "heat" identifies the case. */
     @BeforeEach
     void writeAnHour() {
         store.prepare();
@@ -45,6 +52,7 @@ class RenamedTrendTest {
             write("gone", minute, 99, Map.of("name", "press-1"));
             store.flush();
         }
+        // A reading from the first minute that arrives 200 minutes late. It is the 61st of its machine.
         write(
                 "old",
                 200,
@@ -68,7 +76,7 @@ class RenamedTrendTest {
     }
 
     @Test
-    void aTrendHasEachReadingOfTheFormerNamesOnce() throws InterruptedException {
+    void trendIncludesEachReadingUnderAFormerNameOnce() throws InterruptedException {
         for (boolean hasSummaries : List.of(false, true)) {
             if (hasSummaries) {
                 try (SummaryTask task = new SummaryTask(store)) {
@@ -84,25 +92,30 @@ class RenamedTrendTest {
     }
 
     @Test
-    void aMachineThatWasLastHeardBeforeTheRenameKeepsItsTags() throws InterruptedException {
-        assertThat(log.tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
+    void tagsFromBeforeTheRenameAreFoundAndMalformedRenamesAreRejected() throws InterruptedException {
+        assertThat(controller.tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
                         .tags())
                 .map(TagScan.TagValue::field)
                 .containsExactly("heat");
-        assertThatThrownBy(() -> log.tags("new", "machine.name", "", 0, "old"))
+        // "old" is not a pair of names.
+        assertThatThrownBy(() -> controller.tags("new", "machine.name", "", 0, "old"))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("'renamed'");
     }
 
-    private void assertReadings(String service, String thing, double heat, int count) throws InterruptedException {
+    /**
+     * Asserts that the trend has {@code count} readings, which all have this heat. An empty ID selects the machine that
+     * sent last.
+     */
+    private void assertReadings(String service, String machineId, double heat, int count) throws InterruptedException {
         int found = 0;
         for (long to = START + 75 * MINUTE; to > START; ) {
-            Trend page = log.trend(service, "heat", "machine.name", thing, START, to, 0, "", false, MINUTE, RENAMED);
-            assertThat(page.points()).as("%s of %s", thing, service).allMatch(point -> point.mean() == heat);
+            Trend page = controller.trend(service, "heat", "machine.name", machineId, START, to, 0, "", false, MINUTE, RENAMED);
+            assertThat(page.points()).as("%s of %s", machineId, service).allMatch(point -> point.mean() == heat);
             found += page.points().stream().mapToInt(Trend.Point::count).sum();
             to = page.reached();
         }
-        assertThat(found).as("%s of %s", thing, service).isEqualTo(count);
+        assertThat(found).as("%s of %s", machineId, service).isEqualTo(count);
     }
 
     private void write(String service, int minute, int heat, Map<String, Object> machine) {

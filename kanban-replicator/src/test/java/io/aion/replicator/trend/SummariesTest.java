@@ -38,13 +38,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Times are in milliseconds since {@link Entries#START}. */
+/**
+ * Tests the summaries: aggregates per machine and 15-minute period, from which long trends are read instead of from the
+ * buckets (stored batches of readings). A trend is the time series of one tag (a measured field) of one machine, read
+ * from the log of kanban (messages). Times are in milliseconds since {@code Entries.START}.
+ */
 @OnMongoDb
 class SummariesTest {
 
     private static final long START = Entries.START / 1_000;
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
+    /** The time of the only reading of 999 in {@code writeAnHour}. It lies in the period that starts at 00:15. */
     private static final long SPIKE = 20 * MINUTE + 8_000;
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
@@ -52,6 +57,7 @@ class SummariesTest {
     private final StoreDatabase database = StoreDatabase.connect(url, Duration.ofSeconds(60));
     private KanbanStore store = Stores.open(url);
 
+    /** A trend query. {@code hold} is the longest silence that is not a gap, and {@code step} is the time per point. */
     private record Query(String field, long from, long to, long hold, long step) {}
 
     @BeforeEach
@@ -71,26 +77,27 @@ class SummariesTest {
         Seeds.forEach(4, random -> {
             store.removeOldest(LogSelection.ALL, Integer.MAX_VALUE);
             writeRandomMachine(random);
-            List<Query> questions = new ArrayList<>();
+            List<Query> queries = new ArrayList<>();
             for (String field :
                     List.of("heat", "rare", "motor.amps", "DB1.level", "on", "mode", "faults.2", "serial")) {
-                questions.add(new Query(
+                queries.add(new Query(
                         field,
                         random.nextLong(20 * MINUTE),
                         40 * MINUTE + random.nextLong(30 * MINUTE),
                         random.nextBoolean() ? 0 : 2 * MINUTE,
                         (1 + random.nextInt(6)) * MINUTE));
             }
-            List<Trend> fromReadings = questions.stream().map(this::trend).toList();
+            List<Trend> fromReadings = queries.stream().map(this::trend).toList();
             summarize();
-            for (int i = 0; i < questions.size(); i++) {
-                assertSame(trend(questions.get(i)), fromReadings.get(i), questions.get(i));
+            for (int i = 0; i < queries.size(); i++) {
+                assertSame(trend(queries.get(i)), fromReadings.get(i), queries.get(i));
             }
         });
     }
 
     @Test
-    void aWeekKeepsASpikeOfOneReadingWithoutReadingAnyBucket() {
+    void weekLongTrendShowsASingleSpikeFromSummariesAlone() {
+        // 14 bursts of 60 readings, one burst every 12 hours.
         for (long hour = 0; hour < 168; hour += 12) {
             for (int second = 0; second < 60; second++) {
                 long heat = hour == 84 && second == 31 ? 999 : 20;
@@ -100,7 +107,7 @@ class SummariesTest {
             }
             store.flush();
         }
-        read(170 * HOUR, 20);
+        writeHeat(170 * HOUR, 20);
         store.flush();
         summarize();
         collection("buckets").deleteMany(new Document());
@@ -112,13 +119,14 @@ class SummariesTest {
                 .map(Trend.Point::max)
                 .containsExactly(999.0);
         assertThat(points).filteredOn(Trend.Point::gap).hasSize(14);
+        // Bit 2 of "faults" is clear at hour 0, and set at hour 12.
         assertThat(trend(new Query("faults.2", 0, 13 * HOUR, 0, MINUTE)).points())
                 .map(Trend.Point::state)
                 .containsExactly("false", "false", "true", "true");
     }
 
     @Test
-    void aTagThatAppearsLaterGetsASummaryUnlessTheHistoryIsSpent() throws IOException {
+    void tagThatAppearsLaterIsSummarizedUnlessTheMemoryBudgetIsExhausted() throws IOException {
         MachineSummary summary = new MachineSummary(new MachineSummary.Budget());
         for (int millis = 0; millis < 100_000; millis++) {
             String tag = millis == 1_000 ? "soon" : millis == 99_000 ? "late" : "first";
@@ -134,11 +142,12 @@ class SummariesTest {
     }
 
     @Test
-    void pagesOfASlowDeviceHaveEachReadingOnce() {
+    void pagesThatTimeOutStillReturnEachReadingOnce() {
         writeAnHour();
         int count = 0;
         AtomicLong nanos = new AtomicLong();
         for (long to = HOUR; to > 0; ) {
+            // Each look at the clock takes 5 s, so every page runs out of time.
             Trend page = trend(new Query("heat", 0, to, 0, MINUTE), () -> nanos.addAndGet(5_000_000_000L));
             assertThat(page.reached() - START).isLessThan(to);
             count += page.points().stream().mapToInt(Trend.Point::count).sum();
@@ -153,9 +162,9 @@ class SummariesTest {
         store.remove(List.of(new Ref("k" + SPIKE, "k" + SPIKE)));
         assertThat(collection("summaries").countDocuments(Filters.regex("_id", "T00:15")))
                 .isZero();
-        assertHour(899, 20);
+        assertCountAndMax(899, 20);
         summarize();
-        assertHour(899, 20);
+        assertCountAndMax(899, 20);
     }
 
     @Test
@@ -171,32 +180,33 @@ class SummariesTest {
         assertThat(store.size().bytes()).isEqualTo(size);
 
         store.removeOldest(LogSelection.ALL.before((START + 24 * MINUTE) * 1_000), 1_000);
-        assertHour(540, 20);
+        // The remaining 36 minutes have 15 readings each.
+        assertCountAndMax(540, 20);
         store.removeOldest(LogSelection.ALL, 1_000);
         assertThat(collection("summaries").countDocuments()).isZero();
         assertThat(store.size().bytes()).isZero();
     }
 
     @Test
-    void aReplayChangesNothingAndADelayedKanbanCounts() {
+    void duplicateReadingChangesNothingButALateReadingIsCounted() {
         writeAnHour();
         restart();
-        read(SPIKE, 999);
+        writeHeat(SPIKE, 999);
         store.flush();
         assertThat(store.unsummarizedPeriods()).isEmpty();
-        assertHour(900, 999);
-        read(SPIKE + 1, 1_000);
-        assertHour(901, 1_000);
+        assertCountAndMax(900, 999);
+        writeHeat(SPIKE + 1, 1_000);
+        assertCountAndMax(901, 1_000);
         store.flush();
-        assertHour(901, 1_000);
+        assertCountAndMax(901, 1_000);
         summarize();
-        assertHour(901, 1_000);
+        assertCountAndMax(901, 1_000);
     }
 
     @Test
     void summariesOfAPeriodThatChangedMeanwhileAreNotStored() {
         writeAnHour();
-        read(SPIKE + 1, 20);
+        writeHeat(SPIKE + 1, 20);
         store.flush();
         LogPeriod period = store.unsummarizedPeriods().getFirst();
         store.remove(List.of(new Ref("k" + SPIKE, "k" + SPIKE)));
@@ -212,7 +222,7 @@ class SummariesTest {
         collection("summaries").deleteMany(new Document());
         collection("summaries").insertMany(summaries);
         restart();
-        assertHour(899, 20);
+        assertCountAndMax(899, 20);
         assertThat(store.unsummarizedPeriods()).hasSize(1);
         assertThat(collection("summaries").countDocuments(Filters.regex("_id", "T00:15")))
                 .isZero();
@@ -227,28 +237,31 @@ class SummariesTest {
                         Filters.exists("digest"),
                         new Document("$set", new Document("digest", 0L).append("usable", false)));
         collection("summaries").deleteMany(Filters.exists("data"));
-        assertHour(900, 999);
+        assertCountAndMax(900, 999);
         restart();
         assertThat(store.unsummarizedPeriods()).hasSize(5);
         summarize();
         collection("buckets").deleteMany(Filters.lt("_id", "2026-01-01T01:00"));
-        assertHour(900, 999);
+        assertCountAndMax(900, 999);
     }
 
-    /** Writes and summarizes a reading every four seconds, and one more to complete the last period. */
+    /**
+     * Writes and summarizes 900 readings, one every four seconds, and a later one to complete the last period. All but
+     * the spike have the value 20.
+     */
     private void writeAnHour() {
         for (long at = 0; at < HOUR; at += 4_000) {
-            read(at, at == SPIKE ? 999 : 20);
+            writeHeat(at, at == SPIKE ? 999 : 20);
             if ((at + 4_000) % (5 * MINUTE) == 0) {
                 store.flush();
             }
         }
-        read(2 * HOUR, 20);
+        writeHeat(2 * HOUR, 20);
         store.flush();
         summarize();
     }
 
-    private void assertHour(int count, double max) {
+    private void assertCountAndMax(int count, double max) {
         List<Trend.Point> points =
                 trend(new Query("heat", 0, 90 * MINUTE, 0, MINUTE)).points();
         assertThat(points.stream().mapToInt(Trend.Point::count).sum()).isEqualTo(count);
@@ -286,7 +299,7 @@ class SummariesTest {
                         true,
                         "time",
                         Instant.ofEpochMilli(START + at).toString()));
-                backlog.add(with(values, machine));
+                backlog.add(readingOf(values, machine));
                 continue;
             }
             if (random.nextLong(15 * MINUTE) < interval) {
@@ -306,7 +319,7 @@ class SummariesTest {
             if (isPartial && changes.get("heat") != null && random.nextInt(10) == 0) {
                 machine.put("minor", Map.of("heat", changes.remove("heat")));
             }
-            write(at, with(isPartial ? changes : values, machine));
+            write(at, readingOf(isPartial ? changes : values, machine));
             if (random.nextBoolean()) {
                 for (int i = 0; i < backlog.size(); i++) {
                     write(at + 1 + i, backlog.get(i));
@@ -322,48 +335,48 @@ class SummariesTest {
         store.flush();
     }
 
-    private static Map<String, @Nullable Object> with(
+    private static Map<String, @Nullable Object> readingOf(
             Map<String, @Nullable Object> tags, Map<String, @Nullable Object> machine) {
         Map<String, @Nullable Object> reading = new HashMap<>(tags);
         reading.put("machine", machine);
         return reading;
     }
 
-    private static void assertSame(Trend actual, Trend expected, Query question) {
+    private static void assertSame(Trend actual, Trend expected, Query query) {
         assertThat(actual)
-                .as(question.toString())
+                .as(query.toString())
                 .usingRecursiveComparison()
                 .ignoringFields("points")
                 .isEqualTo(expected);
-        assertThat(actual.points()).as(question.toString()).hasSameSizeAs(expected.points());
+        assertThat(actual.points()).as(query.toString()).hasSameSizeAs(expected.points());
         for (int i = 0; i < expected.points().size(); i++) {
             Trend.Point point = actual.points().get(i);
             Trend.Point wanted = expected.points().get(i);
-            assertThat(point.mean()).as("%s at %s", question, wanted).isCloseTo(wanted.mean(), within(1e-6));
+            assertThat(point.mean()).as("%s at %s", query, wanted).isCloseTo(wanted.mean(), within(1e-6));
             assertThat(point)
-                    .as(question.toString())
+                    .as(query.toString())
                     .usingRecursiveComparison()
                     .ignoringFields("mean")
                     .isEqualTo(wanted);
         }
     }
 
-    private Trend trend(Query question) {
-        return trend(question, () -> 0);
+    private Trend trend(Query query) {
+        return trend(query, () -> 0);
     }
 
-    private Trend trend(Query question, LongSupplier nanoClock) {
-        long to = START + question.to();
+    private Trend trend(Query query, LongSupplier nanoClock) {
+        long to = START + query.to();
         TrendScan scan = new TrendScan(
                 new MachineReadings("plcs", "machine.name", "a", ServiceRenames.parse("")),
                 new TrendScan.TrendQuery(
-                        question.field(),
-                        START + question.from(),
+                        query.field(),
+                        START + query.from(),
                         to,
-                        question.hold(),
+                        query.hold(),
                         Set.of(),
                         false,
-                        question.step()),
+                        query.step()),
                 new ScanBudget(nanoClock));
         store.scan(LogSelection.ALL.before((to + LogSection.LATE_THRESHOLD_MILLIS) * 1_000), scan);
         return scan.result(0, 0);
@@ -389,7 +402,7 @@ class SummariesTest {
         return database.template().getCollection(name);
     }
 
-    private void read(long at, long heat) {
+    private void writeHeat(long at, long heat) {
         write(at, Map.of("heat", heat, "machine", Map.of("name", "a")));
     }
 

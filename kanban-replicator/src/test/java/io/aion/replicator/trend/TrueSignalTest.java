@@ -32,8 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Compares trends with a machine's true signal, which has a value for each second. The expected values come from that
- * signal, never from the readings. Times are in seconds since {@link Entries#START}.
+ * Compares trends (time series read from the message log) with a machine's true signal, which has a value for each
+ * second. The expected values come from that signal, never from the readings. Summaries are precomputed aggregates,
+ * which must give the same trends. Times are in seconds since {@code Entries.START}.
  */
 class TrueSignalTest {
 
@@ -41,7 +42,10 @@ class TrueSignalTest {
     private static final int LENGTH = 2 * 3_600;
     private static final List<String> MODES = List.of("RUN", "IDLE", "SETUP", "FAULT", "停止");
 
-    /** The settings of a reader, with the {@code hold} that AION derives from them. */
+    /**
+     * The ways in which a connector omits unchanged values. {@code hold} is the longest silence, in milliseconds, that
+     * is not a gap.
+     */
     enum Reader {
         ONLY_CHANGES(Duration.ofDays(7)),
         DEADBAND(Duration.ZERO),
@@ -57,7 +61,7 @@ class TrueSignalTest {
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
     /** Its timer stands still, because a page that ends on a slow machine would split a second. */
-    private final TrendController log = new TrendController(
+    private final TrendController controller = new TrendController(
             store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC), () -> 0);
 
     /** The power in each second, or NaN while it is unknown. */
@@ -107,6 +111,7 @@ class TrueSignalTest {
 
     @Test
     void pressThatRunsOneSecondInFiveAveragesAFifthOfItsPower() {
+        // Every 5 s, the power alternates between 99 and 101 kW for one second, and then drops to 0.
         for (int second = 0; second < LENGTH; second += 5) {
             for (int tenth = 0; tenth <= 10; tenth++) {
                 send(second * 1_000L + tenth * 100, Map.of("kw", tenth == 10 ? 0 : 99 + tenth % 2 * 2), Map.of());
@@ -134,6 +139,7 @@ class TrueSignalTest {
 
     @Test
     void slowerRateIsNotAGapAndDoesNotHideAnOutageAtTheFasterRate() {
+        // A reading every 30 s, and from 6,000 s one every second, with an outage from 6,050 s to 6,090 s.
         IntStream.range(0, 200).forEach(n -> send(n * 30_000L, Map.of("kw", 1), Map.of()));
         IntStream.range(6_000, 6_150)
                 .filter(second -> second < 6_050 || second >= 6_090)
@@ -149,7 +155,7 @@ class TrueSignalTest {
     }
 
     @Test
-    void irregularReadingsOfAFailingConnectionStayApart() {
+    void eachIrregularReadingOfAFailingConnectionFollowsAGap() {
         IntStream.concat(IntStream.range(0, 100), IntStream.of(120, 170, 200, 280, 300, 345))
                 .forEach(second -> send(second * 1_000L, Map.of("kw", 1), Map.of()));
         logAll();
@@ -157,11 +163,11 @@ class TrueSignalTest {
     }
 
     @Test
-    void aLateReadingAmongSummarizedOnesDoesNotTakeOverTheirTime() {
+    void lateReadingDoesNotDominateTheMeanOfSummarizedReadings() {
         for (int second = 0; second < LENGTH; second += 2) {
             send(second * 1_000L, Map.of("kw", 10), Map.of());
         }
-        send(3_000_000, Map.of("kw", 70), history(605));
+        send(3_000_000, Map.of("kw", 70), measuredAt(605));
         logAll();
         summarize();
         // The true mean is 11 kW. A summary does not know where the second of the late reading ends.
@@ -172,9 +178,9 @@ class TrueSignalTest {
     }
 
     @Test
-    void anOldValueFromABacklogDoesNotReplaceTheValueThatHolds() {
+    void oldValueFromABacklogDoesNotReplaceTheCurrentValue() {
         send(1_000_000, Map.of("kw", 50), Map.of());
-        send(4_000_000, Map.of("kw", 7), history(10));
+        send(4_000_000, Map.of("kw", 7), measuredAt(10));
         logAll();
         assertThat(trend("kw", 3_000, 5_000, Reader.ONLY_CHANGES.hold, 60))
                 .map(Point::mean)
@@ -222,7 +228,7 @@ class TrueSignalTest {
             Map<String, @Nullable Object> changes = new HashMap<>(values);
             changes.entrySet().removeAll(isFull ? List.of() : lastSent.entrySet());
             lastSent.putAll(values);
-            Map<String, Object> machine = new HashMap<>(second < backlogEnd ? history(second) : Map.of());
+            Map<String, Object> machine = new HashMap<>(second < backlogEnd ? measuredAt(second) : Map.of());
             if (reader != Reader.ONLY_CHANGES) {
                 machine.put("partial", !isFull);
             }
@@ -294,13 +300,13 @@ class TrueSignalTest {
         return (int) ((point.at() - START) / 1_000);
     }
 
-    /** Reads a trend in pages, as a screen does. */
+    /** Reads a trend in pages, as a dashboard does. {@code step} is the seconds per point. */
     private List<Point> trend(String field, int from, int to, long hold, int step) {
         List<Point> points = new ArrayList<>();
         long start = START + from * 1_000L;
         try {
             for (long end = START + to * 1_000L; end > start; ) {
-                Trend page = log.trend(
+                Trend page = controller.trend(
                         "plcs",
                         field,
                         "machine.name",
@@ -321,7 +327,8 @@ class TrueSignalTest {
         return points;
     }
 
-    private static Map<String, Object> history(int second) {
+    /** Returns the fields that mark a reading as delivered late, with its measurement time. */
+    private static Map<String, Object> measuredAt(int second) {
         return Map.of(
                 "history",
                 true,
@@ -329,8 +336,9 @@ class TrueSignalTest {
                 Instant.ofEpochMilli(START).plusSeconds(second).toString());
     }
 
-    private void send(long millis, Map<String, ? extends @Nullable Object> tags, Map<String, Object> facts) {
-        Map<String, Object> machine = new HashMap<>(facts);
+    /** Queues a reading for {@code logAll}, at the given millisecond or the next free one. */
+    private void send(long millis, Map<String, ? extends @Nullable Object> tags, Map<String, Object> machineFields) {
+        Map<String, Object> machine = new HashMap<>(machineFields);
         machine.put("name", "m" + machineNumber);
         Map<String, @Nullable Object> reading = new HashMap<>(tags);
         reading.put("machine", machine);
