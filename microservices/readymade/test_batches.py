@@ -1,4 +1,8 @@
-"""Tests the outcome of each kanban in a batch. The tests of `sql` cover the same behaviour through RabbitMQ."""
+"""Tests BatchDispatcher, which delivers kanban (messages) to a remote system in batches.
+
+A delivery function raises GiveUp to dead-letter a kanban, or TryLater to have the batch retried. `hand_over` calls a handler with one
+kanban. The tests of `sql` cover the same behaviour through RabbitMQ.
+"""
 
 import asyncio
 import itertools
@@ -38,6 +42,7 @@ def test_only_the_bad_kanban_is_dead_lettered_and_the_others_keep_their_order():
 
     assert outcomes(transaction, 30) == [""] * 13 + ["unlucky"] + [""] * 16
     assert [n for numbers in committed for n in numbers] == [n for n in range(30) if n != 13]
+    # 8 is the default batch size of `outcomes`.
     assert max(map(len, committed)) == 8
 
 
@@ -50,6 +55,7 @@ def test_burst_lingers_to_fill_a_batch_but_a_single_kanban_is_sent_immediately()
         proceed.wait()
 
     async def run():
+        # A burst waits up to 600 s to fill a batch of 4.
         batches = BatchDispatcher(transaction, 4, threading.Event(), linger=600)
         single = asyncio.create_task(hand_over(batches.handle))
         assert await asyncio.to_thread(entered.wait, 60)
@@ -68,16 +74,18 @@ def test_burst_lingers_to_fill_a_batch_but_a_single_kanban_is_sent_immediately()
 def test_retry_delay_does_not_grow_while_kanban_get_through():
     def one_for_each_connection(batch):
         batch.delivered(next(iter(batch)))
-        pauses.append(time.monotonic())
+        attempt_times.append(time.monotonic())
         if batch:
             raise TryLater("cut")
 
-    pauses = []
+    attempt_times = []
     assert outcomes(one_for_each_connection, 12, size=16) == [""] * 12
-    assert min(later - earlier for earlier, later in itertools.pairwise(pauses[7:])) < 3
+    # A delay that doubled from 0.1 s would be well above 3 s by the eighth retry.
+    assert min(later - earlier for earlier, later in itertools.pairwise(attempt_times[7:])) < 3
 
 
 def test_only_unsettled_kanban_are_retried_after_a_dropped_connection():
+    # The connection drops once, at kanban 5.
     published, cuts = [], [5]
 
     def number(work):
@@ -85,7 +93,7 @@ def test_only_unsettled_kanban_are_retried_after_a_dropped_connection():
             raise aion.GiveUp("no topic")
         return int(work.id)
 
-    def window(batch):
+    def publish_each(batch):
         for work, n in batch.prepared(number):
             if n in cuts:
                 cuts.remove(n)
@@ -93,7 +101,7 @@ def test_only_unsettled_kanban_are_retried_after_a_dropped_connection():
             published.append(n)
             batch.delivered(work)
 
-    assert outcomes(window, 8) == ["", "", "no topic", "", "", "", "", ""]
+    assert outcomes(publish_each, 8) == ["", "", "no topic", "", "", "", "", ""]
     assert published == [0, 1, 3, 4, 5, 6, 7]
 
 
@@ -101,7 +109,7 @@ def test_traceback_does_not_grow_with_each_kanban_during_a_stop():
     """The client reads the traceback for each kanban. With a growing traceback, that exceeded the time allowed for a stop."""
     depths, stopping = [], threading.Event()
 
-    def away(_):
+    def unreachable(_):
         stopping.wait()
         raise TryLater("away")
 
@@ -117,7 +125,7 @@ def test_traceback_does_not_grow_with_each_kanban_during_a_stop():
         stopping.set()
         await asyncio.gather(*handlers)
 
-    batches = BatchDispatcher(away, 250, stopping)
+    batches = BatchDispatcher(unreachable, 250, stopping)
     asyncio.run(run())
     assert len(depths) == 500
     assert max(depths) < 20

@@ -1,4 +1,7 @@
-"""Tests that commands are written at most once. Each delivery uses a new CommandLog, as after a restart."""
+"""Tests that CommandLog writes each command to a PLC at most once.
+
+Each delivery uses a new CommandLog, as after a restart. The log keeps its record in files below `Data/SERVICE_1`.
+"""
 
 import aion
 import pytest
@@ -8,11 +11,18 @@ from pika import BasicProperties
 
 from readymade import commands
 
+# The header of a message that AION has moved here from the input queue of the service `a`.
 MOVED = {"aion-delivered-in": "before.a.001"}
 
 
 @pytest.fixture
 def deliver(tmp_path):
+    """Returns a function that delivers the command with an id, and returns the outcome.
+
+    `plc` is "answers", "silent" (no reply to the write) or "unreachable" (the write never starts). The outcome is "written", "skipped" (a
+    duplicate), "waits" (to be retried), "unconfirmed" (written without a reply) or "dead" (dead-lettered).
+    """
+
     def outcome(id, plc="answers", redelivered=False, headers=None, service="a"):
         here = aion.Environment("", service, home=tmp_path)
         came = unpack(here, 0, redelivered, 1, BasicProperties(message_id=id, headers=headers), b"{}")
@@ -43,6 +53,7 @@ def test_only_a_command_that_never_started_is_written_later(deliver, again, plc,
 
 def test_each_resend_allows_one_attempt(deliver):
     deliver("1", "silent")
+    # The header identifies a manual resend from the dead-letter queue. Resend 7 arrives twice.
     assert [deliver("1", "silent", headers={"aion-resent": n}) for n in (7, 7, 8)] == ["unconfirmed", "dead", "unconfirmed"]
 
 
@@ -63,6 +74,7 @@ def test_a_command_without_an_id_is_written_only_at_its_first_delivery(deliver):
 
 
 def test_nothing_is_written_without_a_record(deliver, tmp_path):
+    # A file in place of the folder makes recording fail.
     (tmp_path / "Data").touch()
     assert deliver("1") == "dead"
 

@@ -8,13 +8,16 @@ from readymade.csv_file import CsvFile
 from readymade.csv_values import values
 from readymade.encoding import UnreadableFileError
 
-PARTS = [{"part": "007", "mm": 10.01, "n": 3}, {"part": "120", "mm": -1234.5, "n": 40}]
+EXPECTED_ROWS = [{"part": "007", "mm": 10.01, "n": 3}, {"part": "120", "mm": -1234.5, "n": 40}]
+# The same two rows in two dialects.
 PLAIN = "part,mm,n\n007,10.01,3\n120,-1234.5,40\n"
 GERMAN = "part;mm;n\r\n007;10,01;3\r\n120;-1.234,5;40\r\n"
 
 
 @pytest.fixture
 def read(tmp_path):
+    """Returns a function that parses text or bytes as a CSV file. `texts` names the columns that stay strings."""
+
     def rows(content, decimal="", texts=(), **form):
         (tmp_path / "a.csv").write_bytes(content.encode() if isinstance(content, str) else content)
         return [row for _, row in values(CsvFile(tmp_path / "a.csv", **form), decimal, texts)]
@@ -45,7 +48,7 @@ def read(tmp_path):
 )
 def test_each_csv_dialect_gives_the_same_rows(read, content):
     found = read(content)
-    assert found == PARTS and [type(value) for value in found[1].values()] == [str, float, int]
+    assert found == EXPECTED_ROWS and [type(value) for value in found[1].values()] == [str, float, int]
 
 
 @pytest.mark.parametrize(
@@ -91,6 +94,7 @@ def test_column_is_numeric_only_if_no_digit_is_lost(read, cells, expected):
     ],
 )
 def test_ambiguous_file_is_rejected_until_a_setting_resolves_it(read, content, cause, cure, expected):
+    """`cause` is part of the error message, and `cure` is the setting that makes the file readable."""
     with pytest.raises(UnreadableFileError, match=cause):
         read(content)
     assert read(content, **cure) == expected

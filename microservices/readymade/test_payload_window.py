@@ -1,4 +1,9 @@
-"""Tests how PayloadWindow paces a camera whose frames have several readers."""
+"""Tests how PayloadWindow paces a camera whose frames have several readers.
+
+A reader is a microservice that receives each frame and frees it when done. The camera may have 2 unfreed frames, so the slowest reader sets
+the rate. A reader that frees nothing for 10 s counts as absent, and up to MAX_SPARES frames are kept for it. AION_READERS gives the number of
+readers.
+"""
 
 from dataclasses import replace
 
@@ -22,7 +27,7 @@ class Pipeline:
         self.stores = {name: Store(replace(here, service=name), aion.Cache(here), int) for name in names}
         self.queues = {name: [] for name in names}
         self.lost = dict.fromkeys(names, 0)
-        self.in_hand = {}
+        self.in_progress = {}
 
     def run(self, seconds, **ticks_for_a_frame):
         """Returns the frames sent per second. Each keyword gives a reader's ticks per frame. A reader without a keyword is down."""
@@ -40,16 +45,18 @@ class Pipeline:
         return sent / seconds
 
     def take_next(self, name):
-        self.stores[name].free(self.in_hand.pop(name, []))
+        """Frees the reader's current frame and takes the next one. Queued frames that were deleted count as lost."""
+        self.stores[name].free(self.in_progress.pop(name, []))
         while self.queues[name]:
             if self.stores[name].read(frame := self.queues[name].pop(0)) == b"picture":
-                self.in_hand[name] = [frame]
+                self.in_progress[name] = [frame]
                 return
             self.lost[name] += 1
 
 
 @pytest.fixture(params=["file", "cache"])
 def here(request, tmp_path):
+    """Yields the camera's environment, which stores frames either in files or in Redis."""
     if request.param == "file":
         yield aion.Environment("", "gate", home=tmp_path, payload_in_cache=0)
         return
@@ -61,6 +68,7 @@ def here(request, tmp_path):
 
 
 def stored(here):
+    """Returns the number of Redis keys or files that the frames occupy."""
     return aion.Cache(here).ask("DBSIZE") if here.payload_in_cache else len(list((here.data_path / "payload").iterdir()))
 
 
@@ -69,6 +77,7 @@ def test_the_detector_keeps_its_rate_and_its_frames_while_other_readers_come_and
     pipeline = Pipeline(here, "detector", "live", "program")
     for others in {"live": 1}, {}, {"program": 1}, {"live": 1, "program": 1}, {}:
         pipeline.run(12, detector=5, **others)
+        # 5 ticks per frame are 2 frames per second.
         assert pipeline.run(25, detector=5, **others) == 2
         assert pipeline.lost["detector"] == 0 and len(pipeline.queues["detector"]) <= 2
         assert 0 < stored(here) <= 3 * (MAX_SPARES + 2)  # each frame has two release markers
@@ -87,6 +96,7 @@ def test_a_slow_detector_that_starts_late_sets_the_rate_from_then_on(here, monke
 
 def test_sole_reader_that_is_down_gets_few_frames_and_loses_none(here):
     pipeline = Pipeline(here, "detector")
+    # 2 frames each time the timeout of 10 s expires.
     assert pipeline.run(100) == 0.2
     pipeline.run(10, detector=1)
     assert pipeline.lost["detector"] == 0

@@ -1,4 +1,8 @@
-"""Tests that a connector ends itself when its pod is deleted, against a fake Kubernetes API."""
+"""Tests that a connector ends itself when its pod is deleted, against a fake Kubernetes API.
+
+The connector must have its pod confirmed every VALID_SECONDS, or SIGALRM kills it. A new pod waits longer than that before it runs, so that two pods
+never run at once. In the state "silent", the API does not respond.
+"""
 
 import http.server
 import json

@@ -1,4 +1,8 @@
-"""Tests which values a kanban contains when a `deadband` is set."""
+"""Tests which values of a machine's reading go into a kanban (message) when a `deadband` is set.
+
+Reporting takes `only_changes`, the deadband of each value, and the seconds between full readings. Its `metadata` takes a reading, extra fields
+and the time in seconds, and returns None if nothing is sent. A partial reading has only the changed values.
+"""
 
 from datetime import UTC, datetime
 from decimal import Decimal
@@ -39,11 +43,13 @@ def test_partial_reading_lists_all_faults_and_a_full_reading_resets_the_drift():
         reporting.metadata(Reading({"a": a, "b": Unreadable("gone")}, datetime.now(UTC)), {}, at) for at, a in ((0, 0), (59, 4), (60, 4), (61, 8))
     ]
     facts = [one.pop("machine") for one in kanban]
+    # The full reading at 60 s sends 4, so 8 is still within the deadband of 5.
     assert kanban == [{"a": 0, "b": None}, {}, {"a": 4, "b": None}, {}]
     assert [(one["partial"], one["faults"]) for one in facts] == [(partial, {"b": "gone"}) for partial in (False, True, False, True)]
 
 
 def test_the_first_reading_after_a_history_is_a_full_one():
+    """A history consists of past readings that the machine stored during an outage."""
     reporting = Reporting(True, {"v": Decimal(5)}, 60)
     kanban = [reporting.metadata(Reading({"v": 1}, datetime.now(UTC), history=history), {}, 0) for history in (True, True, False, False)]
     assert [one and one["v"] for one in kanban] == [1, None, 1, None]
@@ -52,5 +58,6 @@ def test_the_first_reading_after_a_history_is_a_full_one():
 def test_changes_within_the_deadband_are_sent_once_as_minor_values_for_alarms():
     reporting = Reporting(True, {"v": Decimal(1)}, 60, minor=True)
     kanban = [reporting.metadata(Reading({"v": value}, datetime.now(UTC)), {}, 0) for value in (79.6, 80.4, 80.4, 79.6, 81)]
+    # Each pair is the regular value and the minor values. None means that no kanban is sent.
     expected = [(79.6, None), (None, {"v": 80.4}), None, (None, {"v": 79.6}), (81, None)]
     assert [one and (one.get("v"), one["machine"].get("minor")) for one in kanban] == expected

@@ -1,4 +1,4 @@
-"""Tests that no built-in connector has side effects in a dry run."""
+"""Tests that no built-in connector has side effects in a dry run, which AION_TRIAL turns on."""
 
 import json
 import os
@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from conftest import WAIT_SECONDS
 
+# Each folder with a `settings.json` is a connector. `model` is exempt, because it contacts no other system.
 FOLDERS = sorted(file.parent for file in Path(__file__).parents[1].glob("*/settings.json") if file.parent.name != "model")
 
 

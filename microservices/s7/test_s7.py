@@ -1,4 +1,8 @@
-"""Tests the S7 connector against its simulator, a python-snap7 server. The tests of `modbus` cover the behaviour that both share."""
+"""Tests the S7 connector against its simulator, a python-snap7 server. The tests of `modbus` cover the behaviour that both share.
+
+`device` runs the connector as AION does: `put` sends it a message, and `take` returns its next output. `plc` accesses the simulator's memory
+directly. The simulator has only the data block DB1, of 2,000 bytes.
+"""
 
 import struct
 
@@ -16,15 +20,19 @@ def port():
 
 @pytest.fixture
 def plc(port):
+    # Rack 0, slot 1.
     client = Client().connect("127.0.0.1", 0, 1, port)
     yield client
     client.disconnect()
 
 
 class TestContract(MachineContract):
+    """Runs the tests that every machine connector must pass."""
+
     @pytest.fixture
     def machine(self, plc, port):
         def stored():
+            # A LINT, an LREAL, and a WSTRING[40] with its capacity and length.
             whole, fraction, _, length, text = struct.unpack(">qdHH80s", plc.db_read(1, 400, 100))
             return {"text": text[: 2 * length].decode("utf-16-be"), "whole": whole, "fraction": fraction}
 
@@ -35,9 +43,11 @@ class TestContract(MachineContract):
 
 
 def test_each_address_form_and_type_is_read_and_missing_addresses_are_faults(device, plc, port):
+    # From byte 100: the INT -2, the REAL 21.3, a REAL NaN, the LREAL 1.5, and the STRING[4] "Aä" with two unused bytes.
     plc.db_write(1, 100, bytearray.fromhex("fffe 41aa6666 7fc00000 3ff8000000000000 0402 41e45858"))
     plc.write_area(Area.MK, 0, 10, bytearray([0x04, 0xD2]))
     plc.write_area(Area.PE, 0, 0, bytearray([0x02]))
+    # Each name maps to an address and its expected value.
     read = {
         "word": ("DB1.DBW100", 65534),
         "int": ("%DB1.DBW100 Int", -2),
@@ -69,4 +79,5 @@ def test_bit_write_leaves_other_bits_unchanged_and_a_missing_block_is_refused(de
     device.put({"absent": 1})
     assert "refuses 'absent'" in device.take_dead()[1]
     device.await_handled(device.put({"on": True, "off": False, "speed": 1500, "name": "AB"}))
+    # 0x81 with bit 3 set and bit 0 cleared, an unused byte, 1500, and "AB" after its capacity and length.
     assert plc.db_read(1, 200, 9) == bytes.fromhex("8800 05dc 0302414200")

@@ -21,6 +21,7 @@ LOCAL_PORT, DATA_BLOCK = 1, 5  # constants of snap7.h
 
 @pytest.fixture(scope="module")
 def plc():
+    """Starts a server whose only data block is DB1, of 2,000 bytes. Yields its `port` and the block's memory, `db`."""
     folder = Path(sys.prefix, "python-snap7-2.0.2")  # separate from the version that the connector imports
     library = folder / "snap7/lib/libsnap7.so"
     if not library.exists():
@@ -59,8 +60,10 @@ def test_missing_block_does_not_affect_other_values(plc):
     ("kind", "before", "after"), [("STRING", "0302 585858", "0302 414258"), ("WSTRING", "0003 0000 005800580058", "0003 0002 004100420058")]
 )
 def test_string_write_respects_the_length_declared_in_the_plc(plc, kind, before, after):
+    """`before` and `after` are the PLC's bytes in hex: the capacity of 3, the current length, and the characters."""
     before, after = (bytes.fromhex(one) + b"the next variable" for one in (before, after))
     plc.db[10 : 10 + len(before)] = before
+    # "no text" points into the middle of the next variable, where there is no string header.
     write = {"text": f"DB1.DBB10 {kind}[20]", "no text": f"DB1.DBB{10 + before.index(b'ext')} {kind}[20]"}
     with connected(plc.port, {"text": write["text"], "short": f"DB1.DBB10 {kind}[1]"}, write) as (read, write):
         with pytest.raises(ValueRefusedError, match=rf"has a {kind}\[3\] there, not a {kind}\[20\], and the text has 4"):
@@ -111,10 +114,12 @@ def test_tsaps_are_sent_and_a_closed_connection_is_reopened(plc):
             assert read()["n"] == 0
             proxy.cut()
             assert read()["n"] == 0
+    # Both connection requests have the parameters c1 (local TSAP) and c2 (remote TSAP), of 2 bytes each.
     assert sum(bytes.fromhex("c1021000 c2022001") in one for one in sent) == 2
 
 
 def test_look_shows_an_address_in_each_type(plc):
+    """`run --look` reads an address once, and prints its value in each type that fits."""
     plc.db[1996:2000] = bytes.fromhex("41aa6666")
     command = [Path(__file__).parent.with_name("run"), "--look", "s7", "--host", "127.0.0.1", "--port", str(plc.port), "DB1.DBD1996"]
     shown = " ".join(subprocess.check_output(command, text=True, timeout=WAIT_SECONDS).split())

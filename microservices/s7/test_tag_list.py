@@ -29,6 +29,7 @@ BLOCK = """\tName\tData type\tOffset\tStart value
 
 
 def addresses(file, text, block=None):
+    """Writes the export to `file`, and returns the connector's address for each tag. `block` is the data block's number."""
     file.write_text(text)
     return addresses_to_read(str(file), schema_of(__file__), functools.partial(address_parser, block))
 
@@ -79,16 +80,20 @@ def test_duplicate_member_names_are_prefixed_with_their_structure(tmp_path):
     ],
 )
 def test_kepware_addresses_are_converted_or_skipped(tmp_path, caplog, address, kind, expected):
+    """An expected None means that the tag is skipped with a warning."""
     assert addresses(tmp_path / "tags.csv", f'Tag Name,Address,Data Type\na,"{address}",{kind}\nb,MW0,Word\n').get("a") == expected
     assert ("line 2" in caplog.text) == (not expected)
+    # The patterns in the connector's settings schema must accept each tag that the parser accepts.
     for column, cell in (("address", address), ("type", kind or "Word")) if expected else ():
         assert re.fullmatch(schema_of(__file__)["read"]["cells"][column], cell.replace(" ", ""), re.IGNORECASE)
 
 
 def test_an_array_of_bits_continues_in_the_next_byte():
     bits = parse_point("DB1.DBX4.6 BOOL[4]")
+    # The array covers bits 6 and 7 of byte 4, and bits 0 and 1 of byte 5.
     assert (bits.start, bits.end, bits.decode(b"\x40\x02")) == (4, 6, [True, False, False, True])
 
 
 def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    """`aionctl check` is tested against the same list of valid and invalid addresses."""
     assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, None), tmp_path)

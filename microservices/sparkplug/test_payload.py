@@ -1,4 +1,7 @@
-"""Tests the payload codec against a second implementation: Eclipse Tahu's codec for JavaScript."""
+"""Tests the Sparkplug B payload codec against a second implementation: Eclipse Tahu's codec for JavaScript.
+
+`fit_command_value(type, declared_type, value)` converts a value that a host sent as `declared_type` to the metric's own `type`.
+"""
 
 import json
 import subprocess
@@ -29,11 +32,12 @@ def tahu():
 
 def test_tahu_reads_each_type(tahu):
     values = [*VALUES, ("Double", None)]
+    # The timestamps are 1, and the sequence number is 0.
     read = tahu(encode([Metric("m", type, value, 1) for type, value in values], 1, 0).hex())
     assert read == [str(value) if type in ("Int64", "UInt64", "DateTime") else value for type, value in values]
 
 
-def test_a_command_of_tahu_keeps_the_value_that_the_operator_has_entered(tahu):
+def test_command_encoded_by_tahu_keeps_its_values(tahu):
     values = [*VALUES, ("Float", 21.3), ("Float", -0.001), ("UInt32", 2**32 - 1)]
     written = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in values])))
     assert [(one.type, fit_command_value(one.type, one.type, one.value)) for one in written] == values
@@ -41,6 +45,7 @@ def test_a_command_of_tahu_keeps_the_value_that_the_operator_has_entered(tahu):
 
 def test_a_command_of_another_type_keeps_its_value_or_is_refused(tahu):
     sent = [("Float", 21.3), ("Int32", -5), ("Int32", 65_530)]
+    # A decoded metric is (name, declared type, value).
     single, negative, large = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in sent])))
     assert (fit_command_value("Double", *single[1:]), fit_command_value("Int64", *negative[1:]), fit_command_value("Double", *negative[1:])) == (
         21.3,
@@ -53,6 +58,7 @@ def test_a_command_of_another_type_keeps_its_value_or_is_refused(tahu):
 
 
 def test_null_flag_takes_precedence_over_a_zero_value():
+    # One metric in protobuf: name = "m", is_null = true, int_value = 0.
     assert decode(b"\x12\x07\x0a\x01m\x38\x01\x50\x00") == [("m", "", None)]
 
 

@@ -1,4 +1,8 @@
-"""Tests the Sparkplug connector against Mosquitto, with a host application that validates each message against Sparkplug 3.0."""
+"""Tests the Sparkplug connector against Mosquitto, with a host application that validates each message against Sparkplug 3.0.
+
+`device` is not a Sparkplug device. It runs the connector as AION does: `put` sends it a kanban (message), and `take` returns its next output. A
+kanban with the connection key (routing key) "offline" says that its machine is unreachable.
+"""
 
 import ctypes
 import getpass
@@ -19,6 +23,7 @@ REBIRTH = "Node Control/Rebirth"
 DATATYPES = {"Int8": 1, "Int16": 2, "Int32": 3, "Int64": 4, "UInt8": 5, "UInt16": 6, "UInt32": 7, "UInt64": 8}
 DATATYPES |= {"Float": 9, "Double": 10, "Boolean": 11, "String": 12, "DateTime": 13}
 OFFLINE_READING = {"n": None, "machine": {"offline": "the PLC can't be reached"}}
+# The protobuf field number and type of each kind of metric value.
 VALUES = {
     "int": (10, "uint32"),
     "long": (11, "uint64"),
@@ -30,6 +35,7 @@ VALUES = {
 
 
 def payload_class():
+    """Builds the protobuf class of a Sparkplug payload, independently of the connector's codec."""
     kinds, file = descriptor_pb2.FieldDescriptorProto, descriptor_pb2.FileDescriptorProto(name="host.proto")
     metric = {"name": (1, "string"), "timestamp": (3, "uint64"), "datatype": (4, "uint32"), "historical": (5, "bool"), "null": (7, "bool"), **VALUES}
     for name, fields in (("Metric", metric), ("Payload", {"timestamp": (1, "uint64"), "seq": (3, "uint64")})):
@@ -57,6 +63,7 @@ class Host:
 
     def __init__(self, port, proxy):
         self.port = port
+        # `_born` holds the metric names of each live device. The key "" stands for the node.
         self.proxy, self._got, self._seq, self._bd_seq, self._born = proxy, queue.Queue(), None, None, {}
         self.client = paho.Client(paho.CallbackAPIVersion.VERSION2)
         self.client.on_message = self.client.on_subscribe = lambda _client, _data, message, *_: self._got.put(message)
@@ -104,6 +111,7 @@ class Host:
         self.publish(f"plant/DCMD/line/{device}" if device else "plant/NCMD/line", payload, retain)
 
     def state(self, online, timestamp):
+        """Publishes the state of the primary host `scada`."""
         self.publish("STATE/scada", json.dumps({"online": online, "timestamp": timestamp}), retain=True)
 
     def publish(self, topic, payload, retain=False):
@@ -123,16 +131,20 @@ def host(tmp_path):
 
 @pytest.fixture
 def start(device, host):
+    """Returns a function that starts the connector with the given metrics, by default only `n`, and further settings."""
     device.channel.queue_bind("out", "after.a", "command.1")
     common = {"url": f"mqtt://127.0.0.1:{host.proxy.port}", "group": "plant", "node": "line"}
     return lambda *metrics, **settings: device.start("sparkplug", common | {"metrics": metrics or [{"name": "n"}]} | settings)
 
 
 def birth(bd_seq, **values):
+    """Returns the values expected in an NBIRTH. `bd_seq` is the session's birth/death sequence number."""
     return {"bdSeq": bd_seq, REBIRTH: False, **values}
 
 
 class TestContract(Contract):
+    """Runs the tests that every connector that delivers to a remote system must pass."""
+
     @pytest.fixture
     def counterpart(self, host):
         data = []
@@ -148,7 +160,7 @@ class TestContract(Contract):
         return Counterpart("sparkplug", settings, host.proxy, arrived, sends_json=False)
 
 
-def test_a_partial_reading_without_a_metric_is_no_fault(device, host, start):
+def test_a_partial_reading_without_a_metric_is_not_dead_lettered(device, host, start):
     start()
     host.expect("NBIRTH")
     device.put({"other": 1, "machine": {"partial": True}})
@@ -162,6 +174,7 @@ def now_ms():
 
 
 def put_at(device, timestamp, metadata, **fields):
+    """Sends a kanban that was created at `timestamp`, in epoch milliseconds."""
     return device.put(metadata, id=ids.first_id(timestamp * 1000), **fields)
 
 
@@ -237,6 +250,7 @@ def test_a_steady_stream_from_a_sender_with_a_slow_clock_becomes_current(device,
 def test_sequence_numbers_wrap_and_restart_after_a_rebirth(device, host, start):
     start({"name": "n"}, {"name": "Motor/State", "field": "motor.state", "type": "String"})
     host.expect("NBIRTH", birth(0, n=None) | {"Motor/State": None})
+    # Sequence numbers wrap after 255. `Host.next` checks each one.
     for n in range(260):
         device.put({"n": n, "motor": {"state": "on"}})
     host.expect("NDATA", {"n": 0, "Motor/State": "on"})
@@ -264,6 +278,7 @@ def test_each_type_arrives_and_values_that_do_not_fit_are_dead_lettered(device, 
     strange = device.put({"load": 1})
     plain = {"UInt8": 255, "UInt16": 3.0, "UInt32": 2**32 - 1, "UInt64": 2**64 - 1, "Float": 0.5, "Double": 0.1, "Boolean": True, "String": "温度"}
     device.put(plain | {"Int8": -128, "Int16": 300, "Int32": -1, "Int64": -2, "DateTime": "1970-01-01T01:00:01+01:00"})
+    # Negative integers travel as two's complement in unsigned fields.
     data = host.expect("NDATA", plain | {"Int8": 2**32 - 128, "Int16": 300, "Int32": 2**32 - 1, "Int64": 2**64 - 2, "DateTime": 1000})
     assert data.metrics["UInt32"].HasField("int") and data.metrics["DateTime"].HasField("long") and data.metrics["Float"].HasField("float")
     dead = dict(device.take_dead() for _ in range(2))
@@ -272,6 +287,7 @@ def test_each_type_arrives_and_values_that_do_not_fit_are_dead_lettered(device, 
 
 
 def test_only_fully_valid_commands_for_writable_metrics_start_a_flow(device, host, start):
+    # Five commands are invalid: retained, truncated, with a read-only metric, out of range, and null.
     host.command({"name": "Speed", "int": 1}, retain=True)
     start({"name": "n"}, {"name": "Speed", "field": "speed", "type": "Int16", "writable": True}, {"name": "Note", "type": "String", "writable": True})
     host.expect("NBIRTH")
@@ -279,6 +295,7 @@ def test_only_fully_valid_commands_for_writable_metrics_start_a_flow(device, hos
     host.command({"name": "Speed", "int": 2}, {"name": "n", "double": 1})
     host.command({"name": "Speed", "int": 70_000})
     host.command({"name": "Speed", "null": True})
+    # -5 and -6 in two's complement, of 32 and of 16 bits.
     host.command({"name": "Speed", "int": 2**32 - 5}, {"name": "Note", "text": "slow"})
     host.command({"name": "Speed", "int": 2**16 - 6})
     assert device.take()["metadata"] == {"speed": -5, "Note": "slow", "sparkplug": {}}
@@ -377,6 +394,7 @@ def test_connector_works_with_the_eclipse_tahu_host(device, host, start, tmp_pat
         host.expect("NBIRTH")
         device.await_handled(device.put({"speed": -5, "setpoint": 21.5}))
         assert {event[:4] for event in events(2)} == {("birth", "speed", "-5", False), ("birth", "setpoint", "21.5", False)}
+        # TahuHost.java sends this command.
         assert device.take()["metadata"] == {"speed": -6, "sparkplug": {"device": "press"}}
     device.await_log("has gone offline")
     put_at(device, 1000, {"speed": -7})

@@ -1,4 +1,9 @@
-"""Tests the SQL connector against SQLite, PostgreSQL and MariaDB."""
+"""Tests the SQL connector against SQLite, PostgreSQL and MariaDB.
+
+`device` runs the connector as AION does: `put` sends it a kanban (message) and returns the id, and `take_dead` returns the id and reason of the next
+dead-lettered kanban. In settings, "{n}" is the kanban's field `n`, "{n?}" an optional field, and "{$time}" a built-in value. TryLater means that the
+connector retries, and GiveUp that it dead-letters the kanban.
+"""
 
 import contextlib
 import csv
@@ -55,7 +60,8 @@ def database(request, tmp_path):
         yield SimpleNamespace(kind=request.param, run=run, proxy=proxy, settings={"url": url, "table": table, "password": PASSWORD})
 
 
-servers = pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
+# Limits a test to the databases that run as servers.
+servers_only = pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
 
 
 def test_connector_creates_the_table_stores_text_verbatim_and_dead_letters_a_wrong_value(device, database):
@@ -68,6 +74,7 @@ def test_connector_creates_the_table_stores_text_verbatim_and_dead_letters_a_wro
     device.await_handled(last)
     rows = database.run("SELECT kanban_id, 温度, note, ok, more, kanban_time, at FROM $TABLE ORDER BY kanban_time")
     assert [row[:5] for row in rows] == [(first, 20, text, True, '{"a":[1]}'), (last, 20.5, None, True, '{"a":[1]}')]
+    # The first id encodes the epoch time 1,000,000,000.123 s, which is 2001-09-09 01:46:40.123 UTC.
     assert rows[0][5] == rows[0][6] and ":40.123" in str(rows[0][5]) and str(rows[0][5]).startswith("2001-09-0")
     id, reason = device.take_dead()
     assert id == wrong and "rejected the row" in reason
@@ -99,8 +106,10 @@ def test_kanban_wait_until_the_table_has_matching_columns(device, database):
     assert device.take_dead()[0] == null and device.count("dead") == 0
 
 
-@servers
+@servers_only
 class TestContract(Contract):
+    """Runs the tests that every connector that delivers to a remote system must pass."""
+
     @pytest.fixture
     def counterpart(self, database):
         def arrived():
@@ -112,9 +121,10 @@ class TestContract(Contract):
         return Counterpart("sql", database.settings | {"columns": FIELDS}, database.proxy, arrived, exactly_once=True, sends_json=False)
 
 
-@servers
+@servers_only
 def test_lost_commit_response_duplicates_no_row(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id VARCHAR(99) UNIQUE, metadata TEXT)")
+    # The proxy drops the response to every second COMMIT that follows an insert.
     commit, seen = every_nth(2, b"COMMIT"), []
     database.proxy.cut_after = lambda data: seen.append(data) or (b"marker" in b"".join(seen[-3:]) and commit(data))
     device.start("sql", database.settings)
@@ -124,7 +134,7 @@ def test_lost_commit_response_duplicates_no_row(device, database):
     assert database.proxy.cuts and device.count("dead") == 0
 
 
-@servers
+@servers_only
 def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, database, certificate):
     id, trusting = device.put({}), database.settings | {"ca": certificate[0].read_text()}
     for settings, words in ((database.settings | {"tls": True}, "certificate verify failed"), (trusting | {"password": "x"}, "for user")):
@@ -221,6 +231,7 @@ def test_each_tag_gets_a_row_and_keeps_its_value(database, opened):
 
 
 def test_rows_that_exceed_one_statement_are_all_written(database, opened):
+    # With 3 or more parameters per row, these exceed the limit of 30,000 parameters per statement.
     tags = {f"t{number}": number for number in range(11_001)}
     table = opened(perTag=True, columns={"plc": "{plc}"})
     assert write(table, {"plc": "p1", **tags}) == write(table, {"plc": "p1", "last": -1}) == [""]
@@ -277,6 +288,7 @@ def test_views_and_rules_apply_to_a_batch(database, opened, definition):
 
 REFUSED = object()
 MOMENT = datetime(2026, 3, 4, 0, 30, tzinfo=UTC).replace(tzinfo=None)
+# For each column type, pairs of a written value and the expected stored value.
 COMMON_CASES = {
     "VARCHAR(9)": [(True, "true"), (20.5, "20.5"), ("007", "007")],
     "DOUBLE PRECISION": [(340123450000000017, REFUSED), ("340123450000000017", REFUSED), ("007", REFUSED), ("20.5", 20.5), (1e300, 1e300)],
@@ -308,7 +320,7 @@ def test_existing_table_stores_each_value_exactly_or_the_value_is_refused(databa
         assert [REFUSED if reason else stored[n] for n, reason in enumerate(reasons)] == [expected for _, expected in cases], (kind, reasons)
 
 
-@servers
+@servers_only
 def test_names_are_case_insensitive_and_a_widened_column_takes_effect_immediately(database, opened):
     database.run("CREATE TABLE $TABLE (amount INTEGER)")
     table = opened(table=database.settings["table"].upper(), columns={"Amount": "{n}"})
@@ -342,6 +354,7 @@ def test_row_with_the_same_key_replaces_the_earlier_row_and_a_query_reads_the_re
 
 
 def test_several_microservices_fill_their_columns_of_one_row(database, opened):
+    """`create_placeholder` prepares the table at startup, before any value has determined the column types."""
     press, gauge, packer = (
         opened(key=["serial"], columns={name: f"{{{name}?}}" for name in ("serial", *own)}) for own in (["kn"], ["mm", "fault"], ["box"])
     )
@@ -387,6 +400,7 @@ def test_a_query_binds_its_values_and_its_rows_have_a_limit(database, opened):
 
 
 def look_up(query, folder, form, **fields):
+    """Runs the query as for a web page. Returns the response's metadata, or the rows of its file if `form` is "csv"."""
     [answer] = hand(lookup.Lookup(query, folder).run, fields | {"aionPage": {"lookup": form}}).outputs
     if not answer.file_list:
         return answer.metadata
@@ -479,13 +493,14 @@ def test_rows_reach_their_table_through_pgbouncer_and_no_session_setting_leaks(p
 
 def test_rows_are_deleted_after_the_retention_period(device, database):
     device.start("sql", database.settings | {"columns": {"n": "{n}"}, "keep": "10s"})
+    # Only kanban 1, which is dated an hour ahead, is within the retention period.
     for n, hours in enumerate((-48, 1, -1)):
         device.await_handled(device.put({"n": n}, id=ids.first_id(int((time.time() + hours * 3600) * 1e6))))
     until(lambda: database.run("SELECT n FROM $TABLE") == [(1,)])
 
 
 def delete_before(database, folder, cutoff):
-    """Runs one round of `keep`, and returns the number of rows that were left after each of its steps."""
+    """Runs one round of the retention setting `keep`, and returns the number of rows that were left after each of its steps."""
     left, settings = [], {"username": "aion", "tls": False} | database.settings
 
     class BetweenSteps(threading.Event):
@@ -515,6 +530,7 @@ def test_keep_compares_texts_as_times_and_leaves_what_is_not_a_time(database, tm
 def test_keep_deletes_in_bounded_steps_in_any_order_of_the_table(database, tmp_path, seconds_apart):
     database.run("CREATE TABLE $TABLE (kanban_time TIMESTAMP)")
     insert_times(database, [MOMENT + timedelta(hours=1), *(MOMENT - timedelta(seconds=1 + n * seconds_apart) for n in range(12_000))])
+    # Each step deletes 5,000 of the 12,000 old rows, and the one newer row stays.
     # A long DELETE does not block writers in PostgreSQL, so rows with the same time are deleted in one step there.
     expected = [1, 1] if database.kind == "postgresql" and not seconds_apart else [7_001, 2_001, 1]
     assert delete_before(database, tmp_path, MOMENT.replace(tzinfo=UTC)) == expected
@@ -529,7 +545,7 @@ def inserter(database):
     return {"username": name}, lambda privilege="INSERT": database.run(f"GRANT {privilege} ON $TABLE TO {user}")
 
 
-@servers
+@servers_only
 def test_insert_only_user_continues_after_a_bad_row_and_a_duplicate_kanban(device, database, inserter):
     login, grant = inserter
     database.run("CREATE TABLE $TABLE (kanban_id VARCHAR(99) PRIMARY KEY, n INTEGER UNIQUE, CONSTRAINT plausible CHECK (n < 2000))")
@@ -563,6 +579,7 @@ def test_missing_table_privilege_is_retried_and_a_policy_refuses_only_its_row(da
 
 
 def with_trigger(body):
+    """Returns PostgreSQL statements that create the table with a trigger, which runs `body` for each row whose `n` is not '1'."""
     return f"""CREATE TABLE $TABLE (n TEXT);
         CREATE FUNCTION $TABLE() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF NEW.n != '1' THEN {body}; END IF; RETURN NEW; END $$;
         CREATE TRIGGER t BEFORE INSERT ON $TABLE FOR EACH ROW EXECUTE FUNCTION $TABLE()"""
@@ -609,6 +626,7 @@ def test_a_large_copy_is_split_and_a_triggers_notices_do_not_stall_it(database, 
     database.run("ALTER TABLE $TABLE ADD how TEXT DEFAULT split_part(current_query(), ' ', 1), ADD at TIMESTAMP DEFAULT statement_timestamp()")
     assert set(write(opened(columns={"n": "{n}"}), *[{"n": "x" * 50_000}] * 200)) == {""}
     statements = database.run("SELECT how, count(*) FROM $TABLE GROUP BY how, at")
+    # A COPY ends once it exceeds 256 KiB, which takes 6 rows. 200 rows leave a remainder of 2.
     assert set(statements) == {("COPY", 6), ("COPY", 2)} and sum(rows for _, rows in statements) == 200
 
 

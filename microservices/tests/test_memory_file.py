@@ -1,3 +1,5 @@
+"""Tests `memory_file`, which creates an anonymous in-memory file that AION finds by its name in /proc."""
+
 import os
 from pathlib import Path
 

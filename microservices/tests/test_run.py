@@ -1,4 +1,7 @@
-"""Tests the script `run` on a device without internet, with two small fake connectors."""
+"""Tests the script `run`, which installs a built-in connector's Python packages and starts the connector.
+
+The tests imitate a device without internet. All connectors share one virtual environment, `home/environment`.
+"""
 
 import hashlib
 import os
@@ -10,13 +13,14 @@ from pathlib import Path
 
 import pytest
 
-ALL = Path(__file__).parents[1]
+MICROSERVICES = Path(__file__).parents[1]
 
 
 @pytest.fixture
 def package(tmp_path):
+    """Returns a folder with `run`, offline wheels, and the fake connectors `one` and `two`, which print "NAME runs"."""
     (tmp_path / "wheels").mkdir()
-    shutil.copy(ALL / "run", tmp_path)
+    shutil.copy(MICROSERVICES / "run", tmp_path)
     Path(shutil.make_archive(str(tmp_path / "pip"), "zip", sysconfig.get_path("purelib"), "pip")).rename(tmp_path / "wheels/pip-1-py3-none-any.whl")
     for name in ("one", "two"):
         wheel = tmp_path / f"wheels/{name}-1-py3-none-any.whl"
@@ -34,6 +38,7 @@ def package(tmp_path):
 
 
 def run(package, name):
+    """Runs the connector, and returns all output."""
     variables = {"PATH": os.environ["PATH"], "AION_READY_MADE_HOME": str(package / "home"), "PIP_NO_INDEX": "1"}
     return subprocess.run([package / "run", name], env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
 
@@ -65,7 +70,7 @@ def test_installed_packages_survive_an_update_of_python_and_of_aion(package):
 
 
 def test_each_lock_file_matches_its_current_requirements():
-    for file in [*ALL.glob("*requirements.txt"), *ALL.glob("*/*requirements.txt")]:
+    for file in [*MICROSERVICES.glob("*requirements.txt"), *MICROSERVICES.glob("*/*requirements.txt")]:
         named = " ".join(line for line in file.read_text().splitlines() if line[:1].isalpha())
         lock = file.with_suffix(".lock.txt")
         assert lock.exists() and lock.read_text().splitlines()[0].endswith(f"for: {named}"), f"{file} has changed: run microservices/lock"

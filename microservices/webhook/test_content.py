@@ -6,15 +6,17 @@ from email.parser import HeaderParser
 import pytest
 from content import MAX_BODY_BYTES, RejectedRequestError, decompress, parse
 
-FORM, JSON, PARTS = "application/x-www-form-urlencoded", "application/json", 'multipart/form-data; boundary="b.1"'
+FORM, JSON, MULTIPART = "application/x-www-form-urlencoded", "application/json", 'multipart/form-data; boundary="b.1"'
 
 
-def content(kind, body, coding=None):
+def parse_request(kind, body, coding=None):
+    """Parses a body with this Content-Type and Content-Encoding. Returns its fields and its files as (name, bytes)."""
     headers = HeaderParser().parsestr((f"Content-Type: {kind}\n" if kind else "") + (f"Content-Encoding: {coding}\n" if coding else ""))
     return parse(decompress(body, headers), headers)
 
 
 def parts(*named):
+    """Builds a multipart body. Each part is a pair: the rest of its headers after "form-data; ", and its bytes."""
     return b"".join(b"--b.1\r\nContent-Disposition: form-data; %s\r\n\r\n%s\r\n" % one for one in named) + b"--b.1--\r\n"
 
 
@@ -48,15 +50,15 @@ def parts(*named):
         ("image/jpeg; charset=UTF-8", b"\xff\xd8", {"bodyBase64": "/9g="}),
         (None, b"007", {"body": "007"}),
         (None, b"1\0", {"body": "1\0"}),
-        (PARTS, b"preamble\r\n" + parts((b'name="a"', b"x\r\n--b.12"), (b"name=a", b"")), {"a": ["x\r\n--b.12", ""]}),
-        (PARTS, parts((b'name="a"\r\nContent-Type: text/plain; charset=Shift_JIS', b"\x95\x94")), {"a": "部"}),
-        (PARTS, parts((b'name="_charset_"', b"Shift_JIS"), (b'name="\x95i"', b"\x95\x94")), {"_charset_": "Shift_JIS", "品": "部"}),
-        (PARTS, parts((b'name="event"\r\nContent-Type: application/json', b'{"n": 1}')), {"event": {"n": 1}}),
-        (PARTS, parts((b'name="none"; filename=""\r\nContent-Type: application/octet-stream', b"")), {"none": ""}),
+        (MULTIPART, b"preamble\r\n" + parts((b'name="a"', b"x\r\n--b.12"), (b"name=a", b"")), {"a": ["x\r\n--b.12", ""]}),
+        (MULTIPART, parts((b'name="a"\r\nContent-Type: text/plain; charset=Shift_JIS', b"\x95\x94")), {"a": "部"}),
+        (MULTIPART, parts((b'name="_charset_"', b"Shift_JIS"), (b'name="\x95i"', b"\x95\x94")), {"_charset_": "Shift_JIS", "品": "部"}),
+        (MULTIPART, parts((b'name="event"\r\nContent-Type: application/json', b'{"n": 1}')), {"event": {"n": 1}}),
+        (MULTIPART, parts((b'name="none"; filename=""\r\nContent-Type: application/octet-stream', b"")), {"none": ""}),
     ],
 )
 def test_body_is_parsed_according_to_its_headers(kind, body, fields):
-    assert content(kind, body) == content(kind, gzip.compress(body[:3]) + gzip.compress(body[3:]), "GZIP") == (fields, ())
+    assert parse_request(kind, body) == parse_request(kind, gzip.compress(body[:3]) + gzip.compress(body[3:]), "GZIP") == (fields, ())
 
 
 @pytest.mark.parametrize(
@@ -66,12 +68,13 @@ def test_body_is_parsed_according_to_its_headers(kind, body, fields):
         (b'; filename="C:\\shots\\1.jpg"', "1.jpg"),
         (b'; filename=".."', "file"),
         (b"; filename*=UTF-8''%E5%86%99%00.jpg", "写.jpg"),
+        # The name is shortened to the file system's limit of 255 bytes, at 3 bytes per character.
         (b'; filename="%s.jpg"' % ("写".encode() * 99), "写" * 83 + ".jpg"),
         (b"\r\nContent-Type: image/jpeg", "shot"),
     ],
 )
 def test_uploaded_file_keeps_its_bytes_and_its_name_has_no_path(head, name):
-    assert content(PARTS, parts((b'name="shot"' + head, b"\xff\r\n"))) == ({"shot": name}, ((name, b"\xff\r\n"),))
+    assert parse_request(MULTIPART, parts((b'name="shot"' + head, b"\xff\r\n"))) == ({"shot": name}, ((name, b"\xff\r\n"),))
 
 
 @pytest.mark.parametrize(
@@ -89,11 +92,11 @@ def test_uploaded_file_keeps_its_bytes_and_its_name_has_no_path(head, name):
         ("text/plain; charset=punycode", b"a", None, 415, "is unknown"),
         ("text/plain; charset=base64", b"a", None, 415, "is unknown"),
         ("multipart/form-data", parts((b"name=a", b"1")), None, 400, "no boundary"),
-        (PARTS, parts((b"name=a", b"1"))[:-6], None, 400, "does not end"),
-        (PARTS, parts((b"size=1", b"1")), None, 400, "no name"),
-        (PARTS, parts((b"name=a", b"\xff")), None, 400, "the field 'a' is not in UTF-8"),
-        (PARTS, parts((b"name=a\r\nContent-Transfer-Encoding: base64", b"MQ==")), None, 415, "Content-Transfer-Encoding"),
-        (PARTS, parts(*[(b"name=a; filename=a", b"1")] * 101), None, 413, "100 files"),
+        (MULTIPART, parts((b"name=a", b"1"))[:-6], None, 400, "does not end"),
+        (MULTIPART, parts((b"size=1", b"1")), None, 400, "no name"),
+        (MULTIPART, parts((b"name=a", b"\xff")), None, 400, "the field 'a' is not in UTF-8"),
+        (MULTIPART, parts((b"name=a\r\nContent-Transfer-Encoding: base64", b"MQ==")), None, 415, "Content-Transfer-Encoding"),
+        (MULTIPART, parts(*[(b"name=a; filename=a", b"1")] * 101), None, 413, "100 files"),
         (JSON, b"{}", "br", 415, "use gzip"),
         (JSON, b"{}", "gzip", 400, "is not valid gzip"),
         (JSON, gzip.compress(b"{}")[:-4], "gzip", 400, "is not valid gzip"),
@@ -103,5 +106,5 @@ def test_uploaded_file_keeps_its_bytes_and_its_name_has_no_path(head, name):
 )
 def test_unreadable_body_is_rejected_with_a_status_and_a_reason(kind, body, coding, status, words):
     with pytest.raises(RejectedRequestError, match=words) as refusal:
-        content(kind, body, coding)
+        parse_request(kind, body, coding)
     assert refusal.value.status == status

@@ -1,4 +1,9 @@
-"""Tests the webhook connector against Python's HTTP server and client."""
+"""Tests the webhook connector against Python's HTTP server and client.
+
+With `url`, the connector posts each kanban (message) that it receives. With `listen`, it turns each request into a kanban, which starts a flow.
+`device` runs the connector as AION does: `put` sends it a kanban, and `take` returns its next output. In settings, "{to}" is the kanban's field
+`to`, and "?" makes a field optional.
+"""
 
 import asyncio
 import base64
@@ -51,6 +56,8 @@ def site():
 
 
 class TestContract(Contract):
+    """Runs the tests that every connector that delivers to a remote system must pass."""
+
     @pytest.fixture
     def counterpart(self, site):
         def arrived():
@@ -65,6 +72,7 @@ def test_kanban_is_retried_beyond_five_attempts_with_backoff_and_one_warning(dev
     device.await_handled([device.put({"n": n}) for n in range(3)][-1])
     requests = site.requests
     assert [request.body["n"] for request in requests if request.status == 200] == [0, 1, 2]
+    # The delay doubles from 0.1 s, so the fifth is 1.6 s. The 429 response has "Retry-After: 1".
     assert requests[5].at - requests[4].at >= 1.6 and requests[7].at - requests[6].at >= 1
     assert device.log.count("answers 503") == 1 and "works again" in device.log and "hidden-path" not in device.log
     assert device.count("dead") == 0
@@ -91,7 +99,7 @@ def test_fields_cannot_inject_into_url_or_headers_and_refused_requests_are_dead_
     settings = {"url": site.url + "/ä/{to}?q={to}", "json": {"text": "To {to}", "n": "{n.0?}"}, "token": "sesame", "answer": True}
     guid = "{6B29FC40-CA47-1067-B31D-00DD010662DA}"
     device.start("webhook", settings | {"headers": {"X-Plant": guid, "X-To": "<{to}>"}})
-    invalid, unknown, climbing = device.put({"to": "a"}), device.put({"to": "b"}), device.put({"to": ".."})
+    invalid, unknown, dot_dot = device.put({"to": "a"}), device.put({"to": "b"}), device.put({"to": ".."})
     device.put({"to": 'a/b?c&d=e#"\r\n', "n": [2]}, id="foreign\r\nX-Evil: 1")
     assert device.take()["metadata"] == {"said": "so", "webhook": {"status": 200}}
     request, encoded = site.requests[-1], "a%2Fb%3Fc%26d%3De%23%22%0D%0A"
@@ -99,7 +107,7 @@ def test_fields_cannot_inject_into_url_or_headers_and_refused_requests_are_dead_
     assert (request.headers["Authorization"], request.headers["X-Plant"], request.headers["X-Evil"]) == ("Bearer sesame", guid, None)
     assert request.headers["X-To"] == '<a/b?c&d=e#"%0D%0A>'
     dead = dict(device.take_dead() for _ in range(3))
-    assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "change the path" in dead[climbing]
+    assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "change the path" in dead[dot_dot]
 
 
 def test_response_is_parsed_by_its_headers_and_an_invalid_one_repeats_no_request(device, site):
@@ -115,6 +123,7 @@ def test_response_is_parsed_by_its_headers_and_an_invalid_one_repeats_no_request
 @pytest.mark.parametrize("fields", [None, {"all": "{$metadata}"}, {"press": "{press?}"}])
 def test_message_stored_in_a_file_is_dead_lettered_instead_of_sent_without_its_fields(fields, tmp_path):
     here = aion.Environment(url="", service="a", home=tmp_path)
+    # The message is too large for a kanban, so it is stored in a file.
     kanban = incoming.from_message(here, json.dumps({"press": 7, "wave": [0] * 60_000}).encode(), {"webhook": {"path": "/"}})
     outcome = asyncio.run(hand_over(lambda work: template.json_body(fields, work), kanban))
     assert outcome.given_up.endswith(f"in {kanban.file_list[0]}")
@@ -153,6 +162,8 @@ def listening(device, context=None, **settings):
 
 
 class TestSourceContract(SourceContract):
+    """Runs the tests that every connector that receives messages must pass."""
+
     @pytest.fixture
     def offer(self, device):
         post = listening(device)
@@ -206,6 +217,7 @@ def test_only_a_signed_body_begins_a_flow(device):
 
 def test_request_repeated_with_its_idempotency_key_starts_no_second_flow(device):
     post = listening(device)
+    # A request is a repeat only if both its key and its body are the same.
     for key, n in (("a", 1), ("a", 1), ("b", 1), ("a", 2), ("a", 1), ("c", 3)):
         assert post(json.dumps({"n": n}), Idempotency_Key=key) == 202
     assert [device.take()["metadata"]["n"] for _ in range(4)] == [1, 1, 2, 3]

@@ -17,13 +17,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that invalid input on the device port is refused with a reason, while kanban continue to flow. */
+/**
+ * Checks that invalid input on the port for other devices is refused with a reason, while kanban (messages) continue to
+ * flow from edge-1 to edge-2.
+ *
+ * <p>A frame is a 4-byte length, a type letter and its fields. The types here are H (greeting), K (kanban) and A
+ * (heartbeat).
+ */
 @OnRabbitMq
 class BrokenInputTest {
 
+    /** Returns a greeting frame from the device "x" to edge-2, in this protocol version. */
     private static byte[] hello(int version) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
+            // The length covers the type, the magic number "AION", the version, and two length-prefixed names.
             out.writeInt(1 + 4 + 4 + 4 + 1 + 4 + 6);
             out.writeByte('H');
             out.writeInt(0x41494F4E);
@@ -49,6 +57,7 @@ class BrokenInputTest {
     @Test
     void invalidInputClosesOnlyItsOwnConnection() throws Exception {
         List<Delivery> arrived = arrivals();
+        // The devices are not paired, so they use plain text.
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive();
                 KanbanReader recorder = devices.record(arrived)) {

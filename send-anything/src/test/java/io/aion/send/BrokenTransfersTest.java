@@ -19,7 +19,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests file transfers between two devices when a connection, a device, a disk or a file fails. */
+/**
+ * Tests file transfers between two devices when a connection, a device, a disk or a file fails.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban (messages) on edge-1, {@code record} collects those that reach edge-2, and {@code fault} says why they are
+ * waiting. The proxy between them counts bytes in {@code passed}, and stalls after {@code holdAfter} bytes.
+ */
 @Tag("more")
 class BrokenTransfersTest extends FileTransferFixture {
 
@@ -43,7 +49,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             Kanban read = arrived.getFirst().kanban();
             assertThat(Path.of(read.fileList().get(0))).hasSameBinaryContentAs(file);
             assertThat(files.below(read.fileList().get(1))).hasSize(1_000);
-            // File names and hashes add some overhead.
+            // The small files add 5 MB, names and hashes some overhead, and each cut may repeat a chunk.
             assertThat(proxy.passed.get()).isBetween((long) large, large + 7_000_000L + (cuts + 1) * CHUNK);
             assertThat(receiving.portError()).isEmpty();
             assertThat(recorder.stats().repeated()).isZero();
@@ -61,6 +67,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             devices.send(proxy.port);
             soon().until(() -> proxy.passed.get() > 9 << 20);
             devices.sender.closeConnections();
+            // BY_NAME is a second queue to edge-2, so k5 need not wait.
             devices.fill(DevicePair.BY_NAME, 5, 6);
             soon().until(() -> !arrived.isEmpty());
             soon().until(() -> devices.sender.countMessages(DevicePair.RECORDER) == 0);
@@ -148,6 +155,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                     Path second = files.write("second", 1_000);
                     devices.put(DevicePair.RECORDER, scenario, files.kanban(first, second));
                     devices.put(DevicePair.RECORDER, "next " + scenario, Kanban.of(Map.of("i", 1)));
+                    // Restarts the sender.
                     devices.use(CacheSettings.NONE);
                     devices.send(proxy.port);
                     soon().until(() -> proxy.passed.get() > 7 << 20);
@@ -177,6 +185,7 @@ class BrokenTransfersTest extends FileTransferFixture {
         Path file = files.write("file", 10);
         Path large = files.write("large", 5 << 20);
         try (KanbanReader recorder = devices.record(arrived)) {
+            // This receiver must keep more bytes free than any disk has.
             try (DeviceReceiver full = devices.receive(Long.MAX_VALUE / 2)) {
                 devices.put(DevicePair.RECORDER, "k0", files.kanban(file));
                 devices.put(DevicePair.RECORDER, "k1", files.kanban(large));

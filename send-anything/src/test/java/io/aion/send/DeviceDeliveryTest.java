@@ -25,10 +25,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the delivery of kanban from one device's RabbitMQ to another's. */
+/**
+ * Tests the delivery of kanban from one device's RabbitMQ to another's.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban (messages) on edge-1, {@code record} collects those that reach edge-2, and {@code fault} says why they are
+ * waiting. RECORDER is edge-1's queue for the microservice {@code recorder} on edge-2.
+ */
 @OnRabbitMq
 class DeviceDeliveryTest {
 
+    /** The input queue of {@code recorder} on edge-2. */
     private static final String RECORDER_THERE = Names.beforeQueue("recorder", 1);
 
     private DevicePair devices;
@@ -67,6 +74,7 @@ class DeviceDeliveryTest {
         }
         Trail trail = arrived.getFirst().trail();
         long entered = trail.entered();
+        // The trail (tracing headers) is as fill() set it. Its timestamps are shifted, but still 1 µs apart.
         assertThat(trail.withSent(0))
                 .isEqualTo(
                         new Trail("k0", "flow", List.of("parent"), "sensor", 1, 0, entered, entered + 1, "00-trace"));
@@ -162,6 +170,7 @@ class DeviceDeliveryTest {
             receiver.start();
             devices.send(proxy.port);
             for (int connections = 1; connections <= 7; connections++) {
+                // Each connection carries nearly all of the 60 kanban of 60 kB before it is cut.
                 long all = connections * 3_400_000L;
                 soon().until(() -> proxy.passed.get() > all);
                 proxy.cut();
@@ -170,6 +179,7 @@ class DeviceDeliveryTest {
                     Channel channel = connection.createChannel()) {
                 DevicePair.quorum(channel, Names.ERASURES_QUEUE);
             }
+            // A message for another queue must still get through.
             ErasuresTest.tell(devices);
             soon().until(() -> devices.receiver.countMessages(Names.ERASURES_QUEUE) == 1);
             try (KanbanReader recorder = devices.record(arrived)) {
@@ -204,6 +214,7 @@ class DeviceDeliveryTest {
 
     @Test
     void kanbanForAnUnknownMicroserviceMovesToTheDeadLetterQueueAndBlocksNothing() throws Exception {
+        // MISSPELT leads to "recoder". BY_NAME leaves the routing to edge-2, which chooses the recorder.
         devices.fill(DevicePair.MISSPELT, 0, 1);
         devices.fill(DevicePair.RECORDER, 1, 3);
         devices.fill(DevicePair.BY_NAME, 3, 5);

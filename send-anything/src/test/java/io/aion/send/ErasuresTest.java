@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an erasure notice from one data-sweeper to another travels the same way as kanban. */
+/**
+ * Checks that an erasure notice (a request to delete data) reaches another device the same way as ordinary messages.
+ * The data-sweeper, AION's cleanup service, sends the notice on edge-1 and reads it from the erasures queue on edge-2.
+ */
 @OnRabbitMq
 class ErasuresTest {
 

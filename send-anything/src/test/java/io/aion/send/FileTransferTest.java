@@ -27,7 +27,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
-/** Tests the transfer of a kanban's files from one device to another. */
+/**
+ * Tests the transfer of a kanban's files from one device to another.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban (messages) on edge-1, {@code record} collects those that reach edge-2, and {@code fault} says why they are
+ * waiting. RECORDER and BY_NAME are two queues to edge-2. {@code files.write(name, bytes)} creates a file on edge-1. A
+ * payload is binary data that a kanban refers to, in Redis or in a file.
+ */
 class FileTransferTest extends FileTransferFixture {
 
     @Test
@@ -99,6 +106,7 @@ class FileTransferTest extends FileTransferFixture {
         try (DeviceProxy proxy = new DeviceProxy(devices.port);
                 DeviceReceiver receiver = devices.receive();
                 KanbanReader recorder = devices.record(arrived)) {
+            // The large file stalls after 10 MiB.
             proxy.holdAfter = 10 << 20;
             devices.send(proxy.port);
             soon().until(() -> proxy.passed.get() > 9 << 20);
@@ -137,10 +145,10 @@ class FileTransferTest extends FileTransferFixture {
             receiver.start();
             devices.send();
             soon().until(() -> files.below("recorder_1/received").size() == ids.size());
-            Path some = devices.there
+            Path filesOfK15 = devices.there
                     .resolve("Data/recorder_1/received")
                     .resolve(IncomingFileStore.transferKey("edge-1", DevicePair.RECORDER, "k15"));
-            FileSystemUtils.deleteRecursively(some);
+            FileSystemUtils.deleteRecursively(filesOfK15);
             try (KanbanReader recorder = devices.record(arrived)) {
                 soon().until(() -> arrived.size() >= ids.size());
                 assertThat(recorder.isReading()).isTrue();

@@ -13,7 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of one receiving instance is frozen, so that each write to it hangs. */
+/**
+ * Tests file transfers between two devices while the disk of one receiving microservice is frozen, so that each write
+ * to it hangs.
+ *
+ * <p>RECORDER and BY_NAME are two queues on the sending device, and only the files of RECORDER go to the frozen disk.
+ * The proxy stalls the video until the disk is frozen. Incomplete files are in {@code .in-hand}.
+ */
 @Tag("more")
 class HungDiskTest extends FileTransferFixture {
 

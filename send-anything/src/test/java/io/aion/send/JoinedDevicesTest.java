@@ -20,7 +20,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs two complete send-anything services through the whole life cycle of their trust, from joining to removal. */
+/**
+ * Runs two complete send-anything services, which forward kanban (messages) between devices, through the life cycle of
+ * their trust: from joining (pairing) to removal.
+ *
+ * <p>{@code call(status, method, path, body)} sends an HTTP request and asserts its status.
+ */
 @OnRabbitMq
 @Tag("more")
 class JoinedDevicesTest {
@@ -45,55 +50,56 @@ class JoinedDevicesTest {
     void kanbanFlowOnlyFromJoiningUntilADeviceIsRemoved() throws Exception {
         List<Delivery> arrived = arrivals();
         try (DevicePair devices = new DevicePair(false);
-                RunningDevice two = new RunningDevice(devices.there, devices.receiver.amqp(), RECEIVING);
-                RunningDevice one = new RunningDevice(devices.here, devices.sender.amqp(), sending(two.port));
+                RunningDevice edge2 = new RunningDevice(devices.there, devices.receiver.amqp(), RECEIVING);
+                RunningDevice edge1 = new RunningDevice(devices.here, devices.sender.amqp(), sending(edge2.port));
                 KanbanReader recorder = devices.record(arrived)) {
             Path file = Files.createDirectories(devices.here.resolve("Data/sensor_1"))
                     .resolve("note");
             Files.writeString(file, "hello");
             devices.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() ->
-                    one.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
+                    edge1.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
 
-            one.call(400, "POST", "/api/trust", "{\"code\":\"edge-2\"}");
-            String code = two.call(200, "POST", "/api/trust/invitations", "{\"allow\":[]}")
+            edge1.call(400, "POST", "/api/trust", "{\"code\":\"edge-2\"}");
+            String code = edge2.call(200, "POST", "/api/trust/invitations", "{\"allow\":[]}")
                     .replaceAll("^\\{\"code\":\"|\"}$", "");
-            assertThat(code).startsWith("127.0.0.1:" + two.port + "/");
-            assertThat(one.call(200, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"allow\":[\"siren\"]}"))
+            assertThat(code).startsWith("127.0.0.1:" + edge2.port + "/");
+            assertThat(edge1.call(200, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"allow\":[\"siren\"]}"))
                     .contains("\"name\":\"edge-2\"", "\"allowed\":[\"siren\"]");
 
             assertThat(devices.dead().reason())
                     .contains("does not let 'edge-1' send to 'recorder'", "aionctl device allow edge-1 recorder");
-            assertThat(two.call(200, "PUT", "/api/trust/edge-1", "{\"allow\":[\"recorder\"]}"))
+            assertThat(edge2.call(200, "PUT", "/api/trust/edge-1", "{\"allow\":[\"recorder\"]}"))
                     .contains("\"connected\":true");
             devices.put(DevicePair.RECORDER, "k1", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() -> arrived.size() == 1);
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasContent("hello");
 
-            soon().untilAsserted(() -> assertThat(one.call(200, "GET", "/api/transfers", ""))
+            soon().untilAsserted(() -> assertThat(edge1.call(200, "GET", "/api/transfers", ""))
                     .contains("\"device\":\"edge-2\"", "\"state\":\"", "\"limit\":null", "\"transfers\":[]"));
-            one.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":true}");
-            assertThat(one.call(200, "GET", "/api/transfers", ""))
+            edge1.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":true}");
+            assertThat(edge1.call(200, "GET", "/api/transfers", ""))
                     .contains("\"state\":\"paused\"", "transfer resume edge-2");
-            assertThat(one.health()).contains("paused by an operator");
-            one.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":false}");
-            one.call(404, "PUT", "/api/transfers/edge-9", "{\"paused\":true}");
-            one.call(400, "PUT", "/api/transfers/edge-2", "{}");
-            one.call(404, "DELETE", "/api/transfers/edge-2/k9", "");
+            assertThat(edge1.health()).contains("paused by an operator");
+            edge1.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":false}");
+            edge1.call(404, "PUT", "/api/transfers/edge-9", "{\"paused\":true}");
+            edge1.call(400, "PUT", "/api/transfers/edge-2", "{}");
+            edge1.call(404, "DELETE", "/api/transfers/edge-2/k9", "");
 
             // After a rename and a restart, it is still the same device.
-            two.close();
+            edge2.close();
             String renamed = RECEIVING.replace("deviceName: edge-2", "deviceName: kitchen");
-            try (RunningDevice kitchen = new RunningDevice(devices.there, devices.receiver.amqp(), renamed, two.port)) {
+            try (RunningDevice kitchen =
+                    new RunningDevice(devices.there, devices.receiver.amqp(), renamed, edge2.port)) {
                 devices.put(DevicePair.RECORDER, "k2", Kanban.empty());
                 // Wait for the confirmation. Without it, the kanban would return to its queue when the connection
                 // closes.
-                soon().until(() -> arrived.size() == 2 && !one.isSending());
+                soon().until(() -> arrived.size() == 2 && !edge1.isSending());
 
                 kitchen.call(200, "DELETE", "/api/trust/edge-1", "");
                 kitchen.call(404, "DELETE", "/api/trust/edge-1", "");
-                soon().until(() -> one.health().contains("one has removed the other"));
+                soon().until(() -> edge1.health().contains("one has removed the other"));
                 devices.fill(DevicePair.RECORDER, 3, 4);
                 assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isEqualTo(1);
             }
@@ -109,14 +115,14 @@ class JoinedDevicesTest {
     void joinedDeviceCannotConnectInPlainText() throws Exception {
         try (DevicePair devices = new DevicePair(false)) {
             DeviceParts.trust(devices.there, "edge-2", devices.here, "edge-1");
-            try (RunningDevice two = new RunningDevice(
+            try (RunningDevice edge2 = new RunningDevice(
                     devices.there,
                     devices.receiver.amqp(),
                     RECEIVING,
                     FreePorts.next(),
                     "--aion.send-anything.plain-text=true")) {
-                soon().ignoreExceptions().until(() -> greet("edge-7", two.port) instanceof Frame.Welcome);
-                assertThat(greet("edge-1", two.port))
+                soon().ignoreExceptions().until(() -> greet("edge-7", edge2.port) instanceof Frame.Welcome);
+                assertThat(greet("edge-1", edge2.port))
                         .isInstanceOfSatisfying(
                                 Frame.Bye.class,
                                 bye -> assertThat(bye.reason()).contains("its unencrypted connection was refused"));
@@ -127,6 +133,7 @@ class JoinedDevicesTest {
     /** Sends the greeting of a device that wants to receive kanban, and returns the answer. */
     private static Frame greet(String name, int port) throws IOException {
         try (FrameSocket socket = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
+            // A process ID other than 0, here 7, marks the greeting of a receiver.
             socket.send(new Frame.Hello(Frame.MIN_VERSION, name, "edge-2", Frame.MAX_VERSION, 7));
             return socket.receive();
         }

@@ -17,7 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a graceful restart of the receiver duplicates no kanban, although the receiver forgets their IDs. */
+/**
+ * Checks that a graceful restart of the receiving device duplicates no kanban (message), although the receiver forgets
+ * their IDs.
+ *
+ * <p>A proxy sits between a device and its RabbitMQ. With {@code holdAfter = 0}, it holds back all data in one
+ * direction.
+ */
 @OnRabbitMq
 class OrderlyStopTest {
 
@@ -71,11 +77,13 @@ class OrderlyStopTest {
         }
     }
 
+    /** Queues the kanban numbered {@code from} to {@code to - 1} on the sender, and waits until they have arrived. */
     private void send(DevicePair devices, int from, int to) throws Exception {
         devices.fill(RECORDER, from, to);
         soon().until(() -> arrived.size() == to);
     }
 
+    /** Restarts the receiver, sends an eleventh kanban, and checks that the receiver has logged exactly 11. */
     private void assertNothingDoubledAfterRestart(DevicePair devices) throws Exception {
         try (DeviceReceiver _ = devices.receive()) {
             send(devices, 10, 11);

@@ -24,8 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests kanban from and to a device that runs the original AION. A Python program, written from the original's source,
- * plays that device.
+ * Tests kanban (messages) from and to a device that runs the original AION, the Go implementation. A Python program,
+ * written from the original's source, plays that device.
+ *
+ * <p>In the mode "send", the program sends a fixed series of valid and invalid kanban. In the mode "take", it receives
+ * kanban. It prints one JSON line for each, in which a kanban's number {@code i} appears as a float, such as 3.0.
  */
 @OnRabbitMq
 @Tag("more")
@@ -74,7 +77,7 @@ class OriginalDevicesTest {
             assertThat(Stream.of(same.get(0), same.get(1), same.get(2) + "/one", same.get(3) + "/one"))
                     .map(file -> Files.readString(Path.of(file)))
                     .containsExactly("deep", "another deep", "one", "another one");
-            // No files of the invalid kanban remain. The receiver may notice the aborted upload last.
+            // Only the files of the two valid kanban remain. The receiver may notice the aborted upload last.
             soon().until(() -> files(devices.there).size() == 4 + 5);
             assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(3);
             assertThat(recorder.isReading()).isTrue();
@@ -124,6 +127,7 @@ class OriginalDevicesTest {
                         .contains("it reports a failure", "blocked", "may already have this kanban");
                 assertThat(devices.dead().reason())
                         .endsWith("gone does not exist; write it again, or remove it from fileList");
+                // k0, k1, and the 17 kanban numbered 3 to 19.
                 soon().until(() -> original.lines.size() >= 19);
                 assertThat(original.lines.get(1))
                         .as("handed on once, and the kanban with a missing file never")
@@ -145,6 +149,7 @@ class OriginalDevicesTest {
                 assertThat(there.resolve("right_shot")).hasContent("right");
 
                 // A kanban that names its target device itself is routed by the sending device's services.yml.
+                // The original has no erasure notices, so this notice must be dropped instead of dead-lettered.
                 ErasuresTest.tell(devices);
                 devices.fill(DevicePair.BY_NAME, 30, 31);
                 soon().until(() -> original.lines.size() == 20);

@@ -33,7 +33,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the device protocol against peers that run an older AION or send invalid files. */
+/**
+ * Tests the device protocol against peers that run an older AION or send invalid files.
+ *
+ * <p>FrameLevelSender writes the frames of a file transfer one by one. {@code offer(kanbanId, totalBytes)} starts a
+ * transfer, {@code segment('f', path, fileSize, offset, data)} adds file data to a chunk, and {@code send()} sends the
+ * chunk. {@code end(chunkCount)} and {@code refusal(chunkCount)} finish the transfer and return the receiver's answer.
+ */
 @OnRabbitMq
 class PeerProtocolTest {
 
@@ -42,7 +48,7 @@ class PeerProtocolTest {
         try (DevicePair devices = new DevicePair(false);
                 DeviceReceiver receiver = devices.receive()) {
             soon().until(() -> receiver.port() > 0);
-            try (FrameLevelSender other = new FrameLevelSender(devices.port)) {
+            try (FrameLevelSender peer = new FrameLevelSender(devices.port)) {
                 for (String name : List.of(
                         "/etc/x",
                         "files/../../x",
@@ -57,71 +63,72 @@ class PeerProtocolTest {
                         "files/a\0b",
                         "files/" + "n".repeat(256),
                         "files/" + "d/".repeat(10_000) + "x")) {
-                    assertThat(other.offer("name", 1)
+                    assertThat(peer.offer("name", 1)
                                     .segment('f', name, 1, 0, "x")
                                     .send()
                                     .refusal(1))
                             .as(name)
                             .contains("can't be called");
                 }
-                assertThat(other.offer("size", 3)
+                assertThat(peer.offer("size", 3)
                                 .segment('f', "files/a", 2, 0, "abc")
                                 .send()
                                 .refusal(1))
                         .contains("more bytes");
-                assertThat(other.offer("announced", 1)
+                assertThat(peer.offer("announced", 1)
                                 .segment('f', "files/a", 3, 0, "abc")
                                 .send()
                                 .refusal(1))
                         .contains("more bytes");
-                assertThat(other.offer("short", 3)
+                assertThat(peer.offer("short", 3)
                                 .segment('f', "files/a", 3, 0, "ab")
                                 .send()
                                 .refusal(1))
                         .contains("ended before its 3 bytes");
-                assertThat(other.offer("gap", 3)
+                assertThat(peer.offer("gap", 3)
                                 .segment('f', "files/a", 3, 2, "c")
                                 .send()
                                 .refusal(1))
                         .contains("does not start at offset 0");
-                assertThat(other.offer("twice", 2)
+                assertThat(peer.offer("twice", 2)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .segment('f', "files/a", 1, 0, "b")
                                 .send()
                                 .refusal(1))
                         .contains("two files are called files/a");
-                assertThat(other.offer("refused by the disk", 2)
+                assertThat(peer.offer("refused by the disk", 2)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .segment('f', "files/a/b", 1, 0, "b")
                                 .send()
                                 .refusal(1))
                         .contains("the receiving disk does not accept the name files/a/b");
-                other.offer("order", 1).number = 1;
-                assertThat(other.segment('f', "files/a", 1, 0, "a").send().refusal(2))
+                // Skips chunk 0.
+                peer.offer("order", 1).number = 1;
+                assertThat(peer.segment('f', "files/a", 1, 0, "a").send().refusal(2))
                         .contains("chunk 1 arrived, but 0 was expected");
-                assertThat(other.offer("count", 1)
+                assertThat(peer.offer("count", 1)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .send()
                                 .refusal(5))
                         .contains("1 of 5 chunks");
                 for (int i = 1; i <= 2; i++) {
-                    assertThat(other.offer("hash", 1)
+                    assertThat(peer.offer("hash", 1)
                                     .segment('f', "files/a", 1, 0, "a")
                                     .sendDamaged()
                                     .end(1))
                             .isEqualTo(new Frame.RetryLater(
-                                    other.transfer, "chunk 0 of the kanban's files was corrupted in transit"));
+                                    peer.transfer, "chunk 0 of the kanban's files was corrupted in transit"));
                 }
-                assertThat(other.offer("hash", 1)
+                assertThat(peer.offer("hash", 1)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .sendDamaged()
                                 .refusal(1))
                         .contains("3 times; check the memory of both devices");
-                assertThat(other.offer("right", 1)
+                assertThat(peer.offer("right", 1)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .send()
                                 .end(1))
-                        .isEqualTo(new Frame.Stored(other.transfer, "recorder_1"));
+                        .isEqualTo(new Frame.Stored(peer.transfer, "recorder_1"));
             }
             try (Stream<Path> all = Files.walk(devices.there)) {
                 assertThat(all.filter(Files::isRegularFile)
@@ -165,6 +172,7 @@ class PeerProtocolTest {
                 }
             }
             try (Stream<Path> all = Files.walk(devices.there.resolve("Data/recorder_1/received"))) {
+                // Two kanban with two files each.
                 assertThat(all.filter(Files::isRegularFile)).hasSize(2 * 2);
             }
         }
@@ -200,7 +208,9 @@ class PeerProtocolTest {
                         // The test has ended.
                     }
                 });
+                // Waits until the first device is blocked, so that its count no longer changes between polls.
                 soon().until(() -> sent.get() > 16 && before.getAndSet(sent.get()) == sent.get());
+                // Sequence number 5, with 1,000 bytes.
                 second.kanban("sensor", 5, 1_000);
                 assertThat(second.answer()).isEqualTo(new Frame.Accepted(5));
                 assertThat(second.offer("k", 1)
@@ -231,7 +241,11 @@ class PeerProtocolTest {
         }
     }
 
-    /** Acts as a receiver of protocol version 1, which requires a greeting in that version and accepts every kanban. */
+    /**
+     * Acts as a receiver of protocol version 1, which requires a greeting in that version and accepts every kanban. A
+     * frame is a length, a type and its fields. H (hello) has the magic number "AION" and the version, and is answered
+     * by W (welcome). K (kanban) has a sequence number, and is answered by T (accepted).
+     */
     private static void serveVersion1(ServerSocket server, List<String> received) {
         try (Socket accepted = server.accept()) {
             DataInputStream in = new DataInputStream(accepted.getInputStream());
@@ -271,6 +285,7 @@ class PeerProtocolTest {
                 KanbanReader recorder = devices.record(arrived)) {
             soon().until(() -> receiver.port() > 0);
             try (Socket old = new Socket("127.0.0.1", devices.port)) {
+                // Hello: magic number, version, sending and receiving device.
                 old.getOutputStream().write(frame(out -> {
                     out.writeByte('H');
                     out.writeInt(0x41494F4E);
@@ -278,6 +293,8 @@ class PeerProtocolTest {
                     text(out, "old");
                     text(out, "edge-2");
                 }));
+                // Kanban: sequence number, queue, microservice, instance, routed-by-key flag, connection key, one
+                // string property, and the body.
                 old.getOutputStream().write(frame(out -> {
                     out.writeByte('K');
                     out.writeLong(7);
@@ -297,6 +314,7 @@ class PeerProtocolTest {
                                     StandardCharsets.UTF_8));
                 }));
                 DataInputStream in = new DataInputStream(old.getInputStream());
+                // A welcome of 5 bytes for version 1, then an acceptance of 9 bytes for kanban 7.
                 assertThat(in.readInt()).isEqualTo(5);
                 assertThat(in.readByte()).isEqualTo((byte) 'W');
                 assertThat(in.readInt()).isEqualTo(1);

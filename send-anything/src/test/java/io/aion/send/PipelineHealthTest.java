@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Health;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the status of {@code /actuator/health/pipeline}. */
+/**
+ * Tests how health alerts (troubles) determine the status of {@code /actuator/health/pipeline}. {@code createAlert}
+ * takes a subject and a reason. A worker is another device that this one manages.
+ */
 class PipelineHealthTest {
 
     private static final DeviceTrouble WARNING =
@@ -44,6 +47,7 @@ class PipelineHealthTest {
         }
     }
 
+    /** Returns the health when AION's other services report nothing, and only these alerts are open. */
     private static Health healthWith(DeviceTrouble... alerts) {
         Map<String, Record> facts = Map.of(
                 "/api/facts/service-broker", HealthFacts.NONE.broker(),

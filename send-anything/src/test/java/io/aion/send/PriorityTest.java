@@ -12,7 +12,12 @@ import io.aion.testing.OnRabbitMq;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the forwarding of high-priority kanban to another device. */
+/**
+ * Tests the forwarding of high-priority kanban (messages) to another device.
+ *
+ * <p>RECORDER and URGENT are the normal and the high-priority queue to the same receiver. {@code fill(queue, from, to)}
+ * queues numbered kanban, and {@code sendAtMost} limits the bytes per second.
+ */
 @OnRabbitMq
 class PriorityTest {
 
@@ -35,6 +40,7 @@ class PriorityTest {
         }
         List<Object> order = numbers(arrived);
         List<Object> urgent = numbers(1_000, 1_010);
+        // Some normal kanban arrive first, but the urgent ones overtake most of the 1,000.
         assertThat(order.subList(0, 400)).containsAll(urgent);
         assertThat(order.stream().filter(urgent::contains)).isEqualTo(urgent);
         assertThat(order.stream().filter(number -> !urgent.contains(number))).isEqualTo(numbers(0, 1_000));

@@ -12,7 +12,10 @@ import io.aion.send.outgoing.DeviceSenders;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The sending device has restarted, and an output comes again with the same ID but other files. */
+/**
+ * Tests what happens to delivered files when the sending device restarts, and a kanban (message) comes again with the
+ * same ID but other files. The tests tell the files apart by size: {@code files.write(name, bytes)}.
+ */
 class RepeatedTransferTest extends FileTransferFixture {
 
     /** Sends one kanban from a new sender, which remembers no IDs, and waits until the next one has arrived. */

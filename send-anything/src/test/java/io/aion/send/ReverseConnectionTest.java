@@ -40,17 +40,22 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests reverse connections. edge-2 is behind a router that blocks incoming connections, so it opens all connections
  * itself.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban (messages) on edge-1, {@code record} collects those that reach edge-2, and {@code fault} says why they are
+ * waiting.
  */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class ReverseConnectionTest {
 
+    /** An entry for edge-2 in edge-1's services.yml that has no address. */
     private static final String NO_ADDRESS = "{}";
 
     private DevicePair devices;
     /** The receiver of edge-1. */
-    private DeviceReceiver office;
+    private DeviceReceiver edge1Receiver;
 
     private int port;
 
@@ -62,13 +67,13 @@ class ReverseConnectionTest {
     private void open(boolean joined) throws IOException {
         devices = new DevicePair(joined);
         port = FreePorts.next();
-        office = DeviceParts.receive(devices.sender.amqp(), port, "edge-1", devices.here, 0);
-        soon().until(() -> office.port() > 0);
+        edge1Receiver = DeviceParts.receive(devices.sender.amqp(), port, "edge-1", devices.here, 0);
+        soon().until(() -> edge1Receiver.port() > 0);
     }
 
     @AfterEach
     void close() throws IOException {
-        office.close();
+        edge1Receiver.close();
         devices.close();
     }
 
@@ -106,7 +111,7 @@ class ReverseConnectionTest {
         devices.put(DevicePair.RECORDER, "small", withFile(1_000));
         devices.put(DevicePair.RECORDER, "large", withFile(20 << 20));
         devices.fill(DevicePair.RECORDER, 100, 200);
-        devices.send(office.reverseConnections(), NO_ADDRESS);
+        devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
         soon().until(() ->
                 devices.fault().contains("edge-2 has not connected yet. This device cannot open the connection"));
         List<Delivery> arrived = arrivals();
@@ -134,7 +139,7 @@ class ReverseConnectionTest {
                 DeviceSenders back = DeviceParts.senders(devices.receiver.amqp(), devices.there, CacheSettings.NONE);
                 KanbanReader recorder = devices.record(there);
                 KanbanReader second = DevicePair.record(devices.sender, here)) {
-            devices.send(office.reverseConnections(), NO_ADDRESS);
+            devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
             back.update(file("""
                     devices: {edge-1: {addr: 127.0.0.1, aionPort: %d}}
                     microservices: {sensor: {nextService: {default: [{name: recorder, device: edge-1}]}}}
@@ -158,9 +163,10 @@ class ReverseConnectionTest {
                 DeviceReceiver edge2 = behindRouter(proxy.port);
                 KanbanReader recorder = devices.record(arrived)) {
             proxy.cutAtEach(LongStream.of(bytes / 3, bytes * 2L / 3));
-            devices.send(office.reverseConnections(), NO_ADDRESS);
+            devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
 
             soon().until(() -> arrived.size() == 1);
+            // Both cuts have happened, and at most 4 MiB were sent twice.
             assertThat(proxy.cutAt).isEqualTo(Long.MAX_VALUE);
             assertThat(proxy.passed.get()).isBetween((long) bytes, bytes + (4L << 20));
             assertThat(edge2.isRabbitMqConnected() && recorder.isReading()).isTrue();
@@ -173,10 +179,10 @@ class ReverseConnectionTest {
         try (DeviceProxy proxy = new DeviceProxy(port, true);
                 DeviceReceiver edge2 = behindRouter(proxy.port);
                 KanbanReader recorder = devices.record(arrived)) {
-            soon().until(() -> office.reverseConnections().hasIdle("edge-2"));
+            soon().until(() -> edge1Receiver.reverseConnections().hasIdle("edge-2"));
             AtomicInteger refused = new AtomicInteger();
             proxy.refused = refused;
-            devices.send(office.reverseConnections(), NO_ADDRESS);
+            devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
             soon().until(() -> refused.get() > 1);
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
@@ -191,7 +197,7 @@ class ReverseConnectionTest {
         try (DeviceProxy proxy = new DeviceProxy(port, true);
                 DeviceReceiver edge2 = behindRouter(proxy.port);
                 KanbanReader recorder = devices.record(arrived)) {
-            devices.send(office.reverseConnections(), NO_ADDRESS);
+            devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
             proxy.holdAfter = 0;
@@ -211,9 +217,9 @@ class ReverseConnectionTest {
         try (DeviceReceiver edge2 = behindRouter(port);
                 KanbanReader recorder = devices.record(arrived)) {
             edge2.start();
-            soon().until(() -> edge2.port() > 0 && office.reverseConnections().hasIdle("edge-2"));
+            soon().until(() -> edge2.port() > 0 && edge1Receiver.reverseConnections().hasIdle("edge-2"));
             DeviceProxy address = new DeviceProxy(edge2.port());
-            devices.send(office.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + address.port + "}");
+            devices.send(edge1Receiver.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + address.port + "}");
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
             long passed = address.passed.get();
@@ -231,7 +237,7 @@ class ReverseConnectionTest {
     void kanbanWaitWhileTheAddressIsWrongAndFlowOnceItIsCorrected() throws Exception {
         List<Delivery> arrived = arrivals();
         devices.fill(DevicePair.RECORDER, 0, 10);
-        devices.send(office.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + FreePorts.next() + "}");
+        devices.send(edge1Receiver.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + FreePorts.next() + "}");
         soon().until(() -> devices.fault().contains("no server answers"));
         try (DeviceReceiver edge2 = devices.receive();
                 KanbanReader recorder = devices.record(arrived)) {
@@ -248,11 +254,11 @@ class ReverseConnectionTest {
         withoutEncryption();
         List<Delivery> arrived = arrivals();
         try (KanbanReader recorder = devices.record(arrived)) {
-            devices.send(office.reverseConnections(), NO_ADDRESS);
+            devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
             try (DeviceReceiver first = behindRouter(port)) {
                 devices.fill(DevicePair.RECORDER, 0, 10);
                 soon().until(() -> arrived.size() == 10);
-                try (FrameSocket second = reverse("edge-2", 5)) {
+                try (FrameSocket second = openReverseConnection("edge-2", 5)) {
                     assertThat(answer(second))
                             .isInstanceOfSatisfying(
                                     Frame.Bye.class,
@@ -265,7 +271,7 @@ class ReverseConnectionTest {
             }
             soon().until(() -> !devices.fault().isEmpty());
             devices.fill(DevicePair.RECORDER, 10, 11);
-            try (FrameSocket second = reverse("edge-2", 5)) {
+            try (FrameSocket second = openReverseConnection("edge-2", 5)) {
                 assertThat(answer(second))
                         .isInstanceOfSatisfying(
                                 Frame.Hello.class,
@@ -282,17 +288,18 @@ class ReverseConnectionTest {
         List<FrameSocket> open = new ArrayList<>();
         try {
             for (int i = 0; i < 10; i++) {
-                open.add(reverse("edge-2", 5));
+                open.add(openReverseConnection("edge-2", 5));
             }
-            soon().until(() -> office.reverseConnections().connectionCount() == 4);
+            // One device may keep 4 idle connections.
+            soon().until(() -> edge1Receiver.reverseConnections().connectionCount() == 4);
             for (int i = 0; i < 10; i++) {
-                open.add(reverse("edge-" + (10 + i), 5));
+                open.add(openReverseConnection("edge-" + (10 + i), 5));
             }
             assertThat(answer(open.getLast()))
                     .isInstanceOfSatisfying(
                             Frame.Bye.class,
                             bye -> assertThat(bye.reason()).contains("8 devices already keep a connection open"));
-            assertThat(office.reverseConnections().connectionCount()).isEqualTo(8);
+            assertThat(edge1Receiver.reverseConnections().connectionCount()).isEqualTo(8);
             // Idle reverse connections do not block a device that sends kanban.
             try (FrameSocket sending = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
                 sending.send(new Frame.Hello(1, "edge-3", "edge-1", 3));
@@ -303,7 +310,11 @@ class ReverseConnectionTest {
         }
     }
 
-    private FrameSocket reverse(String name, long processId) throws IOException {
+    /**
+     * Opens a reverse connection to edge-1 as the named device, with protocol versions 1 to 3. The process ID tells
+     * devices with the same name apart.
+     */
+    private FrameSocket openReverseConnection(String name, long processId) throws IOException {
         FrameSocket socket = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20));
         socket.send(new Frame.Hello(1, name, "edge-1", 3, processId));
         assertThat(socket.receive()).isInstanceOf(Frame.Welcome.class);
@@ -329,6 +340,7 @@ class ReverseConnectionTest {
                         .isInstanceOfSatisfying(
                                 Frame.Hello.class,
                                 hello -> assertThat(hello.minVersion()).isEqualTo(1));
+                // Protocol version 2 has no reverse connections.
                 accepted.send(new Frame.Welcome(2, 0));
                 assertThat(answer(accepted)).isInstanceOf(Frame.Bye.class);
             }

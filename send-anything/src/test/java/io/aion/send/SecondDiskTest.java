@@ -25,7 +25,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
-/** Tests transfers to an instance whose folders are on another file system, here {@code /dev/shm}. */
+/**
+ * Tests file transfers to a microservice whose folder {@code received} links to another file system, here
+ * {@code /dev/shm}. Incomplete files are normally staged in {@code .in-hand}, on the first disk.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban (messages) on edge-1, {@code record} collects those that reach edge-2, and {@code fault} says why they are
+ * waiting. The proxy stalls a transfer after {@code holdAfter} bytes.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 @Tag("more")
 class SecondDiskTest extends FileTransferFixture {
@@ -33,7 +40,7 @@ class SecondDiskTest extends FileTransferFixture {
     private static final Path MEMORY = Path.of("/dev/shm");
 
     private Path disk;
-    private Path owner;
+    private Path recorderFolder;
 
     @BeforeEach
     void makeDisk() throws IOException {
@@ -41,7 +48,7 @@ class SecondDiskTest extends FileTransferFixture {
                 Files.isWritable(MEMORY) && !Files.getFileStore(MEMORY).equals(Files.getFileStore(devices.there)),
                 "no second file system");
         disk = Files.createTempDirectory(MEMORY, "second-disk-");
-        owner = Files.createDirectories(devices.there.resolve("Data/recorder_1"));
+        recorderFolder = Files.createDirectories(devices.there.resolve("Data/recorder_1"));
     }
 
     @AfterEach
@@ -55,7 +62,7 @@ class SecondDiskTest extends FileTransferFixture {
 
     @Test
     void filesAreWrittenDirectlyToTheLinkedDiskAndPayloadsToTheFirstDisk() throws Exception {
-        Files.createSymbolicLink(owner.resolve("received"), disk);
+        Files.createSymbolicLink(recorderFolder.resolve("received"), disk);
         Path picture = files.write("picture.jpg", 3_000_000);
         try (Payloads here = payloads("sensor_1", devices.here);
                 Payloads there = payloads("recorder_1", devices.there);
@@ -96,6 +103,7 @@ class SecondDiskTest extends FileTransferFixture {
     @Test
     void filesAreCopiedWithTheirHolesIfTheDiskIsLinkedDuringTheTransfer() throws Exception {
         Path picture = files.write("shots/day/picture.jpg", 3_000_000);
+        // A sparse file of 20 MiB, with 100 kB of data at 5 MiB.
         Path image = files.sparse("disk.img", 20 << 20, 5 << 20);
         devices.put(RECORDER, "k0", files.kanban(files.own.resolve("shots"), image));
         try (DeviceProxy proxy = new DeviceProxy(devices.port);
@@ -104,7 +112,7 @@ class SecondDiskTest extends FileTransferFixture {
             proxy.holdAfter = 1_000_000;
             devices.send(proxy.port);
             soon().until(() -> !files.below("recorder_1/.in-hand").isEmpty());
-            Files.createSymbolicLink(owner.resolve("received"), disk);
+            Files.createSymbolicLink(recorderFolder.resolve("received"), disk);
             proxy.release();
             soon().until(() -> arrived.size() == 1);
         }
@@ -117,7 +125,7 @@ class SecondDiskTest extends FileTransferFixture {
 
     @Test
     void kanbanWaitWithTheReasonWhileTheLinkedDiskIsMissing() throws Exception {
-        Files.createSymbolicLink(owner.resolve("received"), disk.resolve("mounted"));
+        Files.createSymbolicLink(recorderFolder.resolve("received"), disk.resolve("mounted"));
         devices.put(RECORDER, "k0", files.kanban(files.write("note", 10)));
         try (DeviceReceiver _ = devices.receive();
                 KanbanReader _ = devices.record(arrived)) {

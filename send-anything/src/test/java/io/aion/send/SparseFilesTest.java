@@ -14,7 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The holes of sparse files take no space on the other device, and do not cross the network. */
+/**
+ * Tests that the holes of sparse files take no space on the receiving device, and do not cross the network.
+ *
+ * <p>{@code files.sparse(name, length, offsets...)} creates a file with 100 kB of data at each offset, and
+ * {@code allocated} returns the disk space that a file occupies.
+ */
 class SparseFilesTest extends FileTransferFixture {
 
     private static final int MB = 1 << 20;
@@ -36,6 +41,7 @@ class SparseFilesTest extends FileTransferFixture {
             devices.send(proxy.port);
             soon().until(() -> arrived.size() == 1);
 
+            // The cut has happened. The files are 100 MB long, but hold only 3.2 MB of data.
             assertThat(proxy.cutAt).isEqualTo(Long.MAX_VALUE);
             assertThat(proxy.passed.get()).isLessThan(8 * MB);
         }

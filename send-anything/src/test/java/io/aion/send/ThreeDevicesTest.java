@@ -26,7 +26,13 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Tests a pipeline that spans three devices. */
+/**
+ * Tests a pipeline that spans three devices: a sensor on edge-1 sends kanban (messages) through a relay on edge-2 to a
+ * recorder on edge-3.
+ *
+ * <p>A proxy on each side of edge-2 counts the bytes in {@code passed}, stalls after {@code holdAfter} bytes, and
+ * disconnects once at {@code cutAt}.
+ */
 // On loopback, not in network namespaces: those need root, and a RabbitMQ in each.
 @OnRabbitMq
 class ThreeDevicesTest {
@@ -119,6 +125,7 @@ class ThreeDevicesTest {
                     soon().until(() -> arrived.size() >= files.size());
                     assertThat(again.fault("edge-3")).isEmpty();
                 }
+                // A proxy resets cutAt after the cut, so both cuts have happened.
                 assertThat(List.of(in.cutAt, out.cutAt)).containsOnly(Long.MAX_VALUE);
                 assertThat(recorder.stats().repeated()).isZero();
                 assertThat(last.port()).isZero();

@@ -22,7 +22,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how an operator monitors, limits, pauses and cancels transfers to another device. */
+/**
+ * Tests how an operator monitors, limits, pauses and cancels transfers to another device.
+ *
+ * <p>edge-1 sends kanban (messages) to edge-2 from the queues RECORDER and URGENT. {@code fill(queue, 1, 4)} queues k1
+ * to k3, and {@code sendAtMost} limits the bytes per second.
+ */
 @OnRabbitMq
 @SuppressWarnings("NullAway.Init") // set before each test
 class TransferControlTest {
@@ -64,6 +69,7 @@ class TransferControlTest {
         return devices.transfers.traffic("edge-2").transfers();
     }
 
+    /** Counts the incomplete copies of the file "large" on edge-2. */
     private long partialFileCount() throws IOException {
         Path data = devices.there.resolve("Data/recorder_1/.in-hand/arriving");
         if (!Files.exists(data)) {
@@ -95,6 +101,7 @@ class TransferControlTest {
         soon().until(() -> arrived.size() == 4);
         double seconds = (System.nanoTime() - begin) / 1e9;
         assertThat(ids()).containsExactly("small", "plain", "large", "behind");
+        // 6 MB take about 3 s, even at 2 MB/s.
         assertThat(seconds).isGreaterThan(2.8);
         assertThat(devices.transfers.traffic("edge-2").sentBytes()).isBetween(6L * MB, 6L * MB + 100_000);
         soon().until(() -> transfers().isEmpty());
@@ -127,6 +134,7 @@ class TransferControlTest {
                 .isEqualTo("paused by an operator; 'aionctl transfer resume edge-2' resumes sending");
         soon().until(() -> transfers().getFirst().isInterrupted());
 
+        // Restarts the sender.
         devices.use(CacheSettings.NONE);
         devices.sendAtMost("1000M");
         assertThat(devices.fault()).startsWith("paused");
@@ -140,6 +148,7 @@ class TransferControlTest {
         devices.put(DevicePair.RECORDER, "last", Kanban.empty());
         soon().until(() -> ids().contains("last"));
         assertThat(ids()).containsExactly("large", "k1", "k3", "last");
+        // More than 1 MB of the 4 MB was sent before the pause. One chunk may be repeated.
         assertThat(devices.transfers.traffic("edge-2").sentBytes() - before).isLessThan(3 * MB + 300_000);
         assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst())).hasSize(4 * MB);
     }

@@ -24,7 +24,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs two complete brokers on one home folder. One is the leader, and the other is on standby. */
+/**
+ * Runs two complete service brokers, AION's orchestrators, on one home folder and with a fake Kubernetes Lease. One is
+ * the leader, and the other is on standby. The file is services.yml, and {@code LEASES.labelled()} names the pod that
+ * has the leader's label.
+ */
 @OnRabbitMq
 class StandbyTest {
 
@@ -121,6 +125,7 @@ class StandbyTest {
                 == 200;
     }
 
+    /** Returns whether the broker has created the file's queues and exchanges in RabbitMQ. */
     private static boolean inPlace(ConfigurableApplicationContext broker) throws Exception {
         return call(broker, "GET", "/api/topology", "").body().contains("\"inPlace\":true");
     }

@@ -20,7 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** Checks each environment variable that AION passes to a microservice. */
+/**
+ * Checks each environment variable that AION passes to a microservice.
+ *
+ * <p>In the services.yml below, {@code nextService} lists a microservice's receivers by routing key, and
+ * {@code readyMade} selects a built-in connector, such as an ML model or an alarm.
+ */
 class AddressVariablesTest {
 
     private static final String FILE = """
@@ -122,6 +127,7 @@ class AddressVariablesTest {
         assertThat(environment("camera", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
     }
 
+    /** {@code eyes} has four receivers (readers), and one of them leads to the alarm {@code zone}. */
     @Test
     void modelIsToldItsReaderCountAndWhetherAnAlarmNeedsASnapshot() {
         assertThat(environment("eyes", 1, ""))
@@ -138,6 +144,7 @@ class AddressVariablesTest {
         assertThat(environment("first", 1, "")).doesNotContainKeys("AION_SEND_OFFLINE", "AION_SEND_ONLINE");
     }
 
+    /** {@code watched} feeds the alarm {@code beyond}, whose limit a change within the deadband could cross. */
     @Test
     void connectorWithADeadbandStillSendsMinorChangesToAnAlarm() {
         assertThat(environment("watched", 1, "")).containsEntry("AION_SEND_MINOR", "true");
@@ -153,8 +160,9 @@ class AddressVariablesTest {
                 .containsEntry("MONGO_URL", "mongodb://db/log?w=1&tlsCAFile=/ca.crt");
     }
 
+    /** Returns the variables of this instance of a microservice. {@code collector} is the OpenTelemetry endpoint. */
     private Map<String, String> environment(String name, int number, String collector) {
-        Map<String, String> own =
+        Map<String, String> brokerEnvironment =
                 Map.of("OTEL_TRACES_SAMPLER", "always_on", "OTEL_RESOURCE_ATTRIBUTES", "site=9", "MINE", "secret");
         AionProperties aion = new Binder(new MapConfigurationPropertySource(Map.of(
                         "aion.redis.url", "redis://store:6380",
@@ -167,7 +175,7 @@ class AddressVariablesTest {
                         home,
                         "unnamed",
                         () -> Optional.of("amqp://ms:pw@broker/v"),
-                        AddressVariables.of(aion, "gateway:11010", "http://gateway:11081", own),
+                        AddressVariables.of(aion, "gateway:11010", "http://gateway:11081", brokerEnvironment),
                         (_, _, _) -> Map.of()),
                 Path.of(ProcessLaunchResolver.READY_MADE_DIR));
         ServicesFile file = ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Tests the explain endpoint on a device without Kubernetes whose RabbitMQ is unreachable. */
+/**
+ * Tests the service broker's explain endpoint, which says why a microservice is not running, on a device without
+ * Kubernetes whose RabbitMQ is unreachable. In the cause code {@code broker-unreachable}, the broker is RabbitMQ.
+ */
 class ExplainAloneTest {
 
     private static final String FILE = """

@@ -25,7 +25,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests restart and drain over HTTP, with a real RabbitMQ and real processes. */
+/**
+ * Tests an operator's actions on the HTTP API of the service broker, AION's orchestrator, with a real RabbitMQ and real
+ * processes.
+ *
+ * <p>A kanban is a message, and {@code before.NAME.001} is the input queue of a microservice's first instance. Draining
+ * empties the queue of a removed microservice. Setting aside moves waiting kanban to the dead-letter queue.
+ */
 @OnRabbitMq
 @Tag("more")
 class InterventionsOverHttpTest {
@@ -155,6 +161,7 @@ class InterventionsOverHttpTest {
                 .isEqualTo(400);
     }
 
+    /** Uploads this text as services.yml. */
     private static void apply(String file) throws Exception {
         HttpResponse<String> answer = call("PUT", "/api/file", file);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);

@@ -7,6 +7,10 @@ import io.aion.broker.ServiceBrokerProperties.LeaderElection;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the validation of the leader election's timings. The lease duration must exceed the renew deadline, which must
+ * leave time for more than one renewal attempt.
+ */
 class LeaderElectionTest {
 
     @Test
@@ -17,14 +21,14 @@ class LeaderElectionTest {
         assertThat(settings(15, 10, 2).renewDeadline()).hasSeconds(10);
     }
 
-    private static LeaderElection settings(int duration, int deadline, int every) {
+    private static LeaderElection settings(int leaseSeconds, int renewDeadlineSeconds, int renewEverySeconds) {
         return new LeaderElection(
                 true,
                 "lease",
                 "me",
-                Duration.ofSeconds(duration),
-                Duration.ofSeconds(deadline),
-                Duration.ofSeconds(every),
+                Duration.ofSeconds(leaseSeconds),
+                Duration.ofSeconds(renewDeadlineSeconds),
+                Duration.ofSeconds(renewEverySeconds),
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(3));
     }

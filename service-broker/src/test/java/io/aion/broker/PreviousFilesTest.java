@@ -11,6 +11,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the search for the stored revision of services.yml in which a microservice had given routes, which a
+ * fingerprint (hash) identifies.
+ */
 class PreviousFilesTest {
 
     @TempDir
@@ -20,6 +24,7 @@ class PreviousFilesTest {
 
     @Test
     void findsTheNewestRevisionWithTheRoutesThatRabbitMqHas() throws IOException {
+        // The first two revisions have the same routes.
         storeRevision("first", "mes");
         ServicesFile second = storeRevision("second", "mes");
         storeRevision("third", "erp");
@@ -32,6 +37,7 @@ class PreviousFilesTest {
         assertThat(files.withRoutes("camera", routes)).isEmpty();
     }
 
+    /** Stores the next revision, in which {@code scanner} runs this command and sends to this receiver. */
     private ServicesFile storeRevision(String command, String receiver) throws IOException {
         Path file = Files.writeString(
                 revisions.resolve("20250302T%09dZ-000000000000.yml".formatted(++count)),

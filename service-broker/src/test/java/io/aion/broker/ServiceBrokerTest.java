@@ -37,7 +37,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the whole service over HTTP, with a real RabbitMQ and real processes. */
+/**
+ * Tests the whole service broker over HTTP, with a real RabbitMQ and real processes. The service broker turns
+ * services.yml (the file) into queues and running microservices, which exchange kanban (messages).
+ *
+ * <p>"hunter2" and "hunter3" are secrets, which only a request with the token may see.
+ */
 @OnRabbitMq
 @TestMethodOrder(MethodOrderer.MethodName.class) // The first test needs a service broker without a file.
 class ServiceBrokerTest {
@@ -145,6 +150,7 @@ class ServiceBrokerTest {
                 .contains("clock instance 1 has no previous run");
         await().until(() ->
                 call("GET", "/api/services/lost/1/log/previous", "").body().contains("/nowhere/program"));
+        // The tools of the original AION, the Go implementation, get the status on a separate port.
         try (OriginalClient original =
                 new OriginalClient(broker.getBean(OriginalServer.class).port())) {
             await().until(() ->
@@ -154,6 +160,7 @@ class ServiceBrokerTest {
                 .contains("\"instance\":\"clock-001\"", "\"service\":\"clock\"", "\"text\":\"started\\n\"");
         assertThat(call("POST", "/api/services/nobody/drain", "").statusCode()).isEqualTo(404);
         assertThat(call("POST", "/api/services/clock/drain", "").statusCode()).isEqualTo(409);
+        // Lists the RabbitMQ settings that AION can't read, and so can't check.
         assertThat(json(call("GET", "/api/topology", "")).path("settingsNotSeen"))
                 .hasSize(2);
         assertThat(call("GET", "/api/services/nobody", "").body()).contains("services.yml has no microservice nobody");
@@ -186,6 +193,7 @@ class ServiceBrokerTest {
         String wrong = FILE.replace("name: report", "name: reprot");
         HttpResponse<String> refused = call("PUT", "/api/file", wrong);
         assertThat(refused.statusCode()).isEqualTo(422);
+        // Line 16 of FILE has the first misspelt name.
         assertThat(json(refused).path("faults").get(0).path("line").asInt()).isEqualTo(16);
         assertThat(get("/api/file", true).body()).isEqualTo(FILE);
         HttpResponse<String> diff = call("POST", "/api/file/diff", FILE.replace("hunter3", "hunter4"));

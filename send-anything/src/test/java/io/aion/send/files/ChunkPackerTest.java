@@ -23,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies files in chunks from one folder to another, without a network. */
+/**
+ * Tests how a transfer of a kanban's (message's) files resumes, by copying them in chunks from one folder to another
+ * without a network. The receiver stores them for the microservice instance {@code c_1}, under the transfer key "key".
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 class ChunkPackerTest {
 
@@ -32,24 +35,24 @@ class ChunkPackerTest {
     @TempDir
     Path home;
 
-    private Path own;
+    private Path source;
     private Kanban kanban;
 
     /** Writes two large files and 400 small ones, many of which fit into one chunk. */
     @BeforeEach
     void write() throws IOException {
-        own = Files.createDirectories(home.resolve("here/Data/sensor_1"));
+        source = Files.createDirectories(home.resolve("here/Data/sensor_1"));
         Random random = new Random(1);
         for (String name : List.of("a", "z")) {
             byte[] large = new byte[1_000_003];
             random.nextBytes(large);
-            Files.write(own.resolve(name), large);
+            Files.write(source.resolve(name), large);
         }
-        Files.createDirectory(own.resolve("many"));
+        Files.createDirectory(source.resolve("many"));
         for (int i = 0; i < 400; i++) {
-            Files.write(own.resolve("many/" + i), new byte[i]);
+            Files.write(source.resolve("many/" + i), new byte[i]);
         }
-        kanban = Kanban.empty().withFiles(own.toString(), List.of("a", "many", "z"));
+        kanban = Kanban.empty().withFiles(source.toString(), List.of("a", "many", "z"));
     }
 
     private OutgoingFiles outgoing() throws Exception {
@@ -88,6 +91,7 @@ class ChunkPackerTest {
         }
     }
 
+    /** Announces the current files to the receiver. Only their fingerprint and total size matter here. */
     private Frame.Offer offer() throws Exception {
         try (OutgoingFiles files = outgoing()) {
             return new Frame.Offer(
@@ -101,15 +105,15 @@ class ChunkPackerTest {
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 4)).isFalse();
             // Keep the name, size and date, so that only reading the file again would reveal the change.
-            var date = Files.getLastModifiedTime(own.resolve("a"));
-            byte[] before = Files.readAllBytes(own.resolve("a"));
-            Files.write(own.resolve("a"), new byte[before.length]);
-            Files.setLastModifiedTime(own.resolve("a"), date);
+            var date = Files.getLastModifiedTime(source.resolve("a"));
+            byte[] before = Files.readAllBytes(source.resolve("a"));
+            Files.write(source.resolve("a"), new byte[before.length]);
+            Files.setLastModifiedTime(source.resolve("a"), date);
             assertThat(send(fileStore, offer, 4, 6)).isFalse();
             assertThat(send(fileStore, offer, 6, Long.MAX_VALUE)).isTrue();
             Path received = fileStore.destination("c_1", "key");
             assertThat(received.resolve("a")).hasBinaryContent(before);
-            assertThat(received.resolve("z")).hasSameBinaryContentAs(own.resolve("z"));
+            assertThat(received.resolve("z")).hasSameBinaryContentAs(source.resolve("z"));
             for (int i = 0; i < 400; i++) {
                 assertThat(Files.size(received.resolve("many/" + i))).isEqualTo(i);
             }
@@ -122,7 +126,7 @@ class ChunkPackerTest {
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
-            Files.writeString(own.resolve("z"), "other");
+            Files.writeString(source.resolve("z"), "other");
             offer = offer();
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
             Path progress = home.resolve("there/c_1/.in-hand/arriving/key/progress");
@@ -151,14 +155,14 @@ class ChunkPackerTest {
 
             assertThat(send(fileStore, offer, 1, 2)).isFalse();
             assertThat(send(fileStore, offer, 2, Long.MAX_VALUE)).isTrue();
-            assertThat(fileStore.destination("c_1", "key").resolve("z")).hasSameBinaryContentAs(own.resolve("z"));
+            assertThat(fileStore.destination("c_1", "key").resolve("z")).hasSameBinaryContentAs(source.resolve("z"));
         }
     }
 
     /** The receiver checks what the released versions check, so this also shows that they can resume such a file. */
     @Test
     void aSparseFileResumesAfterEveryChunk() throws Exception {
-        Path sparse = own.resolve("sparse");
+        Path sparse = source.resolve("sparse");
         try (RandomAccessFile file = new RandomAccessFile(sparse.toFile(), "rw")) {
             // Some of these ranges end with their chunk, so that the next chunk begins at a hole.
             for (int i = 1; i <= 20; i++) {
@@ -169,7 +173,7 @@ class ChunkPackerTest {
             }
             file.setLength(30 << 20);
         }
-        kanban = kanban.withFiles(own.toString(), List.of("sparse"));
+        kanban = kanban.withFiles(source.toString(), List.of("sparse"));
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             long chunk = 0;
@@ -185,9 +189,10 @@ class ChunkPackerTest {
     @Test
     void secondKanbanWithVeryManyFilesWaitsForTheFirst() throws Exception {
         for (int i = 0; i < 10_000; i++) {
-            Files.createFile(own.resolve("many/empty-" + i));
+            Files.createFile(source.resolve("many/empty-" + i));
         }
         try (OutgoingFiles first = outgoing()) {
+            // 10,000 empty files, and the 402 that every test has.
             assertThat(first.fileCount()).isEqualTo(10_402);
             assertThatThrownBy(this::outgoing)
                     .isInstanceOf(IOException.class)

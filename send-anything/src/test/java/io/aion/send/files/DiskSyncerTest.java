@@ -15,8 +15,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that DiskSyncer, which flushes received files to disk in batches, leaves nothing open. Above SYNCFS_THRESHOLD
+ * files, a batch syncs the whole file system with {@code syncfs} where that is supported.
+ */
 class DiskSyncerTest {
 
+    /** Adds this many small files to a new batch, and collects their channels in {@code open}. */
     private static DiskSyncer.SyncBatch write(DiskSyncer disk, Path folder, int files, List<FileChannel> open)
             throws IOException {
         DiskSyncer.SyncBatch batch = disk.firstBatch();
@@ -50,15 +55,15 @@ class DiskSyncerTest {
     void discardedBatchReleasesItsFileSystemHandle(@TempDir Path folder) throws Exception {
         try (DiskSyncer disk = new DiskSyncer()) {
             DiskSyncer.SyncBatch batch = write(disk, folder, DiskSyncer.SYNCFS_THRESHOLD + 50, new ArrayList<>());
-            boolean whole = batch.syncsFileSystem();
-            assertThat(whole)
-                    .isEqualTo(FileSystemSync.open(folder).map(this::closed).orElse(false));
+            boolean usesSyncfs = batch.syncsFileSystem();
+            assertThat(usesSyncfs)
+                    .isEqualTo(FileSystemSync.open(folder).map(this::closeAndReturnTrue).orElse(false));
             batch.discard();
             assertThat(batch.syncsFileSystem()).isFalse();
         }
     }
 
-    private boolean closed(FileSystemSync disk) {
+    private boolean closeAndReturnTrue(FileSystemSync disk) {
         disk.close();
         return true;
     }

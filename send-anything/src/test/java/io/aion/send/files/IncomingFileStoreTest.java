@@ -17,8 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the staging of files that arrive from another device. Each transfer to the microservice instance {@code c_1}
+ * has a folder in {@code c_1/.in-hand/arriving} with a progress file. The tests' offer announces 10 bytes with the
+ * fingerprint 5.
+ */
 class IncomingFileStoreTest {
 
+    /** A complete transfer expires after an hour, an interrupted one after 7 days, and an active one never. */
     @Test
     void abandonedTransfersAreDeletedWhenTheyExpire(@TempDir Path data) throws Exception {
         try (IncomingFileStore fileStore = new IncomingFileStore(data, 0)) {
@@ -33,19 +39,21 @@ class IncomingFileStoreTest {
             IncomingFiles active = fileStore.begin("c_1", "active", offer);
             Instant now = Instant.now();
             fileStore.deleteExpired(now);
-            assertThat(names(data)).containsExactly("active", "broken", "stored");
+            assertThat(stagedTransfers(data)).containsExactly("active", "broken", "stored");
+            // The data-sweeper, AION's cleanup service, confirms the time through this file's timestamp. Without that,
+            // a jump of the clock is trusted only after a grace period.
             Path date = data.resolve(".sweeper/date");
             Files.createDirectory(date.getParent());
             Files.createFile(date);
             fileStore.deleteExpired(now.plus(Duration.ofDays(365)));
-            assertThat(names(data)).as("a clock that AION does not believe").hasSize(3);
+            assertThat(stagedTransfers(data)).as("a clock that AION does not believe").hasSize(3);
             Files.setLastModifiedTime(date, FileTime.from(now.plus(Duration.ofHours(2))));
             fileStore.deleteExpired(now.plus(Duration.ofHours(2)));
-            assertThat(names(data)).containsExactly("active", "broken");
+            assertThat(stagedTransfers(data)).containsExactly("active", "broken");
             fileStore.deleteExpired(now.plus(Duration.ofDays(8)));
-            assertThat(names(data)).as("the data-sweeper is off").containsExactly("active", "broken");
+            assertThat(stagedTransfers(data)).as("the data-sweeper is off").containsExactly("active", "broken");
             fileStore.deleteExpired(now.plus(Duration.ofDays(8)).plus(TrustedClock.JUMP_GRACE_PERIOD));
-            assertThat(names(data)).containsExactly("active");
+            assertThat(stagedTransfers(data)).containsExactly("active");
             assertThat(active.isComplete()).isFalse();
         }
     }
@@ -71,18 +79,19 @@ class IncomingFileStoreTest {
             fileStore.release(first);
             assertThat(data.resolve("c_1/received/k/a")).hasContent("a");
             ByteBuffer fields = ByteBuffer.wrap(Files.readAllBytes(progressFile));
+            // The progress file's last field records completion, and its second field the boot ID.
             int stored = fields.capacity() - Long.BYTES;
             Files.write(progressFile, fields.putLong(stored, 0).array());
             IncomingFiles killed = fileStore.begin("c_1", "k", offer);
             assertThat(killed.nextChunk()).as("after a mere kill").isEqualTo(2);
             fileStore.release(killed);
-            int boot = Long.BYTES;
-            Files.write(progressFile, fields.putLong(boot, 0).array());
+            int bootIdOffset = Long.BYTES;
+            Files.write(progressFile, fields.putLong(bootIdOffset, 0).array());
             assertThat(fileStore.begin("c_1", "k", offer).nextChunk()).isZero();
         }
     }
 
-    private static List<String> names(Path data) throws IOException {
+    private static List<String> stagedTransfers(Path data) throws IOException {
         try (Stream<Path> transfers = Files.list(data.resolve("c_1/.in-hand/arriving"))) {
             return transfers
                     .filter(Files::isDirectory)

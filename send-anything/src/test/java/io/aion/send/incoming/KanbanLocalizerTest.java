@@ -6,6 +6,11 @@ import io.aion.messaging.message.TrailHeaders;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how the timestamps of a kanban (message) from another device are shifted to the local clock, so that SENT
+ * becomes the time of arrival. ENTERED and LEFT are when the sending microservice started and finished its work. All
+ * times are in microseconds.
+ */
 class KanbanLocalizerTest {
 
     private static final long HOUR = 3_600_000_000L;
@@ -17,13 +22,13 @@ class KanbanLocalizerTest {
     @Test
     void clockOffsetOfTheSenderChangesNoDuration() {
         long now = 100 * HOUR;
-        for (long ahead : new long[] {-9 * HOUR, 0, 9 * HOUR}) {
-            Map<String, Object> there = Map.of(
-                    TrailHeaders.ENTERED, now + ahead - 50,
-                    TrailHeaders.LEFT, now + ahead - 20,
-                    TrailHeaders.SENT, now + ahead - 10,
+        for (long clockOffset : new long[] {-9 * HOUR, 0, 9 * HOUR}) {
+            Map<String, Object> remoteHeaders = Map.of(
+                    TrailHeaders.ENTERED, now + clockOffset - 50,
+                    TrailHeaders.LEFT, now + clockOffset - 20,
+                    TrailHeaders.SENT, now + clockOffset - 10,
                     TrailHeaders.INSTANCE_NUMBER, 2);
-            assertThat(KanbanLocalizer.localizeHeaders(there, now))
+            assertThat(KanbanLocalizer.localizeHeaders(remoteHeaders, now))
                     .isEqualTo(Map.of(
                             TrailHeaders.ENTERED,
                             now - 40,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests that a host whose connections keep being refused is logged once per reason, regardless of its source port. */
 class RefusedHostsTest {
 
     @Test

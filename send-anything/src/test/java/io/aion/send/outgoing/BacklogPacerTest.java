@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the throttling of old kanban (messages) that have queued up for another device. A backlog is sent at 500 per
+ * second, but at least three times as fast as it was produced. Bursts may run up to 100 ms ahead of that schedule.
+ */
 class BacklogPacerTest {
 
-    private static final int KANBAN = 1_000;
+    private static final int KANBAN_COUNT = 1_000;
 
     /**
      * Returns how long the pacer takes to release all kanban.
@@ -18,7 +22,8 @@ class BacklogPacerTest {
     private static Duration drainTime(Duration age, Duration interval) {
         BacklogPacer pacer = new BacklogPacer();
         long nanos = 0;
-        for (int i = 0; i < KANBAN; i++) {
+        for (int i = 0; i < KANBAN_COUNT; i++) {
+            // The arguments are the kanban's send time and the wall clock in µs, and the monotonic clock in ns.
             nanos += pacer.nextDelayNanos(i * interval.toNanos() / 1_000, (age.toNanos() + nanos) / 1_000, nanos);
         }
         return Duration.ofNanos(nanos);

@@ -7,6 +7,10 @@ import io.aion.services.Device;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which ports are tried to reach a device that runs the original AION, the Go implementation. Its process listens
+ * on 11011. On Kubernetes, it has one of three node ports, depending on its namespace and role.
+ */
 class OriginalChannelTest {
 
     @Test

@@ -10,6 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how services.yml yields the peers: the other devices that this one sends to, each with its outgoing queues.
+ *
+ * <p>A peer has one general queue, and one per target instance. The targets take the sender's instance numbers, unless
+ * {@code pattern: "0"} sends everything to the first. The default port is 11012.
+ */
 class PeerTest {
 
     static ServicesFile file(String yaml) {

@@ -6,7 +6,10 @@ import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Only evaluates addresses, and never connects to them. */
+/**
+ * Tests on which addresses a device may send or listen without TLS. The boolean argument is the setting that allows
+ * plain text everywhere. The test only evaluates addresses, and never connects to them.
+ */
 class PlainTextPolicyTest {
 
     @Test

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the paths that a message's files get on the receiving device. {@code relativePaths(folder, files)} resolves the
+ * files against the folder, and returns them relative to their common ancestor.
+ */
 class TransferPathsTest {
 
     @Test
@@ -35,6 +39,7 @@ class TransferPathsTest {
 
     @Test
     void fileInsideAListedFolderIsSentOnlyOnce() {
+        // "a/x" and "b/c/d" are inside listed folders, and the second "b" is a duplicate.
         assertThat(TransferPaths.indexesToSend(List.of("a/x", "b", "a", "b", "ab", "b/c/d")))
                 .containsExactly(1, 2, 4);
     }

@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the binary encoding of the frames that devices exchange. An encoded frame starts with its 4-byte length. The
+ * field values are arbitrary, and some exceed 32 bits on purpose.
+ */
 class FrameCodecTest {
 
     private static final Map<String, Object> HEADERS = Map.of(
@@ -38,6 +42,9 @@ class FrameCodecTest {
             "table",
             Map.of("inner", Map.of("deep", "er")));
 
+    /**
+     * Returns a frame with this message body. Its last two fields, a flag and "c_1", are absent in protocol version 1.
+     */
     private static Frame.KanbanMessage message(byte... body) {
         return new Frame.KanbanMessage(
                 5,
@@ -105,6 +112,7 @@ class FrameCodecTest {
     void chunkSurvivesARoundTripAndCorruptionIsDetected() throws ProtocolViolationException {
         ChunkFrame chunk = new ChunkFrame();
         chunk.begin().put(new byte[] {1, 2, 3});
+        // Transfer ID and chunk number.
         chunk.seal(5, 1L << 40);
         ChunkFrame read = new ChunkFrame();
         System.arraycopy(chunk.array(), 0, read.array(), 0, chunk.length());

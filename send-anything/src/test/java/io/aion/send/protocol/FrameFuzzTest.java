@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Fuzzes the decoder of device frames. The inputs have no length prefix. */
+/**
+ * Fuzzes the decoder of the frames that devices exchange: it may throw only ProtocolViolationException. The examples
+ * are valid frames with arbitrary field values, which seed the fuzzer. The inputs have no length prefix.
+ */
 class FrameFuzzTest extends FuzzTarget {
 
     @Override

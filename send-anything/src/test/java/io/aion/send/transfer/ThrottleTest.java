@@ -10,6 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the limit on the bytes per second that are sent to one device. Files acquire their bytes in slices, and kanban
+ * (messages) acquire theirs at once and with priority.
+ */
 class ThrottleTest {
 
     private static final int LIMIT = 1_000_000;
@@ -28,6 +32,7 @@ class ThrottleTest {
         throttle.close();
     }
 
+    /** Acquires slices as a file transfer does, until {@code sent} reaches {@code bytes}. */
     private void send(long bytes, AtomicLong sent) {
         while (sent.get() < bytes) {
             sent.addAndGet(throttle.acquireSlice((int) Math.min(256 * 1024, bytes - sent.get())));
@@ -56,6 +61,7 @@ class ThrottleTest {
             assertThat(one.get()).isGreaterThan(LIMIT / 2);
             first.join();
         });
+        // 2 MB at 1 MB/s take about 2 s.
         assertThat(took).isGreaterThan(1.8);
     }
 
@@ -68,6 +74,7 @@ class ThrottleTest {
                 throttle.acquireKanban(LIMIT / 10);
             }
         });
+        // 25 kanban of 100 kB take about 2.5 s.
         assertThat(took).isGreaterThan(2.2);
         // If both took turns, the files would have 2.5 MB too.
         assertThat(files.get()).isBetween(1L, 3L * LIMIT / 2);
@@ -81,6 +88,7 @@ class ThrottleTest {
         throttle.acquireKanban(1_000_000);
         CompletableFuture<Void> next = CompletableFuture.runAsync(() -> throttle.acquireKanban(1), THREADS);
         assertThat(next).isNotDone();
+        // 0 removes the limit.
         throttle.setRateLimit(0);
         assertThat(next).succeedsWithin(Duration.ofSeconds(60));
         assertThat(throttle.acquireSlice(5_000)).isEqualTo(5_000);

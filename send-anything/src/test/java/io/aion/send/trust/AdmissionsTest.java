@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests how devices that were cloned from one disk image join a master, on real sockets. */
+/**
+ * Tests how devices that were cloned from one disk image join (pair with) a master, the device that manages them, on
+ * real sockets. The clones share one invitation code, and each waits until an operator admits it under its own name.
+ */
 class AdmissionsTest {
 
     @Test
@@ -17,6 +20,7 @@ class AdmissionsTest {
         try (SocketDevice master = new SocketDevice("office");
                 SocketDevice one = new SocketDevice("image");
                 SocketDevice two = new SocketDevice("image")) {
+            // For 1 device, valid for 30 days.
             String code = master.sockets.joiner().inviteMany("127.0.0.1", master.port, 1, 30);
             Admissions admissions = master.sockets.joiner().admissions();
             assertRefused(one, code, "waiting for admission");
@@ -27,6 +31,7 @@ class AdmissionsTest {
                     .containsExactly("127.0.0.1", "127.0.0.1");
 
             admissions.admit(admissions.applicants().getFirst().id(), "press-1");
+            // These names are taken or invalid.
             for (String name : List.of("press-1", "office", "a b", "")) {
                 assertThatThrownBy(() -> admissions.admit(
                                 admissions.applicants().getLast().id(), name))
@@ -47,6 +52,7 @@ class AdmissionsTest {
         try (SocketDevice master = new SocketDevice("office");
                 SocketDevice other = new SocketDevice("office");
                 SocketDevice clone = new SocketDevice("image")) {
+            // For 5 devices, valid for 2 days. A code ends with "+" and the fingerprint of the master's key.
             String replaced = master.sockets.joiner().inviteMany("127.0.0.1", master.port, 5, 2);
             String code = master.sockets.joiner().inviteMany("127.0.0.1", master.port, 5, 2);
             assertRefused(clone, replaced, "replaced");

@@ -26,13 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests requests through an HTTP proxy (RFC 9112, section 3.2). One socket plays both the proxy and the monitor behind
- * it.
+ * Tests requests through an HTTP proxy (RFC 9112, section 3.2). One socket plays both the proxy and the target server,
+ * a monitoring service.
  */
 class HttpProxyTest {
 
+    /** The header for the credentials {@code me:secret}. */
     private static final String PASSWORD = "Proxy-Authorization: Basic bWU6c2VjcmV0";
 
+    /** The request line and headers of each request that the socket has received. */
     private final List<List<String>> heads = new CopyOnWriteArrayList<>();
 
     @Test
@@ -56,6 +58,7 @@ class HttpProxyTest {
         assertThatThrownBy(() -> get("https://other.example/key", tls)).isInstanceOf(SSLHandshakeException.class);
     }
 
+    /** Requests the URL through the fake proxy, and returns the HTTP status. */
     private int get(String url, SSLSocketFactory tls) throws IOException {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(new FutureTask<>(() -> {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests the single-use codes with which a device invites another device to join (pair with) it. */
 class InvitationsTest {
 
     @Test
@@ -26,8 +27,10 @@ class InvitationsTest {
         JoinCode code = new JoinCode("fe80::1", 12_012, "7K1M9QXT2BVNRH0C");
         assertThat(code).hasToString("[fe80::1]:12012/7K1M-9QXT-2BVN-RH0C");
         assertThat(JoinCode.parse(code.toString())).isEqualTo(code);
+        // The letters l and o are read as 1 and 0.
         assertThat(JoinCode.parse(" [fe80::1]:12012 / 7klm 9qxt-2bvnrhoc ").secret())
                 .isEqualTo("7K1M9QXT2BVNRH0C");
+        // 11012 is the default port.
         assertThat(JoinCode.parse("edge-1/7K1M9QXT2BVNRH0C")).isEqualTo(new JoinCode("edge-1", 11_012, code.secret()));
     }
 }

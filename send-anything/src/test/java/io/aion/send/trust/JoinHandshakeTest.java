@@ -19,7 +19,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests how devices join with a code and remove each other, on real sockets. */
+/**
+ * Tests how devices join (pair) with a code and remove each other, on real sockets.
+ *
+ * <p>{@code invite} and {@code join} take the microservices that the other device may send to.
+ * {@code SocketDevice.talk} asserts that data passes in both directions.
+ */
 @Timeout(120)
 class JoinHandshakeTest {
 
@@ -40,6 +45,7 @@ class JoinHandshakeTest {
             assertThat(one.sockets.devices().joinedDevices()).hasSize(1);
             assertThat(three.sockets.devices().joinedDevices()).isEmpty();
             String next = one.invite();
+            // 20 failed attempts invalidate all open codes, including the unused one.
             for (int i = 0; i < 20; i++) {
                 assertThatThrownBy(() -> three.sockets.joiner().join(code, Set.of()))
                         .hasMessageContaining("was already used");
@@ -72,6 +78,7 @@ class JoinHandshakeTest {
                     out.writeUTF("edge-1");
                     DataInputStream received = new DataInputStream(tls.getInputStream());
                     assertThat(received.readUTF()).isEqualTo("edge-2");
+                    // Reports no error, and echoes the joining device's 32-byte proof as its own.
                     out.writeUTF("");
                     out.write(received.readNBytes(32));
                     assertThat(received.read()).isNegative();

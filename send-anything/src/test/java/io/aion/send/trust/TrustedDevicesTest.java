@@ -15,12 +15,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the file in which a device stores the devices that it has paired with. {@code trust} takes a device's name, its
+ * key, its name for this device, and the microservices that it may send to. The boolean of {@code allow} replaces those
+ * microservices instead of adding to them.
+ */
 class TrustedDevicesTest {
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set before each test
     private Path folder;
 
+    /** Loads the file again, as after a restart. */
     private TrustedDevices devices() {
         return new TrustedDevices(folder.resolve("trusted"), Clock.systemUTC());
     }
@@ -50,6 +56,7 @@ class TrustedDevicesTest {
             devices.markSeen("edge-2");
         }
 
+        // Of the contacts at 0, 40, 80 and 120 minutes, only the third is over an hour after the last write.
         assertThat(devices().findByName("edge-2").orElseThrow().lastSeen()).isEqualTo("2026-01-31T11:20:00Z");
     }
 

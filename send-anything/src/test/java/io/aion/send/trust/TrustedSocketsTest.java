@@ -32,7 +32,13 @@ import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests which devices can connect to each other, on real sockets. */
+/**
+ * Tests which devices can connect to each other, on real sockets. Devices trust each other after they join (pair), or
+ * if services.yml lists their keys.
+ *
+ * <p>A SocketDevice takes a name and, optionally, whether plain text is allowed, a clock, the certificate's renewal
+ * interval and the handshake timeout. {@code talk} asserts that data passes in both directions.
+ */
 @Timeout(120)
 class TrustedSocketsTest {
 
@@ -115,6 +121,7 @@ class TrustedSocketsTest {
         }
     }
 
+    /** Gives {@code device} a services.yml that lists the key of {@code trusted}. */
     private static void configureKey(SocketDevice device, SocketDevice trusted) throws IOException {
         device.sockets.configure(fileWithKeyOf(trusted));
     }
@@ -213,6 +220,7 @@ class TrustedSocketsTest {
                         "edge-3", false, Clock.systemUTC(), Duration.ofDays(30), Duration.ofSeconds(2))) {
             SocketDevice.join(one, two);
             try (Socket half = new Socket("127.0.0.1", impatient.port)) {
+                // The start of a TLS ClientHello, which is never completed.
                 half.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1});
                 assertThat(half.getInputStream().read()).as("the limit ends it").isNegative();
             }

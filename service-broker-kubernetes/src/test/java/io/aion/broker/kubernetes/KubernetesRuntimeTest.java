@@ -28,13 +28,17 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** Tests the runtime against an API server whose lists and watches do not report every object. */
+/**
+ * Tests the runtime that runs microservices as Jobs and Deployments, against a fake API server whose lists and watches
+ * do not report every object. The last argument of {@code kubernetes.put} says whether they report the object.
+ */
 class KubernetesRuntimeTest {
 
     private static final String JOBS = "/apis/batch/v1/namespaces/prj/jobs";
     private static final String PODS = "/api/v1/namespaces/prj/pods";
     private static final String SECRET = "/api/v1/namespaces/prj/secrets/aion-microservices";
     private static final InstanceId CAMERA = InstanceId.firstCopy("camera", 1);
+    /** Instance 1 of {@code camera}, which is not always on and so runs as Jobs named {@code camera-001-<run>}. */
     private static final PodLaunch LAUNCH = new PodLaunch(
             "camera",
             1,
@@ -115,6 +119,7 @@ class KubernetesRuntimeTest {
                         .build(),
                 false);
         try (KubernetesRuntime runtime = runtime()) {
+            // An always-on instance runs as the Deployment camera-001.
             PodLaunch always = new PodLaunch(
                     "camera",
                     1,
@@ -159,6 +164,7 @@ class KubernetesRuntimeTest {
         return kubernetes.has(SECRET);
     }
 
+    /** Starts a runtime for the namespace {@code prj}, and waits until it is ready. The pod settings are arbitrary. */
     private KubernetesRuntime runtime() {
         PodSettings pods = new PodSettings(
                 "prj",

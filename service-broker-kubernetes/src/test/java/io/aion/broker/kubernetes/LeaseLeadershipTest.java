@@ -17,7 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the Kubernetes client's leader elector with AION's lease, over HTTP. */
+/**
+ * Tests the leader election between service brokers, AION's orchestrators, against a fake Kubernetes API with one
+ * Lease. The leader also puts a label on its pod, which {@code leases.labelled()} reports. A broker's term increases
+ * each time it becomes the leader.
+ */
 class LeaseLeadershipTest {
 
     private final FakeLeases leases = new FakeLeases();
@@ -32,9 +36,9 @@ class LeaseLeadershipTest {
 
     @Test
     void standbyTakesOverAtOnceWhenTheLeaderShutsDown() throws Exception {
-        LeaseLeadership first = broker("first", way());
+        LeaseLeadership first = broker("first", endpoint());
         await().until(() -> first.isLeader() && first.receivesRequests());
-        LeaseLeadership second = broker("second", way());
+        LeaseLeadership second = broker("second", endpoint());
         await().until(() -> second.leaderName().equals("first"));
         assertThat(second.isLeader()).isFalse();
         assertThat(leases.labelled()).isEqualTo("first");
@@ -48,34 +52,34 @@ class LeaseLeadershipTest {
     /** Otherwise, its late request would remove the label from the next leader. */
     @Test
     void closingLeaderKeepsTheLeaseUntilItsLabelRequestCompletes() throws Exception {
-        FakeLeases.Way way = way();
-        way.patches.lock();
-        LeaseLeadership first = broker("first", way, Duration.ofHours(1));
-        await().until(way.patches::hasQueuedThreads);
+        FakeLeases.Way endpoint = endpoint();
+        endpoint.patches.lock();
+        LeaseLeadership first = broker("first", endpoint, Duration.ofHours(1));
+        await().until(endpoint.patches::hasQueuedThreads);
         Thread leaving = Thread.ofPlatform().start(first::close);
         await().until(() -> leaving.getState() == Thread.State.BLOCKED || !leaving.isAlive());
         assertThat(leases.holder()).isEqualTo("first");
-        way.patches.unlock();
+        endpoint.patches.unlock();
         leaving.join();
         assertThat(leases.holder()).isEmpty();
     }
 
     @Test
     void leaderThatCannotRenewStepsDownBeforeAnotherLeadsAndCanLeadAgain() throws Exception {
-        FakeLeases.Way way = way();
-        LeaseLeadership first = broker("first", way);
+        FakeLeases.Way endpoint = endpoint();
+        LeaseLeadership first = broker("first", endpoint);
         await().until(first::isLeader);
-        LeaseLeadership second = broker("second", way());
+        LeaseLeadership second = broker("second", endpoint());
         await().until(() -> second.leaderName().equals("first"));
         AtomicInteger overlaps = new AtomicInteger();
-        way.refuse(true);
+        endpoint.refuse(true);
         await().until(() -> {
             boolean secondLeads = second.isLeader();
             overlaps.addAndGet(secondLeads && first.isLeader() ? 1 : 0);
             return secondLeads;
         });
         assertThat(overlaps).hasValue(0);
-        way.refuse(false);
+        endpoint.refuse(false);
         await().until(() -> first.leaderName().equals("second"));
         second.close();
         await().until(first::isLeader);
@@ -90,9 +94,9 @@ class LeaseLeadershipTest {
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lease","uid":"1"},
                  "spec":{"holderIdentity":"first","leaseDurationSeconds":3600,
                  "acquireTime":"2026-01-01T00:00:00.000000Z","renewTime":"2026-01-01T00:00:00.000000Z"}}""");
-        LeaseLeadership other = broker("other", way(), never);
+        LeaseLeadership other = broker("other", endpoint(), never);
         await().until(() -> other.leaderName().equals("first"));
-        LeaseLeadership again = broker("first", way(), never);
+        LeaseLeadership again = broker("first", endpoint(), never);
         await().until(again::isLeader);
         assertThat(other.isLeader()).isFalse();
     }
@@ -101,28 +105,30 @@ class LeaseLeadershipTest {
     void manuallyCreatedLeaseIsAcquired() throws Exception {
         leases.put("""
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"lease","uid":"1"}}""");
-        LeaseLeadership only = broker("only", way());
+        LeaseLeadership only = broker("only", endpoint());
         await().until(only::isLeader);
         assertThat(leases.holder()).isEqualTo("only");
     }
 
-    private FakeLeases.Way way() throws IOException {
-        FakeLeases.Way way = leases.new Way();
-        open.push(way);
-        return way;
+    /** Opens one broker's own endpoint of the fake API, which a test can block or make refuse requests. */
+    private FakeLeases.Way endpoint() throws IOException {
+        FakeLeases.Way endpoint = leases.new Way();
+        open.push(endpoint);
+        return endpoint;
     }
 
-    private LeaseLeadership broker(String name, FakeLeases.Way way) {
+    private LeaseLeadership broker(String name, FakeLeases.Way endpoint) {
         // A busy machine may stall for a second or two, which must not cost the lease.
-        return broker(name, way, Duration.ofSeconds(6));
+        return broker(name, endpoint, Duration.ofSeconds(6));
     }
 
-    private LeaseLeadership broker(String name, FakeLeases.Way way, Duration duration) {
+    /** Starts a candidate with this lease duration. Its renew deadline is two thirds of that. */
+    private LeaseLeadership broker(String name, FakeLeases.Way endpoint, Duration duration) {
         KubernetesAccess access = new KubernetesAccess(
                 new KubernetesClientBuilder()
                         .withConfig(new ConfigBuilder()
                                 .withAutoConfigure(false)
-                                .withMasterUrl(way.address())
+                                .withMasterUrl(endpoint.address())
                                 .withRequestRetryBackoffLimit(0)
                                 .build())
                         .build(),

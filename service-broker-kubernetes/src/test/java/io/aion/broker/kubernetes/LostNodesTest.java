@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the health alert for an unreachable Kubernetes node that has pods of AION. The alert names the services that
+ * are down: those whose pods have the label {@code aion.io/claim}. A standby pod lacks that label.
+ */
 class LostNodesTest {
 
     private static final Pod STANDBY = pod(Map.of(
@@ -16,15 +20,15 @@ class LostNodesTest {
             "app.kubernetes.io/name", "aion-statuskanban"));
 
     @Test
-    void namesTheNodeAndEachSingleServiceOnce() {
+    void alertNamesTheNodeAndEachAffectedServiceOnce() {
         Pod valve = pod(Map.of("aion.io/service", "valve", "aion.io/claim", "aion"));
-        Pod links = pod(Map.of(
+        Pod sendAnything = pod(Map.of(
                 "app.kubernetes.io/part-of", "aion",
                 "app.kubernetes.io/name", "aion-sendanything",
                 "aion.io/claim", "aion"));
 
         DeviceTrouble alert =
-                LostNodes.alert("edge-2", List.of(STANDBY, links, valve, valve)).orElseThrow();
+                LostNodes.alert("edge-2", List.of(STANDBY, sendAnything, valve, valve)).orElseThrow();
 
         assertThat(alert.code()).isEqualTo("down");
         assertThat(alert.subject()).isEqualTo("node edge-2");

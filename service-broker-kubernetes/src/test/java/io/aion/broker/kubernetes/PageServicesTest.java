@@ -15,6 +15,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests PageServices, which polls services.yml and creates a Kubernetes Service for each web page listed there. Only
+ * the leader does so.
+ */
 class PageServicesTest {
 
     private static final String FILE = "{microservices: {}, pages: {hall: {port: 8100, nodePort: 30810}}}";
@@ -56,6 +60,8 @@ class PageServicesTest {
                 KubernetesAccess access = kubernetes.access();
                 PageServices pages =
                         PageServices.start(access.client(), new EndpointDescriber("prj", "n"), file, () -> true)) {
+            // The API's HTTP statuses in turn, and whether the page counts as refused after each. 503 is an outage,
+            // which keeps the previous state.
             int[] answers = {503, 422, 503, 200, 503};
             boolean[] refused = {false, true, true, false, false};
             for (int i = 0; i < answers.length; i++) {

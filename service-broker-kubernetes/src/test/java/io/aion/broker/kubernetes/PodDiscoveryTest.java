@@ -27,6 +27,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
+/**
+ * Tests how AION finds its own pods through a headless Service on a fake API server, and reads each pod's health from
+ * its Actuator endpoints.
+ */
 class PodDiscoveryTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(60);
@@ -40,10 +44,10 @@ class PodDiscoveryTest {
         HttpServer down = actuator(503, "DOWN");
         HttpServer gone = actuator(200, "UP");
         List<AionService> services = List.of(
-                at("service-broker", up),
-                at("status-kanban", down),
-                at("kanban-replicator", gone),
-                at("send-anything", up));
+                serviceAt("service-broker", up),
+                serviceAt("status-kanban", down),
+                serviceAt("kanban-replicator", gone),
+                serviceAt("send-anything", up));
         FakeKubernetes cluster = new FakeKubernetes();
         ObjectMeta name = new ObjectMetaBuilder()
                 .withName(PodDiscovery.SERVICE_NAME)
@@ -78,6 +82,8 @@ class PodDiscoveryTest {
             cluster.close();
             gone.stop(0);
 
+            // The broker "-b" is the leader. The fields start with service, pod, node, health and version, and the last
+            // one says whether the pod is on standby.
             assertThat(PodSurvey.query(services, discovery.find(), "aion-servicebroker-b"))
                     .containsExactly(
                             new PodHealth("service-broker", "aion-servicebroker-a", "edge", "UP", "1.2", "", true),
@@ -108,7 +114,7 @@ class PodDiscoveryTest {
         }
     }
 
-    private static AionService at(String name, HttpServer actuator) {
+    private static AionService serviceAt(String name, HttpServer actuator) {
         return new AionService(
                 name, AionService.named(name).image(), 0, actuator.getAddress().getPort(), Map.of(), "", "");
     }

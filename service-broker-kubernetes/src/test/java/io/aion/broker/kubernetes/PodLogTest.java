@@ -25,7 +25,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
-/** Tests reading the output of a pod from a fake API server. */
+/**
+ * Tests reading the output of a pod from a fake API server. The output contains the secret "tiger-42", which must be
+ * masked.
+ */
 class PodLogTest {
 
     private static final String POD = """
@@ -92,6 +95,7 @@ class PodLogTest {
                         client.pods().inNamespace("prj").withName("camera-1"),
                         List.of("tiger-42"),
                         Duration.ofSeconds(5));
+                // A position is the pod's name and the timestamp of the last line read.
                 List<OutputReader.OutputChunk> printed = new ArrayList<>();
                 try (OutputReader reader = log.read("camera-1 2026-01-31T10:20:30.1Z")) {
                     await().until(() -> {
@@ -116,6 +120,7 @@ class PodLogTest {
         }
     }
 
+    /** Plays the API server. A followed log pauses in the middle of the secret until {@code releaseRemainder}. */
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String request = exchange.getRequestURI().toString();

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
+/**
+ * Tests PodMover, which deletes pods on a node that has stopped renewing its Lease, so that they restart elsewhere.
+ * Only pods that are safe to move qualify: readers, which only read a machine, and notifiers, which send alerts.
+ */
 class PodMoverTest {
 
     private static final String PODS = "/api/v1/namespaces/prj/pods";
@@ -32,6 +36,7 @@ class PodMoverTest {
                 .bindOrCreate("", Kubernetes.class);
         try (FakeKubernetes kubernetes = new FakeKubernetes();
                 KubernetesAccess access = kubernetes.access()) {
+            // Each node gets a reader pod of the same name. The mover itself runs on the node "own".
             for (String node : List.of("own", "alive", "dead")) {
                 putPod(kubernetes, node, node, "aion.io/only-reads");
                 renew(kubernetes, node);
@@ -66,6 +71,7 @@ class PodMoverTest {
         }
     }
 
+    /** Returns the names of the pods that still exist. */
     private static List<String> pods(FakeKubernetes kubernetes) {
         return Stream.of("own", "alive", "dead", "mail", "writer")
                 .filter(name -> kubernetes.has(PODS + "/" + name))
@@ -82,6 +88,7 @@ class PodMoverTest {
         kubernetes.put(PODS, pod.withNewSpec().withNodeName(node).endSpec().build(), true);
     }
 
+    /** Renews the node's Lease, which shows that the node is alive. */
     private void renew(FakeKubernetes kubernetes, String node) {
         kubernetes.put(
                 "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases",

@@ -20,7 +20,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** A pod keeps the NODE_OPTIONS of its image, unless RabbitMQ has refused its client. */
+/**
+ * Tests which pods get AION's preload script, which lets old Node.js AMQP clients connect to RabbitMQ. The script
+ * replaces the NODE_OPTIONS of the image, so a pod gets it only if its log shows a refused connection at its start.
+ *
+ * <p>"old" has an old client, and "new" a current one. "veteran" has logged the error too, but has been running for an
+ * hour.
+ */
 class RefusedNodeClientsTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Tests the client against an API server that loses its power, and so never closes its connections. */
+/** Tests the Kubernetes client against an API server that loses its power, and so never closes its connections. */
 class SilentApiServerTest {
 
     private static final String EMPTY_LIST = """

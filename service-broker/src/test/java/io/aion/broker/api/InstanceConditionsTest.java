@@ -23,6 +23,10 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the health condition that is derived from a microservice instance's state. OBSTRUCTED means that a known cause,
+ * here a missing image, prevents the start. RESTING means idle or on schedule.
+ */
 class InstanceConditionsTest {
 
     private static final InstanceState STARTING = new InstanceState.Starting("its pod is pending");
@@ -37,8 +41,10 @@ class InstanceConditionsTest {
 
     @Test
     void podThatCannotStartIsObstructedUntilItRuns() {
-        assertThat(at(0, StartMode.ALWAYS, STARTING).condition()).isEqualTo(Condition.STARTING);
-        await().untilAsserted(() -> assertThat(at(30_000, StartMode.ALWAYS, STARTING))
+        assertThat(evaluateAt(0, StartMode.ALWAYS, STARTING).condition()).isEqualTo(Condition.STARTING);
+        // The cause is diagnosed in the background. The numbers are the instance, the milliseconds in this condition,
+        // the failures and the restarts.
+        await().untilAsserted(() -> assertThat(evaluateAt(30_000, StartMode.ALWAYS, STARTING))
                 .isEqualTo(new HealthFacts.Instance(
                         "press",
                         1,
@@ -50,16 +56,17 @@ class InstanceConditionsTest {
                         "image-missing",
                         "no image",
                         "Build it.")));
-        assertThat(at(40_000, StartMode.ALWAYS, new InstanceState.Running("")).cause())
+        assertThat(evaluateAt(40_000, StartMode.ALWAYS, new InstanceState.Running("")).cause())
                 .isEmpty();
     }
 
     @Test
     void scheduledStartOfAJobIsNotARetry() {
-        assertThat(at(0, StartMode.INTERVAL, STARTING).condition()).isEqualTo(Condition.RESTING);
+        assertThat(evaluateAt(0, StartMode.INTERVAL, STARTING).condition()).isEqualTo(Condition.RESTING);
     }
 
-    private HealthFacts.Instance at(long millis, StartMode mode, InstanceState state) {
+    /** Evaluates instance 1 of {@code press} in this state, {@code millis} after the test's start. */
+    private HealthFacts.Instance evaluateAt(long millis, StartMode mode, InstanceState state) {
         var status = new InstanceStatus(
                 InstanceId.firstCopy("press", 1),
                 mode,

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests the limit on the number of clients that follow a log, here 2. The clock counts nanoseconds. */
 class LogFollowersTest {
 
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 2); // it may overflow
     private final LogFollowers followers = new LogFollowers(2, now::get);
 
-    /** Prevents disconnected clients from occupying all 16 slots for half an hour. */
+    /** Otherwise disconnected clients could occupy all slots, because only a write reveals a disconnect. */
     @Test
     void longestIdleFollowerIsEvictedForANewOne() {
         LogFollowers.Follower first = followers.register();

@@ -28,11 +28,17 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that a request to erase data also deletes the matching parked kanban (messages in the dead-letter queue).
+ * ErasureCriteria takes a person, a microservice's time range, a cutoff time, kanban IDs and a dry-run flag. The
+ * response has the number erased and the reason why some may be left.
+ */
 @OnRabbitMq
 class ParkedErasureTest {
 
     private static final Instant LATER = Instant.ofEpochSecond(1_000);
 
+    /** Dead-letters a kanban about this person, which {@code service} sent 5 s after the epoch. */
     private static void park(Channel channel, String id, String service, String person, String... parents)
             throws Exception {
         Trail trail = new Trail(id, id, List.of(parents), service, 1, 5_000_000, 0, 0, "");
@@ -50,6 +56,7 @@ class ParkedErasureTest {
                 Channel channel = connection.createChannel();
                 DeadLetters letters = new DeadLetters(
                         new BrokerAddress(host.amqp()),
+                        // Only 3 kanban can be listed at a time.
                         new DeadLetterSettings(3, 1_000_000, Duration.ofSeconds(20)),
                         Set::of,
                         reason -> reason,
@@ -71,6 +78,7 @@ class ParkedErasureTest {
             ErasureResponse gone = erasure.erase(new ErasureCriteria(person, null, LATER, List.of(), false));
             assertThat(gone.gone()).isEqualTo(5);
             assertThat(gone.left()).contains("more kanban than AION can search");
+            // Erasing k1 also erases "child", which was derived from it.
             assertThat(erasure.erase(new ErasureCriteria(null, null, LATER, List.of("k1"), false)))
                     .isEqualTo(new ErasureResponse(1, ""));
             ServiceTimeRange span = new ServiceTimeRange("camera", Instant.EPOCH, LATER);

@@ -13,8 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the diagnosis of why the pod of the instance {@code camera-001} is not running. The inputs are objects recorded
+ * from a real Kubernetes cluster after a failure was injected.
+ */
 class PodCausesTest {
 
+    /**
+     * The columns, separated by "!": the recording, the expected cause code (empty for none), and part of its message.
+     */
     private static final String RECORDINGS = """
             runs !  !
             runs-on-worker !  !
@@ -126,6 +133,7 @@ class PodCausesTest {
         assertThat(withoutNodes("claim-missing").problem()).doesNotContain("nodes");
     }
 
+    /** Returns the first cause for the recording when AION may not read the cluster's nodes. */
     private static Cause withoutNodes(String recorded) throws IOException {
         PodFacts all = Recorded.facts(recorded);
         return PodCauses.diagnose(new PodFacts(

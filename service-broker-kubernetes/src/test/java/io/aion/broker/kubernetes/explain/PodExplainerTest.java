@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the explanations when the API server is unreachable or denies access. The system test covers the other causes
- * on a real cluster.
+ * Tests the explanations of why a microservice's pod is not running, when the API server is unreachable or denies
+ * access. The system test covers the other causes on a real cluster. "hunter2" is a secret that must be masked.
  */
 class PodExplainerTest {
 
@@ -53,6 +53,7 @@ class PodExplainerTest {
         assertThat(withoutEvents("InvalidImageName")).containsExactly(CauseCode.IMAGE_NAME_INVALID);
     }
 
+    /** Returns the cause codes for a pod whose container waits for this reason. */
     private static List<CauseCode> withoutEvents(String reason) throws IOException {
         String pod = """
             {"metadata":{"name":"p","uid":"u"},"spec":{"containers":[{"name":"c","image":"A"}]},"status":{"phase":"Pending",
@@ -63,6 +64,7 @@ class PodExplainerTest {
 
     @Test
     void shorteningTheLastLinesLeavesNoPartOfASecret() throws IOException {
+        // The message is 502 characters long, so shortening it to 500 before masking would cut the secret.
         String pod = """
             {"metadata":{"name":"p","uid":"u"},"spec":{"containers":[{"name":"c","image":"a"}]},"status":{"phase":"Failed",
              "containerStatuses":[{"name":"c","state":{"terminated":{"reason":"OOMKilled","message":"hunter2%s"}}}]}}
@@ -70,6 +72,7 @@ class PodExplainerTest {
         assertThat(explain(pod).getFirst().problem()).contains("last lines: ***!");
     }
 
+    /** Explains this pod, given as JSON, against an API server that forbids reading events. */
     private static List<Cause> explain(String pod) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {

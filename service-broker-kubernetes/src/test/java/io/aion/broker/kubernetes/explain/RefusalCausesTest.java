@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class RefusalCausesTest {
 
+    /** The columns, separated by "!": the expected cause code, part of the expected text, and the server's message. */
     private static final String TABLE = """
             node-port-taken ! nodePort 30080 is already used by another ! Service "camera-001-srv" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated
             node-port-taken ! nodePort 80 is out of the ! Service "camera-001-srv" is invalid: spec.ports[0].nodePort: Invalid value: 80: provided port is not in the valid range. The range of valid ports is 30000-32767

@@ -13,7 +13,13 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rollback of a Deployment whose changed pods do not become ready. */
+/**
+ * Tests the rollback of a Deployment whose changed pods do not become ready.
+ *
+ * <p>Strings such as {@code "always: yes, tag: '1'"} are a microservice's keys in services.yml. {@code Compiled} turns
+ * them into a pod definition, whose fingerprint is its hash. {@code Told} builds objects as the API server returns
+ * them, with the UID first, and MADE is a creation time.
+ */
 class DeploymentRollbackTest {
 
     private static final String BEFORE = "always: yes, tag: '1'";
@@ -92,6 +98,7 @@ class DeploymentRollbackTest {
                 .isEmpty();
     }
 
+    /** Returns the changed Deployment at generation 7, with this observed generation and Progressing status. */
     private static Deployment stuck(long observed, String progressing) {
         return new DeploymentBuilder(Told.deployment("d", CHANGED))
                 .editMetadata()
@@ -108,6 +115,7 @@ class DeploymentRollbackTest {
                 .build();
     }
 
+    /** Adds the metadata and status that the API server would report after the rollback. */
     private static Deployment asObserved(Deployment applied) {
         return new DeploymentBuilder(applied)
                 .editMetadata()
@@ -120,17 +128,17 @@ class DeploymentRollbackTest {
     }
 
     private static ReplicaSet replicaSet(String owner, int revision, String keys) {
-        Deployment of = Told.deployment(owner, keys);
+        Deployment deployment = Told.deployment(owner, keys);
         return new ReplicaSetBuilder()
                 .withNewMetadata()
-                .withAnnotations(of.getMetadata().getAnnotations())
+                .withAnnotations(deployment.getMetadata().getAnnotations())
                 .addToAnnotations("deployment.kubernetes.io/revision", Integer.toString(revision))
                 .addNewOwnerReference()
                 .withUid(owner)
                 .endOwnerReference()
                 .endMetadata()
                 .withNewSpec()
-                .withNewTemplateLike(of.getSpec().getTemplate())
+                .withNewTemplateLike(deployment.getSpec().getTemplate())
                 .editMetadata()
                 .addToLabels("pod-template-hash", "h" + revision)
                 .endMetadata()

@@ -16,20 +16,26 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a services.yml that was written for local processes is translated for a cluster. */
+/**
+ * Tests how a services.yml that was written for local processes is translated for a cluster.
+ *
+ * <p>Each string holds the services.yml keys of the microservice {@code camera}, which {@code Compiled} turns into
+ * Kubernetes objects. {@code readyMade} selects a built-in connector. The services folder is the folder of
+ * services.yml.
+ */
 class FolderInPodTest {
 
     private static final String PLC = "readyMade: {modbus: {host: plc, read: tags.csv}}";
 
     @Test
     void servicesFolderIsMountedOnlyWhereNeeded() {
-        assertThat(readOnly("command: [./camera/run]")).isEmpty();
-        assertThat(readOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
+        assertThat(mountedReadOnly("command: [./camera/run]")).isEmpty();
+        assertThat(mountedReadOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
                 .isEmpty();
-        assertThat(readOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}")).isEmpty();
-        assertThat(readOnly("readyMade: {sql: {url: 'sqlite:$(AION_SERVICES_DIR)/a.db', table: t}}"))
+        assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}")).isEmpty();
+        assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:$(AION_SERVICES_DIR)/a.db', table: t}}"))
                 .contains(false);
-        assertThat(readOnly(PLC)).contains(true);
+        assertThat(mountedReadOnly(PLC)).contains(true);
     }
 
     @Test
@@ -88,6 +94,7 @@ class FolderInPodTest {
                 .map(page -> PageResources.buildService(page).getSpec().getType())
                 .containsExactly("ClusterIP", "NodePort");
         assertThat(PageResources.buildPolicy(pages).getSpec().getIngress())
+                // The ClusterIP page admits one source. The rule of the NodePort page has none, so it admits all.
                 .map(rule -> rule.getFrom().size())
                 .containsExactly(1, 0);
         assertThat(new EndpointDescriber("prj", "fd00::7").describe(pages.getLast()))
@@ -131,6 +138,7 @@ class FolderInPodTest {
         assertThat(warnings("command: [chrt, --rr, '10', /run]")).contains("'chrt'");
     }
 
+    /** Maps the keys of a microservice to its expected image and pull policy. */
     @Test
     void builtImageReplacesOnlyTheDefaultConnectorImage() {
         String built = "latonaio/aion-ready-made:1-a";
@@ -153,6 +161,7 @@ class FolderInPodTest {
                         .containsExactly(expected));
     }
 
+    /** The image prefix is "plant" instead of the default "latonaio". */
     @Test
     void changedImagePrefixAlsoAppliesToConnectors() {
         String built = "latonaio/aion-ready-made:1-a";
@@ -166,6 +175,7 @@ class FolderInPodTest {
                 .containsExactly("plant/aion-ready-made:latest IfNotPresent");
     }
 
+    /** Returns the container's security context when the installation restricts users' programs too. */
     private static SecurityContext restricted(String keys) {
         PodSettings settings =
                 new PodSettings("prj", "", "", "aion", false, true, "latonaio", "", "", "", 10, 300, Map.of());
@@ -177,6 +187,7 @@ class FolderInPodTest {
                 .getSecurityContext();
     }
 
+    /** Compiles the connector for an AION that runs on this node, with its folder on the volume claim "aion". */
     private static PodLaunch onClaim(String node) {
         return Compiled.launch(
                 Compiled.file("camera", PLC),
@@ -197,13 +208,15 @@ class FolderInPodTest {
                         Map.of()));
     }
 
-    private static Optional<Boolean> readOnly(String keys) {
+    /** Returns whether the services folder is mounted read-only, or empty if it is not mounted. */
+    private static Optional<Boolean> mountedReadOnly(String keys) {
         return Compiled.container(keys).getVolumeMounts().stream()
                 .filter(mount -> mount.getMountPath().equals(PodSettings.SERVICES_DIR))
                 .map(mount -> mount.getReadOnly())
                 .findFirst();
     }
 
+    /** Returns the warnings for a worker, a device that gets its services.yml from the master at this address. */
     private static List<Fault> warningsOfWorker(String master) {
         String part = "{devices: {master: {addr: " + master + "}}, microservices: {camera: {env: {DB: localhost}}}}";
         return PodWarnings.ofWorker(

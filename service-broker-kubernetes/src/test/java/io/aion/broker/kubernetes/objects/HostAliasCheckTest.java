@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests pods whose host alias maps {@code rabbitmq} to 10.96.0.7. */
+/**
+ * Tests when a pod is outdated because a Service's IP address has changed. The pods' host alias maps {@code rabbitmq}
+ * to 10.96.0.7. AION replaces a pod whose fingerprint, the hash of its definition, differs from the desired one.
+ */
 class HostAliasCheckTest {
 
     private static final String FINGERPRINT = Compiled.launch("always: yes").fingerprint();
@@ -35,6 +38,7 @@ class HostAliasCheckTest {
                 .isEqualTo(ended);
     }
 
+    /** Returns the fingerprint of a running pod when the cluster's Services have these addresses. */
     private static String fingerprintWithHosts(Map<String, List<String>> hosts) {
         ContainerStatus running = Told.running(0);
         ObservedRun seen = RunObservation.of(

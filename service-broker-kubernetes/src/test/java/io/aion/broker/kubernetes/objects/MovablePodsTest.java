@@ -12,6 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests which pods may move from a silent node without waiting for fencing, the confirmation that the node is off.
+ * These are readers, which only read a machine, and notifiers, which only send alerts. A notifier gets a guard that
+ * stops it when its pod is deleted.
+ *
+ * <p>The strings are fragments of services.yml, in which {@code readyMade} selects a built-in connector. "The
+ * component" is the optional cluster setup that enables moving, {@code movesReaders}.
+ */
 class MovablePodsTest {
 
     private static final String READER = "readyMade: {modbus: {host: plc, read: {bar: 40001 INT}}}";
@@ -32,7 +40,8 @@ class MovablePodsTest {
     void readerIsScheduledOnTheNodeOfTheActiveServiceBroker(String keys) {
         PodTemplateSpec pod = pod(keys, true);
         assertThat(isMovable(pod)).isTrue();
-        assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
+        // This label marks the pod of the active service broker, AION's orchestrator.
+        assertThat(affinityLabels(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
         // With this label, it would hold the other pods on its node, or draw them away from a node that is not fenced.
         assertThat(pod.getMetadata().getLabels()).doesNotContainKey("aion.io/claim");
     }
@@ -52,7 +61,7 @@ class MovablePodsTest {
     void otherMicroservicesWaitForFencing(String keys) {
         PodTemplateSpec pod = pod(keys, true);
         assertThat(isMovable(pod)).isFalse();
-        assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/claim", "aion"));
+        assertThat(affinityLabels(pod)).isEqualTo(Map.of("aion.io/claim", "aion"));
     }
 
     @ParameterizedTest
@@ -66,7 +75,7 @@ class MovablePodsTest {
     void notifierIsMovableAndHasAPodGuard(String services) {
         PodTemplateSpec pod = firstPod(services);
         assertThat(isMovable(pod)).isTrue();
-        assertThat(neighbors(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
+        assertThat(affinityLabels(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
         assertThat(pod.getSpec().getServiceAccountName()).isEqualTo("aion-notifier");
         assertThat(pod.getSpec().getContainers().getFirst().getEnv())
                 .filteredOn(variable -> variable.getName().equals("AION_MOVABLE_POD"))
@@ -116,6 +125,7 @@ class MovablePodsTest {
         return pod(Compiled.file("press", keys), movesReaders);
     }
 
+    /** Returns the pod of the first microservice, {@code out}. */
     private static PodTemplateSpec firstPod(String services) {
         byte[] yaml = ("microservices:\n" + services).getBytes(StandardCharsets.UTF_8);
         return pod(ServicesParser.parse(yaml, "services.yml").file().orElseThrow(), true);
@@ -132,7 +142,8 @@ class MovablePodsTest {
                 new PodBuilder().withMetadata(pod.getMetadata()).build());
     }
 
-    private static Map<String, String> neighbors(PodTemplateSpec pod) {
+    /** Returns the labels of the pods with which this pod must share a node. */
+    private static Map<String, String> affinityLabels(PodTemplateSpec pod) {
         return pod.getSpec()
                 .getAffinity()
                 .getPodAffinity()

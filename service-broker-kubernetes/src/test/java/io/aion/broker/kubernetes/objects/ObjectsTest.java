@@ -14,16 +14,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares complete Kubernetes objects with golden files. {@code -Daion.update=true} regenerates the files. */
+/**
+ * Compares complete Kubernetes objects with golden files. {@code -Daion.update=true} regenerates the files.
+ *
+ * <p>{@code Compiled} generates the objects from the services.yml keys of the microservice {@code camera}.
+ */
 class ObjectsTest {
 
-    private static final String ALL = "tag: '1.2', env: {LEVEL: debug, DB_PASSWORD: hidden}, network: NodePort,"
+    private static final String MANY_KEYS = "tag: '1.2', env: {LEVEL: debug, DB_PASSWORD: hidden}, network: NodePort,"
             + " ports: [{name: http, port: 8080, nodePort: 30080}], volumeMountPathList: ['/dev:/dev'],"
             + " privileged: yes, resources: {limits: {memory: 1Gi}}, runtimeClass: nvidia, gpu: 1";
 
     @Test
     void alwaysOnMicroserviceBecomesADeployment() throws IOException {
-        assertMatchesGoldenFile("deployment", Compiled.deployment(Compiled.launch("always: yes, " + ALL)));
+        assertMatchesGoldenFile("deployment", Compiled.deployment(Compiled.launch("always: yes, " + MANY_KEYS)));
     }
 
     /** Otherwise, Kubernetes would not replace the pods. */
@@ -37,6 +41,7 @@ class ObjectsTest {
                         .getTemplate());
     }
 
+    /** The preload script sets {@code frameMax} for old AMQP clients. It is an annotation, mounted as a file. */
     @Test
     void aPodWithThePreloadHasTheScriptThatNodeJsLoads() {
         var pod = Compiled.deployment(
@@ -56,18 +61,19 @@ class ObjectsTest {
 
     @Test
     void oneOffMicroserviceBecomesAJob() throws IOException {
+        // 42 is the run number in the Job's name.
         assertMatchesGoldenFile("job", Compiled.job(Compiled.launch("command: [watch, --once]"), 42));
     }
 
     @Test
     void portsAreBehindAService() throws IOException {
         assertMatchesGoldenFile(
-                "service", Compiled.launch(ALL).kubernetesService().orElseThrow());
+                "service", Compiled.launch(MANY_KEYS).kubernetesService().orElseThrow());
     }
 
     @Test
     void secretsAreInOneSecret() throws IOException {
-        assertMatchesGoldenFile("secret", Workloads.secret(Compiled.launch(ALL).secretData(), "prj"));
+        assertMatchesGoldenFile("secret", Workloads.secret(Compiled.launch(MANY_KEYS).secretData(), "prj"));
     }
 
     @Test
@@ -89,8 +95,8 @@ class ObjectsTest {
 
     @Test
     void sameSettingsProduceIdenticalObjects() {
-        assertThat(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + ALL))))
-                .isEqualTo(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + ALL))));
+        assertThat(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + MANY_KEYS))))
+                .isEqualTo(Serialization.asYaml(Compiled.deployment(Compiled.launch("always: yes, " + MANY_KEYS))));
     }
 
     @ParameterizedTest
@@ -122,6 +128,7 @@ class ObjectsTest {
         assertThat(PodCompiler.findError(
                         Compiled.file(name, keys).microservice(name).orElseThrow()))
                 .isEmpty();
+        // A Job's name may have 63 characters. An always-on microservice has no Jobs, so it gets the general 253.
         assertThat(ObjectNames.job(name, 999, ObjectNames.MAX_RUN_NUMBER).length())
                 .isLessThanOrEqualTo(keys.contains("always") ? 253 : 63);
     }

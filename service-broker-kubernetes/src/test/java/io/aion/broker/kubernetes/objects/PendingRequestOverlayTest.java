@@ -17,11 +17,18 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests how requests to Kubernetes are merged into the observed state before their effect is visible. */
+/**
+ * Tests how requests to Kubernetes are merged into the observed state before their effect is visible.
+ *
+ * <p>A run is one execution of a microservice instance: a Job, or one life of a Deployment's container, with an ID such
+ * as "p/0" (pod UID and restart count). Strings such as "scale: 1" (a Job) and "always: yes" (a Deployment) are keys of
+ * services.yml. {@code Told} builds objects as the API server returns them, with the UID first.
+ */
 class PendingRequestOverlayTest {
 
     private static final ClockReading NOW = new ClockReading(0, Instant.parse("2026-01-01T12:00:00Z"));
-    private static final Duration WITHIN = Duration.ofSeconds(30);
+    /** How long an accepted request may stay invisible. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void pendingStartCountsAsARunBeforeItIsObserved() {
@@ -52,13 +59,13 @@ class PendingRequestOverlayTest {
     @Test
     void acceptedStartThatIsNeverObservedExpires() {
         PendingRequest accepted = start("scale: 1", "").asAccepted("j1", NOW);
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(accepted), later(30), WITHIN)
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(accepted), later(30), TIMEOUT)
                         .completedRequests())
                 .isEmpty();
-        PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(accepted), later(31), WITHIN);
+        PendingRequestOverlay late = PendingRequestOverlay.of(List.of(), List.of(accepted), later(31), TIMEOUT);
         assertThat(late.completedRequests()).containsExactly(accepted);
         assertThat(late.runs()).isEmpty();
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(start("scale: 1", "")), later(999), WITHIN)
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(start("scale: 1", "")), later(999), TIMEOUT)
                         .completedRequests())
                 .as("what was not taken is asked for until it is")
                 .isEmpty();
@@ -73,7 +80,7 @@ class PendingRequestOverlayTest {
         assertThat(singleRun(overlay).startingReason().orElseThrow())
                 .contains("is restarting it", "exited 1", "no camera");
         assertThat(overlay.completedRequests()).isEmpty();
-        assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), WITHIN)
+        assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), TIMEOUT)
                         .completedRequests())
                 .as("its pause may be minutes")
                 .isEmpty();
@@ -138,7 +145,7 @@ class PendingRequestOverlayTest {
         List<ObservedRun> seen = RunObservation.of(List.of(), List.of(Told.job("j1", 1, "scale: 1")), List.of());
         assertThat(singleRun(overlay(seen, stop)).runId()).isEqualTo("j1");
         assertThat(singleRun(overlay(seen, stop)).isStopping()).isTrue();
-        assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), WITHIN)
+        assertThat(PendingRequestOverlay.of(List.of(), List.of(stop), later(31), TIMEOUT)
                         .completedRequests())
                 .containsExactly(stop);
     }
@@ -182,11 +189,13 @@ class PendingRequestOverlayTest {
                 Duration.ofSeconds(seconds).toNanos(), NOW.wallTime().minusSeconds(3600 - seconds));
     }
 
+    /** Returns a request to start a run after the one with the ID {@code ended}, while 2 messages are waiting. */
     private static PendingRequest start(String keys, String ended) {
         return PendingRequest.of(
                 PendingRequest.RequestKind.START, CAMERA, 1, ended, Compiled.launch(keys), OptionalInt.of(2), NOW);
     }
 
+    /** Returns the observed run of the Deployment "d", whose pod "p" has this container. */
     private static ObservedRun seen(String keys, io.fabric8.kubernetes.api.model.ContainerStatus container) {
         return RunObservation.of(
                         List.of(Told.deployment("d", keys)),
@@ -196,7 +205,7 @@ class PendingRequestOverlayTest {
     }
 
     private static PendingRequestOverlay overlay(List<ObservedRun> seen, PendingRequest request) {
-        return PendingRequestOverlay.of(seen, List.of(request), NOW, WITHIN);
+        return PendingRequestOverlay.of(seen, List.of(request), NOW, TIMEOUT);
     }
 
     private static Run singleRun(PendingRequestOverlay overlay) {

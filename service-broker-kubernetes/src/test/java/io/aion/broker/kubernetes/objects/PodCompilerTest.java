@@ -17,7 +17,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests how each key of services.yml affects a pod, in the order of the reference table. */
+/**
+ * Tests how each key of services.yml affects a pod, in the order of the reference table.
+ *
+ * <p>{@code launch}, {@code pod} and {@code container} compile the given keys for instance 1 of the microservice
+ * {@code camera}, on the node edge-1. A ready-made is a built-in connector. The fingerprint is a hash of the pod's
+ * definition, and a change replaces the pod.
+ */
 class PodCompilerTest {
 
     @Test
@@ -32,6 +38,7 @@ class PodCompilerTest {
     void aPodJoinsItsSupplementalGroups() {
         assertThat(pod("supplementalGroups: [20]").getSecurityContext().getSupplementalGroups())
                 .containsExactly(20L);
+        // 44 is the group "video".
         assertThat(pod("gpu: 1, supplementalGroups: [104, 44]")
                         .getSecurityContext()
                         .getSupplementalGroups())
@@ -54,7 +61,7 @@ class PodCompilerTest {
         assertThat(container(keys).getImage()).endsWith("/aion-ready-made:latest");
         assertThat(container(keys).getCommand()).containsExactly("/aion/microservices/run", "folder");
         assertThat(launch(keys).alwaysOn()).isTrue();
-        assertThat(reference(launch(keys), "AION_READY_MADE")).isEqualTo("camera-001.AION_READY_MADE");
+        assertThat(secretKeyOf(launch(keys), "AION_READY_MADE")).isEqualTo("camera-001.AION_READY_MADE");
         assertThat(container(keys + ", command: [./camera/run]").getImage()).endsWith("/camera:latest");
     }
 
@@ -90,7 +97,7 @@ class PodCompilerTest {
         PodLaunch second = launch(file, 2, Compiled.SETTINGS);
         assertThat(second.template().getSpec().getHostname()).isEqualTo("camera-002");
         assertThat(Compiled.deployment(second).getMetadata().getName()).isEqualTo("camera-002");
-        assertThat(value(second, "MS_NUMBER")).isEqualTo("2");
+        assertThat(envValue(second, "MS_NUMBER")).isEqualTo("2");
         assertThat(second.fingerprint())
                 .as("one more number is no reason to end the others")
                 .isEqualTo(launch(Compiled.file("camera", "always: yes, scale: 3"), 2, Compiled.SETTINGS)
@@ -114,16 +121,17 @@ class PodCompilerTest {
     void envIsInThePodAndSecretsAreInTheSecret() {
         PodLaunch launch = launch("env: {LEVEL: debug, PRICE: '5 $ $$(AION_HOME)', DB_PASSWORD: hidden,"
                 + " QUEUES: '$(RABBITMQ_URL)', KEY: '${secret:camera-key}'}");
-        assertThat(value(launch, "LEVEL")).isEqualTo("debug");
-        assertThat(value(launch, "PRICE"))
+        assertThat(envValue(launch, "LEVEL")).isEqualTo("debug");
+        assertThat(envValue(launch, "PRICE"))
                 .as("Kubernetes takes it as it stands")
                 .isEqualTo("5 $$ $$(AION_HOME)");
-        assertThat(reference(launch, "DB_PASSWORD")).isEqualTo("camera-001.DB_PASSWORD");
-        assertThat(reference(launch, "KEY")).isEqualTo("camera-001.KEY");
-        assertThat(reference(launch, "AION_AMQP_URL")).isEqualTo("url");
-        assertThat(reference(launch, "RABBITMQ_URL")).isEqualTo("url");
+        assertThat(secretKeyOf(launch, "DB_PASSWORD")).isEqualTo("camera-001.DB_PASSWORD");
+        assertThat(secretKeyOf(launch, "KEY")).isEqualTo("camera-001.KEY");
+        assertThat(secretKeyOf(launch, "AION_AMQP_URL")).isEqualTo("url");
+        assertThat(secretKeyOf(launch, "RABBITMQ_URL")).isEqualTo("url");
         assertThat(launch.secretData())
                 .containsEntry("camera-001.DB_PASSWORD", "hidden")
+                // The content of the test resource kubernetes/secrets/camera-key.
                 .containsEntry("camera-001.KEY", "of the camera")
                 .containsEntry("camera-001.QUEUES", "amqp://ms:pw@rabbitmq:5672/prj")
                 .containsEntry("url", "amqp://ms:pw@rabbitmq:5672/prj")
@@ -229,7 +237,7 @@ class PodCompilerTest {
         assertThat(launch.queue()).isEmpty();
         assertThat(variables(launch)).doesNotContainKeys("AION_QUEUE", "QUEUE_TO");
         assertThat(Compiled.deployment(launch).getMetadata().getAnnotations()).doesNotContainKey(Labels.QUEUE);
-        assertThat(value(launch("always: yes"), "AION_QUEUE")).isEqualTo("before.camera.001");
+        assertThat(envValue(launch("always: yes"), "AION_QUEUE")).isEqualTo("before.camera.001");
     }
 
     @Test
@@ -285,11 +293,12 @@ class PodCompilerTest {
                 .collect(java.util.stream.Collectors.groupingBy(EnvVar::getName));
     }
 
-    private static String value(PodLaunch launch, String name) {
+    private static String envValue(PodLaunch launch, String name) {
         return variables(launch, name).getFirst().getValue();
     }
 
-    private static String reference(PodLaunch launch, String name) {
+    /** Asserts that the variable refers to AION's Secret, and returns its key there. */
+    private static String secretKeyOf(PodLaunch launch, String name) {
         EnvVar variable = variables(launch, name).getFirst();
         assertThat(variable.getValue()).isNull();
         assertThat(variable.getValueFrom().getSecretKeyRef().getName()).isEqualTo("aion-microservices");

@@ -20,7 +20,14 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests how Deployments, Jobs and pods are translated into runs. */
+/**
+ * Tests how Deployments, Jobs and pods are translated into runs. A run is one execution of a microservice instance: a
+ * Job, or one life of a Deployment's container. It is alive until it exits, and up while its container runs.
+ *
+ * <p>{@code Told} builds objects as the API server returns them: {@code job(uid, runNumber, servicesYmlKeys)},
+ * {@code pod(uid, ownerKind, ownerUid, createdAt, containers)}, {@code running(restarts)}, and {@code terminated} or
+ * {@code crashLoop(restarts, exitCode, output)}. Each container starts at 10:00:05, and exits at 10:00:09 if it does.
+ */
 class RunObservationTest {
 
     private static final Deployment ALWAYS_ON = Told.deployment("d", "always: yes");
@@ -68,6 +75,7 @@ class RunObservationTest {
         Pod runs = Told.pod("b", "Job", "k", "2026-01-01T11:00:00Z", Told.running(0));
         Pod crashes = Told.pod("c", "ReplicaSet", "rs", "2026-01-01T12:00:00Z", Told.crashLoop(1, 3, ""));
         assertThat(EndedRun.newest(List.of(runs), CAMERA)).isEmpty();
+        // The boolean says whether the pod restarts the container.
         assertThat(EndedRun.newest(List.of(done, runs), CAMERA)).hasValue(new EndedRun(done, false));
         assertThat(EndedRun.newest(List.of(done, crashes), CAMERA)).hasValue(new EndedRun(crashes, true));
     }
@@ -142,6 +150,7 @@ class RunObservationTest {
         Run run = singleRun(List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.running(0))));
         assertThat(run.runId()).isEqualTo("j1");
         assertThat(run.isUp()).isTrue();
+        // Told.job records 3 messages as waiting when the Job was created.
         assertThat(run.waitingAtStart()).isEqualTo(OptionalInt.of(3));
         assertThat(run.kind()).isEqualTo(Run.Kind.POD);
         Run ended = singleRun(
@@ -183,13 +192,13 @@ class RunObservationTest {
         Job one = Told.ended(Told.job("j1", 1, "scale: 1"), "Complete");
         Job two = Told.ended(Told.job("j2", 2, "scale: 1"), "Complete");
         Job three = Told.ended(Told.job("j3", 3, "scale: 1"), "Complete");
-        Job living = Told.job("j4", 4, "scale: 1");
-        List<Job> all = List.of(two, living, one, three);
+        Job active = Told.job("j4", 4, "scale: 1");
+        List<Job> all = List.of(two, active, one, three);
         assertThat(Jobs.nextRunNumber(all, key)).isEqualTo(5);
         assertThat(Jobs.finishedExceptNewest(all, key, 2)).containsExactly(one);
         assertThat(Jobs.finishedExceptNewest(all, key, 0)).containsExactly(three, two, one);
         assertThat(Jobs.finished(all, CAMERA)).containsExactlyInAnyOrder(one, two, three);
-        Job last = new JobBuilder(living)
+        Job last = new JobBuilder(active)
                 .editMetadata()
                 .withName("camera-001-" + ObjectNames.MAX_RUN_NUMBER)
                 .endMetadata()
@@ -221,6 +230,7 @@ class RunObservationTest {
     void secretsAreMaskedInTheLastLines() {
         Run run = alwaysOnRun(Told.crashLoop(0, 1, "no way in with hidden-password at amqp://me:pw@host"));
         assertThat(run.exit().orElseThrow().lastLines()).isEqualTo("no way in with *** at amqp://***@host");
+        // The output is longer than the 500 characters that are kept, so the secret must be masked first.
         Run shortened = alwaysOnRun(Told.crashLoop(0, 1, "hidden-password" + "!".repeat(490)));
         assertThat(shortened.exit().orElseThrow().lastLines()).startsWith("***!");
     }

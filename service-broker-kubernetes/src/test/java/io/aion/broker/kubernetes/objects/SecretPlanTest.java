@@ -11,6 +11,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the planning of the one Kubernetes Secret, of at most 1 MiB, that holds the secrets of all microservice
+ * instances. {@code SecretPlan.of} takes the current content, the running instances and the desired pods.
+ */
 class SecretPlanTest {
 
     /** 34 values of this size are just below 1 MiB. */
@@ -43,6 +47,7 @@ class SecretPlanTest {
         assertThat(SecretPlan.of(before, Set.of(), List.of()).data()).isEmpty();
     }
 
+    /** Returns the pods of {@code scale} instances, each with a password of VALUE_BYTES. */
     private static List<PodLaunch> launches(String service, int scale) {
         ServicesFile file =
                 Compiled.file(service, "scale: " + scale + ", env: {DB_PASSWORD: " + "x".repeat(VALUE_BYTES) + "}");
