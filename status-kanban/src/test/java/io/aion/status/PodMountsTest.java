@@ -13,10 +13,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pod of status-kanban mounts only some folders of AION's home. Checks that they are sufficient. */
+/**
+ * Checks that the Kubernetes pod of the service status-kanban mounts the folders of AION's home that it needs. Symbolic
+ * links simulate the mounts in its deployment.
+ */
 class PodMountsTest {
 
-    /** Otherwise windows close before spilled kanban arrive, and the live status does not count them as waiting. */
+    /**
+     * The file tells which messages wait in disk buffers (spills). Without it, time windows would close before those
+     * messages arrive, and the live status would not count them as waiting.
+     */
     @Test
     void podCanReadTheSpillFileOfTheServiceBroker(@TempDir Path node, @TempDir Path pod) throws IOException {
         Matcher mount = Pattern.compile("name: home, mountPath: /var/lib/aion/(\\w+), subPath: (\\w+)")

@@ -25,13 +25,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Tests static kanban over HTTP, as a person and as a microservice use them. */
+/**
+ * Tests the HTTP API for static kanban, which are messages retained under a topic, both directly and through the Java
+ * client. {@code Service} runs the application, and {@code Wires} provides its RabbitMQ queues.
+ */
 @OnRabbitMq
 @Timeout(120)
 @Tag("more")
 class StaticKanbanTest {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     static Path home;
@@ -93,9 +96,9 @@ class StaticKanbanTest {
                     // The test interrupts this thread below.
                 }
             });
-            await().atMost(SOON).until(() -> followed.size() == 1);
+            await().atMost(TIMEOUT).until(() -> followed.size() == 1);
             String second = client.keep(topic, Kanban.of(Map.of("n", 2)));
-            await().atMost(SOON).until(() -> followed.size() == 2);
+            await().atMost(TIMEOUT).until(() -> followed.size() == 2);
             assertThat(followed).isEqualTo(client.list(topic));
             assertThat(followed).extracting(StaticKanban.Kept::id).containsExactly(first, second);
             assertThat(followed.getFirst().kanban())
@@ -109,7 +112,7 @@ class StaticKanbanTest {
                     .withMessageContaining("returned HTTP 400")
                     .withMessageContaining("255 bytes");
             follower.interrupt();
-            follower.join(SOON);
+            follower.join(TIMEOUT);
         }
     }
 

@@ -10,6 +10,10 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
+/**
+ * Tests the defaults and the validation of the Spring configuration properties of the service status-kanban, the gRPC
+ * gateway through which microservices exchange kanban (messages).
+ */
 class StatusKanbanPropertiesTest {
 
     private static final String PREFIX = "aion.status-kanban";

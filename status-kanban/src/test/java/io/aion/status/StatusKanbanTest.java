@@ -33,12 +33,16 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the whole service through its gRPC and HTTP interfaces. */
+/**
+ * Tests the whole service status-kanban through its gRPC and HTTP interfaces. It passes kanban (messages) between
+ * microservices, here from a to b to c, and serves the board, which is their live status. {@code Service} runs the
+ * application, and {@code Wires} provides its RabbitMQ queues.
+ */
 @OnRabbitMq
 @Timeout(120)
 class StatusKanbanTest {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String YML = """
             deviceName: here
             microservices:
@@ -85,7 +89,7 @@ class StatusKanbanTest {
                     .setMessage(kanban)
                     .build());
         }
-        await().atMost(SOON).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             JsonNode board = Service.json(service.get("/api/board"));
             assertThat(names(board)).containsExactly("a", "b", "c");
             JsonNode b = board.path("services").get(1);
@@ -93,6 +97,7 @@ class StatusKanbanTest {
             assertThat(b.path("out").asInt()).isEqualTo(1);
             assertThat(b.path("lastIn").path("flow").asString()).isEqualTo(flow);
             assertThat(b.path("lastOut").path("key").asString()).isEqualTo("default");
+            // A hop is one delivery from a microservice to the next.
             assertThat(b.path("hopP50Ms").asDouble()).isPositive();
             assertThat(b.path("waiting").asInt(-1)).isZero();
             assertThat(board.path("totals").path("kanban").asInt()).isEqualTo(3);
@@ -101,25 +106,25 @@ class StatusKanbanTest {
         });
         channel.shutdownNow();
         GatewayInstances instances = service.bean(GatewayInstances.class);
-        await().atMost(SOON).until(() -> instances.receiverCount() == 0);
+        await().atMost(TIMEOUT).until(() -> instances.receiverCount() == 0);
     }
 
     @Test
     void boardEventsAreSentTwiceASecond() throws Exception {
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         HttpResponse<InputStream> events =
                 Service.HTTP.send(service.request("/api/board/events").GET().build(), BodyHandlers.ofInputStream());
         assertThat(events.headers().firstValue("Content-Type").orElse("")).startsWith("text/event-stream");
         try (Events in = new Events(events.body())) {
             for (int i = 0; i < 4; i++) {
                 assertThat(JsonMapper.shared()
-                                .readTree(in.next().getLast().substring(6))
+                                .readTree(in.next().getLast().substring(6)) // strips "data: "
                                 .path("services")
                                 .size())
                         .isEqualTo(3);
             }
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
                 .as("the first at once, three more")
                 .isBetween(Duration.ofMillis(1_200), Duration.ofSeconds(20));
     }
@@ -141,7 +146,7 @@ class StatusKanbanTest {
         for (InputStream body : open) {
             body.close();
         }
-        await().atMost(SOON).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             HttpResponse<InputStream> again =
                     Service.HTTP.send(service.request("/api/board/events").GET().build(), BodyHandlers.ofInputStream());
             again.body().close();
@@ -174,14 +179,14 @@ class StatusKanbanTest {
             wires.add("late");
             HttpResponse<String> sent = answer.get();
             assertThat(sent.statusCode()).as(sent.body()).isEqualTo(202);
-            await().atMost(SOON).until(() -> wires.ready(Names.beforeQueue("late", 1)) == 1);
+            await().atMost(TIMEOUT).until(() -> wires.ready(Names.beforeQueue("late", 1)) == 1);
             wires.purge(Names.beforeQueue("late", 1));
         }
     }
 
     @Test
     void shutdownRequeuesDeliveredKanbanAndEndsEventStreams() throws Exception {
-        wires.put("c", 0, 3);
+        wires.put("c", 0, 3); // three kanban
         Service other = new Service(home, wires);
         ManagedChannel channel = channel(other);
         Iterator<StatusKanban> stream = KanbanGrpc.newBlockingStub(channel)
@@ -194,14 +199,14 @@ class StatusKanbanTest {
         stream.next();
         HttpResponse<InputStream> events = Service.HTTP.send(
                 HttpRequest.newBuilder(other.uri("/api/board/events")).build(), BodyHandlers.ofInputStream());
-        long begun = System.nanoTime();
+        long startNanos = System.nanoTime();
         other.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
                 .as("Spring would wait 30 s for open streams")
                 .isLessThan(Duration.ofSeconds(25));
         events.body().readAllBytes();
         channel.shutdownNow();
-        await().atMost(SOON).until(() -> wires.ready(Names.beforeQueue("c", 1)) == 3);
+        await().atMost(TIMEOUT).until(() -> wires.ready(Names.beforeQueue("c", 1)) == 3);
         wires.purge(Names.beforeQueue("c", 1));
     }
 

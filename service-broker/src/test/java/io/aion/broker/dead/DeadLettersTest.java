@@ -34,12 +34,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests listing, resending and dropping dead letters on a real RabbitMQ. */
+/**
+ * Tests listing, resending and dropping undeliverable kanban (messages) on a real RabbitMQ. The queue {@code dead}
+ * holds those whose handler failed, and {@code unrouted} those that matched no route. Instance 1 of the microservice
+ * "watch" reads {@code before.watch.001}, and publishes to {@code after.watch} with the routing key
+ * {@code connectionKey.instanceNumber}.
+ */
 @OnRabbitMq
 class DeadLettersTest {
 
     private static final Map<String, Object> QUORUM = Map.of("x-queue-type", "quorum");
-    private static final String WORK = "before.watch.001";
+    private static final String INPUT_QUEUE = "before.watch.001";
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final AtomicReference<Set<String>> otherVirtualHosts = new AtomicReference<>(Set.of());
@@ -48,14 +53,14 @@ class DeadLettersTest {
     private Connection connection;
     private Channel channel;
 
-    private DeadLetters letters(int held) {
-        return letters(held, 1_000_000);
+    private DeadLetters letters(int maxMessages) {
+        return letters(maxMessages, 1_000_000);
     }
 
-    private DeadLetters letters(int held, long bytes) {
+    private DeadLetters letters(int maxMessages, long maxTotalBytes) {
         return new DeadLetters(
                 new BrokerAddress(host.amqp()),
-                new DeadLetterSettings(held, bytes, Duration.ofSeconds(20)),
+                new DeadLetterSettings(maxMessages, maxTotalBytes, Duration.ofSeconds(20)),
                 otherVirtualHosts::get,
                 reason -> reason,
                 () -> services,
@@ -69,7 +74,7 @@ class DeadLettersTest {
         channel.confirmSelect();
         channel.queueDeclare("dead", true, false, false, QUORUM);
         channel.queueDeclare("unrouted", true, false, false, QUORUM);
-        channel.queueDeclare(WORK, true, false, false, QUORUM);
+        channel.queueDeclare(INPUT_QUEUE, true, false, false, QUORUM);
         channel.exchangeDeclare("unrouted", "fanout", true);
         channel.queueBind("unrouted", "unrouted", "");
         channel.exchangeDeclare("after.watch", "topic", true, false, Map.of("alternate-exchange", "unrouted"));
@@ -84,8 +89,8 @@ class DeadLettersTest {
 
     @Test
     void listingDoesNotIncreaseTheDeliveryCount() throws Exception {
-        park("one", WORK);
-        park("two", WORK);
+        park("one", INPUT_QUEUE);
+        park("two", INPUT_QUEUE);
         for (int i = 0; i < 20; i++) {
             assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "two");
             assertThat(letters.get("two")).isPresent();
@@ -102,10 +107,10 @@ class DeadLettersTest {
 
     @Test
     void listShowsTheKanbanAndTheReason() throws Exception {
-        park("one", WORK);
+        park("one", INPUT_QUEUE);
         ParkedKanban parked = letters.list("dead").getFirst();
         assertThat(parked.reason()).isEqualTo("handler failed 5 times");
-        assertThat(parked.from()).isEqualTo(WORK);
+        assertThat(parked.from()).isEqualTo(INPUT_QUEUE);
         assertThat(parked.trail().flow()).isEqualTo("flow of one");
         assertThat(parked.kanban()).isNotNull();
         channel.basicPublish("", "dead", null, "{bad".getBytes(StandardCharsets.UTF_8));
@@ -132,7 +137,7 @@ class DeadLettersTest {
     @Test
     void sameKanbanInBothQueuesGetsTwoIds() throws Exception {
         for (String id : List.of("x", "y")) {
-            park(id, WORK);
+            park(id, INPUT_QUEUE);
             channel.basicPublish(
                     "after.watch",
                     "no.1",
@@ -160,12 +165,12 @@ class DeadLettersTest {
 
     @Test
     void resendsWithItsIdToTheQueueItCameFrom() throws Exception {
-        park("one", WORK);
-        park("one", WORK);
+        park("one", INPUT_QUEUE);
+        park("one", INPUT_QUEUE);
         assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "one~2");
-        assertThat(letters.resend("one~2")).contains(WORK);
+        assertThat(letters.resend("one~2")).contains(INPUT_QUEUE);
         assertThat(letters.resend("nobody")).isEmpty();
-        GetResponse again = await().until(() -> channel.basicGet(WORK, true), Objects::nonNull);
+        GetResponse again = await().until(() -> channel.basicGet(INPUT_QUEUE, true), Objects::nonNull);
         assertThat(again.getProps().getMessageId()).isEqualTo("one");
         assertThat(again.getProps().getHeaders())
                 .doesNotContainKey(DeadHeaders.REASON)
@@ -178,7 +183,7 @@ class DeadLettersTest {
     void resendAndDropAreLoggedButErasureIsNot() throws Exception {
         channel.queueDeclare(Names.LOG_STREAM, true, false, false, QUORUM);
         for (String id : new String[] {"erased", "again", "gone"}) {
-            park(id, WORK);
+            park(id, INPUT_QUEUE);
         }
         letters.erase("erased");
         letters.resend("again");
@@ -202,9 +207,9 @@ class DeadLettersTest {
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().reason())
                 .isEqualTo("nextDeviceName 'edge.2' is not another device in services.yml: " + key + " of after.watch");
-        channel.queueBind(WORK, "after.watch", Names.deviceBindingKey("edge.2"));
+        channel.queueBind(INPUT_QUEUE, "after.watch", Names.deviceBindingKey("edge.2"));
         assertThat(letters.resend("far")).contains("after.watch " + key);
-        assertThat(await().until(() -> channel.basicGet(WORK, true), Objects::nonNull)
+        assertThat(await().until(() -> channel.basicGet(INPUT_QUEUE, true), Objects::nonNull)
                         .getEnvelope()
                         .getRoutingKey())
                 .isEqualTo(key);
@@ -237,9 +242,9 @@ class DeadLettersTest {
         channel.basicPublish("after.watch", "alert.1", properties("lost", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().from()).isEqualTo("after.watch alert.1");
-        channel.queueBind(WORK, "after.watch", "alert.1");
+        channel.queueBind(INPUT_QUEUE, "after.watch", "alert.1");
         assertThat(letters.resend("lost")).contains("after.watch alert.1");
-        assertThat(await().until(() -> channel.basicGet(WORK, true), Objects::nonNull)
+        assertThat(await().until(() -> channel.basicGet(INPUT_QUEUE, true), Objects::nonNull)
                         .getProps()
                         .getMessageId())
                 .isEqualTo("lost");
@@ -249,15 +254,15 @@ class DeadLettersTest {
     /** Covers messages that a plain RabbitMQ client rejected in one of the user's virtual hosts. */
     @Test
     void deadLettersOfAnotherVirtualHostCanBeListedResentAndDropped() throws Exception {
-        park("same", WORK);
+        park("same", INPUT_QUEUE);
         try (TestVirtualHost other = TestBroker.get().newVirtualHost();
-                Connection there = other.connect()) {
+                Connection otherConnection = other.connect()) {
             host.broker()
                     .api()
                     .put(
                             "/permissions/" + other.name() + "/" + host.name(),
                             Map.of("configure", "^$", "write", "^amq\\.default$", "read", "^dead$"));
-            Channel channel = there.createChannel();
+            Channel channel = otherConnection.createChannel();
             channel.exchangeDeclare("dead", "fanout", true);
             channel.queueDeclare("dead", true, false, false, QUORUM);
             channel.queueBind("dead", "dead", "");
@@ -302,11 +307,11 @@ class DeadLettersTest {
         park("gone", "before.gone.001");
         park("nowhere", "");
         host.policy("full", "^before", Map.of("max-length", 1, "overflow", "reject-publish"));
-        park("full", WORK);
-        channel.basicPublish("", WORK, null, body());
-        channel.basicPublish("", WORK, null, body());
+        park("full", INPUT_QUEUE);
+        channel.basicPublish("", INPUT_QUEUE, null, body());
+        channel.basicPublish("", INPUT_QUEUE, null, body());
         await().untilAsserted(() -> {
-            channel.basicPublish("", WORK, null, body());
+            channel.basicPublish("", INPUT_QUEUE, null, body());
             assertThat(channel.waitForConfirms(20_000)).isFalse();
         });
         for (String id : List.of("gone", "nowhere", "full")) {
@@ -323,7 +328,7 @@ class DeadLettersTest {
         DeadLetters limited = letters(2);
         try {
             for (int i = 0; i < 4; i++) {
-                park("k" + i, WORK);
+                park("k" + i, INPUT_QUEUE);
             }
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1");
             limited.drop("k0");
@@ -344,7 +349,7 @@ class DeadLettersTest {
     void byteLimitIsSharedByAllQueuesButEachShowsItsFirstKanban() throws Exception {
         try (DeadLetters limited = letters(100, 2L * body().length)) {
             for (String id : List.of("a", "b", "c")) {
-                park(id, WORK);
+                park(id, INPUT_QUEUE);
                 channel.basicPublish("unrouted", "", properties("un" + id, Map.of()), body());
                 channel.waitForConfirmsOrDie(20_000);
             }
@@ -359,13 +364,14 @@ class DeadLettersTest {
     }
 
     @Test
-    void aFullQueueDoesNotHideWhatIsInTheOthers() throws Exception {
+    void queueThatUsesUpTheByteLimitDoesNotHideTheOtherQueue() throws Exception {
         try (DeadLetters limited = letters(100, 8L * body().length)) {
             for (int i = 0; i < 9; i++) {
                 channel.basicPublish("unrouted", "", properties("un" + i, Map.of()), body());
-                park("k" + i, WORK);
+                park("k" + i, INPUT_QUEUE);
             }
             await().until(() -> limited.list("unrouted").size() == 8);
+            // Although "unrouted" has used up the limit of 8 bodies, "dead" gets its equal share of 4.
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
         }
     }
@@ -374,7 +380,7 @@ class DeadLettersTest {
     void dropAllIncludesKanbanBeyondTheListLimit() throws Exception {
         try (DeadLetters limited = letters(2)) {
             for (String id : List.of("a", "b", "c", "d", "e")) {
-                park(id, WORK);
+                park(id, INPUT_QUEUE);
             }
             assertThat(limited.list("dead")).hasSize(2);
             assertThat(limited.dropAll("unrouted")).isZero();
@@ -384,6 +390,7 @@ class DeadLettersTest {
         assertThat(letters.list("dead")).as("none comes back with the channel").isEmpty();
     }
 
+    /** Publishes a dead letter that failed in the queue {@code from}, with a user's header "mine". */
     private void park(String id, String from) throws Exception {
         Map<String, Object> headers = new HashMap<>(Map.of("mine", 7, DeadHeaders.REASON, "handler failed 5 times"));
         if (!from.isEmpty()) {

@@ -31,11 +31,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests draining the queues of a removed microservice "gone" on a real RabbitMQ. Three kanban wait in its two queues.
+ * Tests how {@code Drain} moves leftover kanban (messages) out of the queues of a removed microservice, on a real
+ * RabbitMQ. The microservice "gone" had two instances: two kanban wait in {@code before.gone.001}, the input queue of
+ * the first, and one in {@code before.gone.002}.
  */
 @OnRabbitMq
 class DrainTest {
 
+    /** Has one instance, and the flags startup, always and multiple. */
     private static final Microservice OTHER = Files.service("other", 1, true, true, true, false, Map.of());
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -79,15 +82,16 @@ class DrainTest {
     void drainsToTheDeadLetterQueueWithReasonAndOrigin() throws Exception {
         assertThat(drain.drainToDeadLetters("gone"))
                 .containsExactly(
+                        // Source queue, destination, number of kanban moved, error.
                         new Drain.QueueResult("before.gone.001", "dead", 2, ""),
                         new Drain.QueueResult("before.gone.002", "dead", 1, ""));
         List<GetResponse> dead = takeMessages("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
-        DeadHeaders.FailureInfo why = DeadHeaders.read(dead.get(2).getProps().getHeaders());
-        assertThat(why.reason()).isEqualTo("drained: gone is no longer in services.yml");
-        assertThat(why.queue()).isEqualTo("before.gone.002");
-        assertThat(why.service()).isEqualTo("gone");
-        assertThat(why.number()).isEqualTo(2);
+        DeadHeaders.FailureInfo failure = DeadHeaders.read(dead.get(2).getProps().getHeaders());
+        assertThat(failure.reason()).isEqualTo("drained: gone is no longer in services.yml");
+        assertThat(failure.queue()).isEqualTo("before.gone.002");
+        assertThat(failure.service()).isEqualTo("gone");
+        assertThat(failure.number()).isEqualTo(2);
         assertThat(dead.get(2).getProps().getMessageId()).isEqualTo("three");
         assertThat(dead.get(2).getProps().getExpiration()).isNull();
         awaitTrue(() -> !drain.hasLeftovers("gone")); // AION deletes the empty queues.
@@ -97,6 +101,7 @@ class DrainTest {
     void drainsToAnotherServiceByInstanceNumber() throws Exception {
         assertThat(drain.drainToService("gone", OTHER))
                 .containsExactly(
+                        // The destination is an exchange and an instance number. "other" has only instance 1.
                         new Drain.QueueResult("before.gone.001", "before.other 1", 2, ""),
                         new Drain.QueueResult("before.gone.002", "before.other 1", 1, ""));
         assertThat(takeMessages("before.other.001", 3))
@@ -123,10 +128,10 @@ class DrainTest {
         await().until(condition);
     }
 
-    private void publish(String key, String text) throws Exception {
+    private void publish(String instanceNumber, String text) throws Exception {
         channel.basicPublish(
                 "before.gone",
-                key,
+                instanceNumber,
                 new AMQP.BasicProperties.Builder()
                         .messageId(text)
                         .deliveryMode(2)

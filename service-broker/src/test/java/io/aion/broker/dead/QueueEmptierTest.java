@@ -39,11 +39,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs on a real RabbitMQ. 100 kanban wait for instance 1 of "slow", and one for instance 2. */
+/**
+ * Tests how {@code QueueEmptier} empties the input queues of a microservice, on a real RabbitMQ. It either drops the
+ * kanban (messages) or sets them aside in the dead-letter queue. 100 kanban wait for instance 1 of "slow", and one for
+ * instance 2.
+ */
 @OnRabbitMq
 class QueueEmptierTest {
 
-    private static final String FIRST = "before.slow.001";
+    private static final String FIRST_INSTANCE_QUEUE = "before.slow.001";
     private static final Clock CLOCK = Clock.systemUTC();
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -85,9 +89,9 @@ class QueueEmptierTest {
     @Test
     void setAsideIncludesPrefetchedKanbanButNotLaterOnes() throws Exception {
         Channel instance = connection.createChannel();
-        List<String> prefetched = read(instance);
+        List<String> prefetched = prefetchTenIds(instance);
         await().until(() -> prefetched.size() == 10);
-        EmptyingProgress done = empty(true, service -> {
+        EmptyingProgress done = emptyQueues(true, service -> {
             try {
                 publish(1, List.of("later"));
                 instance.close();
@@ -104,25 +108,25 @@ class QueueEmptierTest {
                 .endsWith("k99", "second");
         assertThat(dead.getFirst().reason()).isEqualTo("set aside by an operator");
 
-        assertThat(letters.resend("k0")).contains(FIRST);
-        List<String> next = read(connection.createChannel());
+        assertThat(letters.resend("k0")).contains(FIRST_INSTANCE_QUEUE);
+        List<String> next = prefetchTenIds(connection.createChannel());
         await().until(() -> next.equals(List.of("later", "k0")));
     }
 
     @Test
     void dropNeedsNoRestartWithoutAConsumerAndIsLogged() throws Exception {
         List<String> restarted = new CopyOnWriteArrayList<>();
-        assertThat(empty(false, restarted::add)).isEqualTo(new EmptyingProgress(false, 101, ""));
+        assertThat(emptyQueues(false, restarted::add)).isEqualTo(new EmptyingProgress(false, 101, ""));
         assertThat(restarted).isEmpty();
         assertThat(letters.list("dead")).isEmpty();
         publish(1, List.of("later"));
-        List<String> next = read(connection.createChannel());
+        List<String> next = prefetchTenIds(connection.createChannel());
         await().until(() -> next.equals(List.of("later")));
         List<Delivery> log = new CopyOnWriteArrayList<>();
         channel.basicQos(200);
         channel.basicConsume(
                 Names.LOG_STREAM, false, Map.of("x-stream-offset", "first"), (tag, entry) -> log.add(entry), tag -> {});
-        await().until(() -> log.size() == 103);
+        await().until(() -> log.size() == 103); // 101 drops, and a purge notice for each of the two queues
         Kanban first = KanbanCodec.fromJson(log.getFirst().getBody());
         assertThat(ManualAction.read(first.connectionKey(), first.metadata()))
                 .isEqualTo(new ManualAction(ManualAction.DROPPED, new Names.Instance("slow", 1)));
@@ -134,25 +138,27 @@ class QueueEmptierTest {
 
     @Test
     void reportsAConsumerThatStaysAfterTheRestart() throws Exception {
-        List<String> prefetched = read(connection.createChannel());
+        List<String> prefetched = prefetchTenIds(connection.createChannel());
         await().until(() -> prefetched.size() == 10);
-        EmptyingProgress done = empty(false, service -> {});
+        EmptyingProgress done = emptyQueues(false, service -> {});
+        // Only the queue of instance 2 was emptied.
         assertThat(done.count()).isEqualTo(1);
-        assertThat(done.trouble()).contains("a consumer that AION did not start is reading " + FIRST);
+        assertThat(done.trouble()).contains("a consumer that AION did not start is reading " + FIRST_INSTANCE_QUEUE);
     }
 
-    private EmptyingProgress empty(boolean keep, QueueEmptier.Restarter restart) {
+    /** Returns the final progress: whether it still runs, the number of kanban removed, and any error. */
+    private EmptyingProgress emptyQueues(boolean setAside, QueueEmptier.Restarter restart) {
         QueueEmptier emptier = new QueueEmptier(reconciler, reconciler.mover(), restart, CLOCK);
-        assertThat(emptier.start("slow", keep)).isTrue();
+        assertThat(emptier.start("slow", setAside)).isTrue();
         return await().until(() -> emptier.progress("slow").orElseThrow(), state -> !state.running());
     }
 
     /** Collects the ids of the first ten kanban of instance 1, without acknowledging them. */
-    private static List<String> read(Channel reader) throws IOException {
+    private static List<String> prefetchTenIds(Channel reader) throws IOException {
         List<String> ids = new CopyOnWriteArrayList<>();
         reader.basicQos(10);
         reader.basicConsume(
-                FIRST, false, (tag, kanban) -> ids.add(kanban.getProperties().getMessageId()), tag -> {});
+                FIRST_INSTANCE_QUEUE, false, (tag, kanban) -> ids.add(kanban.getProperties().getMessageId()), tag -> {});
         return ids;
     }
 

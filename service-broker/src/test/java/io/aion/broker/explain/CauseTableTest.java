@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table in {@code docs/reference/explain.md} with {@link CauseCode}. */
+/**
+ * Checks that the table in {@code docs/reference/explain.md} lists every {@code CauseCode}. These are the causes that
+ * {@code aionctl explain} reports for a microservice that is not working.
+ */
 class CauseTableTest {
 
     @Test
-    void theManualHasEveryCause() throws IOException {
+    void manualListsEveryCauseUnderAUniqueCode() throws IOException {
         StringBuilder table = new StringBuilder("| code | where | meaning |\n|---|---|---|\n");
         for (CauseCode code : CauseCode.values()) {
             table.append("| `")
@@ -22,6 +25,7 @@ class CauseTableTest {
                     .append(" | ");
             table.append(code.description()).append(" |\n");
         }
+        // Fails if the page's section "causes" differs from the table.
         Generated.part(Path.of("..", "docs", "reference", "explain.md"), "causes", table.toString());
         assertThat(Arrays.stream(CauseCode.values()).map(CauseCode::apiName)).doesNotHaveDuplicates();
     }

@@ -24,20 +24,28 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Derives causes from the statuses that the real instance planner produces. */
+/**
+ * Tests how {@code InstanceCauses} explains to an operator why an instance of a microservice is not handling kanban
+ * (messages). The statuses that it diagnoses come from the real instance planner.
+ */
 class InstanceCausesTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final InstanceId ID = InstanceId.firstCopy("camera", 1);
     private static final String QUEUE = "before.camera.001";
-    private static final RabbitFacts RABBIT = new RabbitFacts(true, "", false, List.of(), "", List.of());
+    /**
+     * The arguments are: reachable, why it is not, whether the instance's queue is new, the rejected declarations, the
+     * resource alarm, and the full downstream queues.
+     */
+    private static final RabbitFacts HEALTHY_RABBIT = new RabbitFacts(true, "", false, List.of(), "", List.of());
     private static final Launchable READY = new Launchable.Ready("v1");
+    /** The counts are: ready kanban, consumers, unacknowledged kanban. */
     private static final Backlog EMPTY = new Backlog.Known(0, 0, 0);
 
     @Test
     void runningInstanceHasNoCause() {
         assertThat(InstanceCauses.diagnose(
-                        facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), RABBIT, NOW))
+                        facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)), HEALTHY_RABBIT, NOW))
                 .isEmpty();
     }
 
@@ -120,23 +128,23 @@ class InstanceCausesTest {
             {3, CauseCode.EXITED, "exited 3, next try in 1 s; last lines: no camera"},
             {0, CauseCode.EXITED, "exited 0, next try in 1 s"},
         }) {
-            InstanceFacts facts = factsWithoutQueue(StartMode.ALWAYS, READY, ended((int) each[0]));
+            InstanceFacts facts = factsWithoutQueue(StartMode.ALWAYS, READY, exitedRun((int) each[0]));
             assertCause(facts, (CauseCode) each[1], (String) each[2]);
         }
-        InstanceFacts never = factsWithoutQueue(
-                StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "could not be started: no memory"));
-        assertCause(never, CauseCode.NOT_STARTED, "no memory");
-        InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, ended(OptionalInt.empty(), "No space left"));
+        InstanceFacts neverStarted = factsWithoutQueue(
+                StartMode.ALWAYS, READY, exitedRun(OptionalInt.empty(), "could not be started: no memory"));
+        assertCause(neverStarted, CauseCode.NOT_STARTED, "no memory");
+        InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, exitedRun(OptionalInt.empty(), "No space left"));
         assertCause(unknown, CauseCode.EXITED, "an unknown exit code");
         assertCause(
-                factsWithoutQueue(StartMode.STARTUP, READY, ended(0)), CauseCode.FINISHED, "exited 0; it runs again");
-        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, ended(4)), CauseCode.EXITED, "last lines: no camera");
+                factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(0)), CauseCode.FINISHED, "exited 0; it runs again");
+        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(4)), CauseCode.EXITED, "last lines: no camera");
     }
 
     @Test
     void instanceWaitingAfterAFailureIsNotReportedAsHealthy() {
         for (StartMode mode : List.of(StartMode.INTERVAL, StartMode.ON_DEMAND)) {
-            assertThat(InstanceCauses.diagnose(facts(mode, READY, EMPTY, ended(5)), RABBIT, NOW))
+            assertThat(InstanceCauses.diagnose(facts(mode, READY, EMPTY, exitedRun(5)), HEALTHY_RABBIT, NOW))
                     .as("%s", mode)
                     .singleElement()
                     .satisfies(cause -> assertThat(cause.advice())
@@ -163,6 +171,7 @@ class InstanceCausesTest {
             statuses = outcome.statuses();
         }
         InstanceFacts facts = new InstanceFacts(statuses.getFirst(), Optional.of(READY), "", new Backlog.None(), false);
+        // The clock stands still. The backoff doubles with each failure: 1, 2, 4 s.
         assertCause(facts, CauseCode.CRASH_LOOP, "exited 3, 3 times in 0 ms, next try in 4 s");
     }
 
@@ -217,7 +226,7 @@ class InstanceCausesTest {
     }
 
     private static void assertCause(InstanceFacts facts, CauseCode code, String expectedText) {
-        assertCause(facts, RABBIT, code, expectedText);
+        assertCause(facts, HEALTHY_RABBIT, code, expectedText);
     }
 
     private static void assertCause(InstanceFacts facts, RabbitFacts rabbit, CauseCode code, String expectedText) {
@@ -248,6 +257,7 @@ class InstanceCausesTest {
                 false);
     }
 
+    /** Runs the planner once, and returns the resulting status with the other inputs of the diagnosis. */
     private static InstanceFacts facts(DesiredInstance wanted, Backlog backlog, List<Run> runs) {
         Map<InstanceNumber, Backlog> backlogs = Map.of(ID.withoutCopy(), backlog);
         InstancePlan.PlanOutcome outcome = InstancePlan.plan(
@@ -265,11 +275,11 @@ class InstanceCausesTest {
                 outcome.evaluating().contains(ID.withoutCopy()));
     }
 
-    private static Run ended(int code) {
-        return ended(OptionalInt.of(code), "no camera");
+    private static Run exitedRun(int code) {
+        return exitedRun(OptionalInt.of(code), "no camera");
     }
 
-    private static Run ended(OptionalInt code, String lines) {
+    private static Run exitedRun(OptionalInt code, String lines) {
         return run(Optional.of(exit(code, lines)), false);
     }
 
@@ -277,6 +287,7 @@ class InstanceCausesTest {
         return new Exit(code, NOW, false, lines);
     }
 
+    /** Returns a run, which is one process of the instance. It is alive if {@code exit} is empty. */
     private static Run run(Optional<Exit> exit, boolean stopping) {
         return run("run1", exit, stopping);
     }

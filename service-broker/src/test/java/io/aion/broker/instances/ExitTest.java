@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how {@code Exit.summarize} shortens the output of an exited process to one line for error messages. The line
+ * has the last three lines or Spring Boot's failure report, cut to 500 characters plus "..." (503 in all).
+ */
 class ExitTest {
 
     @Test

@@ -19,7 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the planner's invariants on simulated devices with random definitions, kanban and failures. */
+/**
+ * Checks the invariants of {@code InstancePlan}, which decides when to start and stop the instances of microservices. A
+ * simulated {@code Device} gets random definitions, kanban (messages) and failures. A {@code Card} is a simulated
+ * kanban, a "killer" is one that crashes its handler, a "parked" one is in the dead-letter queue, and a {@code Habit}
+ * is how a program behaves.
+ */
 @Tag("more")
 class InstancePlanPropertyTest {
 
@@ -35,7 +40,7 @@ class InstancePlanPropertyTest {
         AtomicLong starts = new AtomicLong();
         AtomicLong parked = new AtomicLong();
         AtomicLong acknowledged = new AtomicLong();
-        int worlds = Seeds.forEach(40, random -> {
+        int simulations = Seeds.forEach(40, random -> {
             Device device = simulate(random);
             starts.addAndGet(device.starts);
             parked.addAndGet(device.parked.size());
@@ -43,10 +48,10 @@ class InstancePlanPropertyTest {
         });
         System.out.printf("starts %s, acknowledged %s, given up %s%n", starts, acknowledged, parked);
         // A simulation in which nothing happens proves nothing.
-        if (worlds > 1) {
-            assertThat(starts).hasValueGreaterThan(worlds);
+        if (simulations > 1) {
+            assertThat(starts).hasValueGreaterThan(simulations);
             assertThat(parked).hasPositiveValue();
-            assertThat(acknowledged).hasValueGreaterThan(worlds);
+            assertThat(acknowledged).hasValueGreaterThan(simulations);
         }
     }
 
@@ -71,7 +76,7 @@ class InstancePlanPropertyTest {
         }
         Loop loop = new Loop(device);
         loop.turn(Duration.ofSeconds(1));
-        assertThat(device.starts).isEqualTo(500);
+        assertThat(device.starts).isEqualTo(500); // The on-demand half has no kanban to handle.
         List<DesiredInstance> wanted = List.copyOf(device.wanted.values());
         ObservedInstances observed = device.observe(Map.of());
         long limit = Duration.ofMillis(200).toNanos();
@@ -92,7 +97,7 @@ class InstancePlanPropertyTest {
         Device device = new Device(random, LIMITS);
         Loop loop = new Loop(device);
         try {
-            NAMES.forEach(name -> change(device, random, name));
+            NAMES.forEach(name -> redefineOrRemove(device, random, name));
             for (int step = 0; step < STEPS; step++) {
                 disturb(device, random);
                 loop.turn(Duration.ofMillis(100 + random.nextInt(2_000)));
@@ -109,9 +114,10 @@ class InstancePlanPropertyTest {
         return device;
     }
 
+    /** May redefine a service, change a program's behaviour, stop or start RabbitMQ, and send a kanban. */
     private static void disturb(Device device, Random random) {
         if (random.nextInt(25) == 0) {
-            change(device, random, NAMES.get(random.nextInt(NAMES.size())));
+            redefineOrRemove(device, random, NAMES.get(random.nextInt(NAMES.size())));
         }
         if (random.nextInt(40) == 0) {
             String name = NAMES.get(random.nextInt(NAMES.size()));
@@ -124,13 +130,13 @@ class InstancePlanPropertyTest {
             List<DesiredInstance> all = new ArrayList<>(device.wanted.values());
             DesiredInstance target = all.get(random.nextInt(all.size()));
             if (target.hasQueue()) {
-                device.send(target.key(), random.nextInt(20) == 0);
+                device.send(target.key(), random.nextInt(20) == 0); // One in 20 is a killer.
             }
         }
     }
 
     /** Redefines or removes a service at random. */
-    private static void change(Device device, Random random, String name) {
+    private static void redefineOrRemove(Device device, Random random, String name) {
         device.wanted.keySet().removeIf(key -> key.service().equals(name));
         if (random.nextInt(5) == 0) {
             device.history.add(device.now + " " + name + " is removed");
@@ -163,14 +169,15 @@ class InstancePlanPropertyTest {
                 device.now + " " + name + " is now " + device.wanted.get(new InstanceNumber(name, 1)) + " x " + scale);
     }
 
+    /** Ends all failures, and checks that the device reaches its desired state and then starts nothing more. */
     private static void assertSettles(Device device, Loop loop) {
         device.rabbit = true;
         NAMES.forEach(name -> device.habits.put(name, Habit.GOOD));
         // Each waiting killer is dead-lettered after the maximum number of attempts, each after the longest backoff. A
         // running process may hold one more.
         long killers = 1 + device.mostKillersOfAQueue();
-        Duration rest = LIMITS.maxBackoff().plusSeconds(30).multipliedBy(LIMITS.maxAttempts() * (killers + 1));
-        Instant end = device.now.plus(rest);
+        Duration settlingTime = LIMITS.maxBackoff().plusSeconds(30).multipliedBy(LIMITS.maxAttempts() * (killers + 1));
+        Instant end = device.now.plus(settlingTime);
         boolean hasScheduledStarts =
                 device.wanted.values().stream().anyMatch(wanted -> wanted.mode() == StartMode.INTERVAL);
         for (int quietTurns = 0; quietTurns < QUIET_TURNS && device.now.isBefore(end); ) {
@@ -239,6 +246,7 @@ class InstancePlanPropertyTest {
             memory = PlannerState.empty();
         }
 
+        /** Advances the simulated time, and reconciles whenever the planner has asked to be woken. */
         void turn(Duration time) {
             Instant until = device.now.plus(time);
             do {
@@ -302,10 +310,10 @@ class InstancePlanPropertyTest {
                 assertThat(backlog.readyCount()).as("drained: %s", stop).isZero();
                 return;
             }
-            boolean other = wanted.launch() instanceof Launchable.Ready(String fingerprint, boolean _)
+            boolean definitionChanged = wanted.launch() instanceof Launchable.Ready(String fingerprint, boolean _)
                     && !fingerprint.equals(run.fingerprint());
             boolean commandRemoved = wanted.launch() instanceof Launchable.NoCommand;
-            assertThat(other || commandRemoved || stop.id().copy() > wanted.maxCopies())
+            assertThat(definitionChanged || commandRemoved || stop.id().copy() > wanted.maxCopies())
                     .as("touched by a change: %s, wanted %s", stop, wanted)
                     .isTrue();
         }

@@ -11,7 +11,20 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests the lifecycle rules of an instance one at a time. {@link OnDemandPlanTest} covers on-demand instances. */
+/**
+ * Tests when {@code InstancePlan} starts, restarts and stops an instance of a microservice. Each test sets the desired
+ * state ({@code wanted}), the queue of kanban (messages) and the time, and then calls {@code plan()}. The base class
+ * simulates the rest:
+ *
+ * <ul>
+ *   <li>{@code wanted(mode, startsImmediately, maxCopies)} and {@code backlog(ready, consumers)} build the inputs.
+ *   <li>{@code live(id, waiting)} starts a process (a run) while that many kanban wait.
+ *   <li>{@code end(waitingBefore, waitingAfter, exitCode)} ends the run, which prints "cannot open /dev/x".
+ *   <li>{@code failFirst} takes the same arguments and simulates a whole run. {@code runOnce(exitCode)} simulates one
+ *       that handles nothing.
+ *   <li>{@code ask(new Head(id, deliveryCount))} answers the planner's request to inspect the queue's first kanban.
+ * </ul>
+ */
 class InstancePlanTest extends PlannedInstance {
 
     @Test
@@ -31,17 +44,18 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void alwaysOnInstanceCountsFailuresAndResetsThemOnceStable() {
+        // The arguments: key, mode, startsImmediately, minCopies, maxCopies, interval, queue, launch, isConnector.
         wanted = new DesiredInstance(
                 KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
-        for (int pause : new int[] {1, 2, 4}) {
+        for (int backoffSeconds : new int[] {1, 2, 4}) {
             assertThat(plan().actions()).hasSize(1);
             live(ID, 0);
             plan();
             now = now.plusSeconds(3);
             end(0, 0, 1);
-            assertThat(outcome.statuses().getFirst().state().nextStart()).hasValue(now.plusSeconds(pause));
-            if (pause < 4) {
-                now = now.plusSeconds(pause);
+            assertThat(outcome.statuses().getFirst().state().nextStart()).hasValue(now.plusSeconds(backoffSeconds));
+            if (backoffSeconds < 4) {
+                now = now.plusSeconds(backoffSeconds);
             }
         }
         assertThat(reason()).isEqualTo("exited 1, 3 times in 9 s, next try in 4 s; last lines: cannot open /dev/x");
@@ -50,7 +64,7 @@ class InstancePlanTest extends PlannedInstance {
         assertThat(outcome.statuses().getFirst().restarts()).isEqualTo(3);
         live(ID, 0);
         plan();
-        now = now.plusSeconds(60);
+        now = now.plusSeconds(60); // A run that lasts 60 s counts as stable.
         plan();
         end(0, 0, 1);
         assertThat(reason()).startsWith("exited 1, next try in 1 s");
@@ -59,13 +73,13 @@ class InstancePlanTest extends PlannedInstance {
     @Test
     void crashLoopBackoffGrowsWhileTheQueueIsEmptyAndAKanbanShortensIt() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
-        for (int pause : new int[] {1, 2, 4, 8, 16}) {
+        for (int backoffSeconds : new int[] {1, 2, 4, 8, 16}) {
             assertThat(plan().actions()).hasSize(1);
             live(ID, 0);
             plan();
             end(0, 0, 1);
-            assertThat(nextTry()).hasValue(now.plusSeconds(pause));
-            now = now.plusSeconds(pause < 16 ? pause : 0);
+            assertThat(nextTry()).hasValue(now.plusSeconds(backoffSeconds));
+            now = now.plusSeconds(backoffSeconds < 16 ? backoffSeconds : 0);
         }
         backlog = backlog(1, 0);
         assertThat(plan().actions()).isEmpty();
@@ -91,18 +105,19 @@ class InstancePlanTest extends PlannedInstance {
         backlog = backlog(1, 0);
         runOnce(1);
         ask(new Head("k1", 1));
-        assertThat(nextTry()).hasValue(now.plusSeconds(16));
+        assertThat(nextTry()).hasValue(now.plusSeconds(16)); // The fifth failure: 1, 2, 4, 8, 16 s.
         now = now.plusSeconds(15);
         assertThat(plan().actions()).isEmpty();
     }
 
+    /** After five failed runs, a kanban is suspected of crashing the program, and may be dead-lettered. */
     @Test
     void alwaysOnInstanceSuspectsAKanbanOnlyIfItWasDelivered() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         for (int failure = 1; failure <= 8; failure++) {
             backlog = backlog(2, 0);
-            Action.InspectHead question = (Action.InspectHead) runOnce(1);
-            assertThat(question.suspectId()).isEmpty();
+            Action.InspectHead inspection = (Action.InspectHead) runOnce(1);
+            assertThat(inspection.suspectId()).isEmpty();
             // Each inspection counts as a delivery. No program received the kanban.
             ask(new Head("k1", failure - 1));
             now = now.plus(Duration.ofMinutes(5));
@@ -110,15 +125,16 @@ class InstancePlanTest extends PlannedInstance {
         long deliveries = 8;
         for (int failure = 1; failure <= 5; failure++) {
             deliveries++;
-            Action.InspectHead question = (Action.InspectHead) runOnce(1);
-            assertThat(question.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
-            assertThat(question.deliveryThreshold()).isLessThan(deliveries);
+            Action.InspectHead inspection = (Action.InspectHead) runOnce(1);
+            assertThat(inspection.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
+            assertThat(inspection.deliveryThreshold()).isLessThan(deliveries);
             ask(new Head("k1", deliveries));
             deliveries++;
             now = now.plus(Duration.ofMinutes(5));
         }
     }
 
+    /** A delivery count of -1 means that the queue does not count deliveries. */
     @Test
     void withoutDeliveryCountsOnlyRunsThatConsumedMakeAKanbanSuspect() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
@@ -196,6 +212,7 @@ class InstancePlanTest extends PlannedInstance {
         assertThat(outcome.statuses().getFirst().restarts()).isZero();
     }
 
+    /** The flag of {@code Ready} marks a definition from an earlier services.yml. */
     @Test
     void aPreviousDefinitionStartsAnInstanceButReplacesNone() {
         wanted = alwaysWith(new Launchable.Ready("v1", true));
@@ -245,7 +262,7 @@ class InstancePlanTest extends PlannedInstance {
         live(ID, 0);
         now = now.plusSeconds(11);
         assertThat(plan().actions()).isEmpty();
-        assertThat(outcome.statuses().getFirst().skippedStarts()).isEqualTo(2);
+        assertThat(outcome.statuses().getFirst().skippedStarts()).isEqualTo(2); // those due at 10 s and 15 s
         end(0, 0, 1);
         assertThat(reason())
                 .contains("next start; its last run exited 1; last lines: cannot open /dev/x")
@@ -275,6 +292,7 @@ class InstancePlanTest extends PlannedInstance {
         assertThat(plan(none).actions())
                 .as("nobody saw it empty for all that time")
                 .isEmpty();
+        // The queue must be seen empty for 10 s without interruption.
         now = now.plusSeconds(10);
         assertThat(plan(none).actions()).singleElement().isInstanceOf(Action.Stop.class);
         runs.set(
@@ -291,7 +309,7 @@ class InstancePlanTest extends PlannedInstance {
         live(ID, 1);
         plan();
         List<DesiredInstance> none = List.of();
-        backlog = new Backlog.Known(0, 1, 1);
+        backlog = new Backlog.Known(0, 1, 1); // ready, consumers, unacknowledged
         for (int i = 0; i < 10; i++) {
             assertThat(plan(none).actions()).isEmpty();
             now = now.plusSeconds(6);
@@ -390,7 +408,7 @@ class InstancePlanTest extends PlannedInstance {
     }
 
     @Test
-    void aKilledBrokerStartsNothingTwice() {
+    void plannerThatLostItsStateDoesNotStartARunningInstanceAgain() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);

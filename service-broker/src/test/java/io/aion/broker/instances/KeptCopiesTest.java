@@ -7,18 +7,23 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** {@code minInstances}: several copies share one queue and keep running. */
+/**
+ * Tests how the instance planner keeps {@code minInstances} copies of a microservice running, which share one queue of
+ * kanban (messages). The base class simulates the device: {@code backlog(ready, consumers)} is the queue's state, and
+ * {@code live(id, waiting)} starts a copy while that many kanban wait. {@code start(id, waiting)} is the expected
+ * action, and {@code ID} is the first copy.
+ */
 class KeptCopiesTest extends PlannedInstance {
 
     private static final InstanceId SECOND = new InstanceId("alert", 1, 2);
     private static final InstanceId THIRD = new InstanceId("alert", 1, 3);
     private static final OptionalInt EMPTY_QUEUE = OptionalInt.of(0);
 
-    private void keep(boolean atStart, int minInstances, int maxInstances) {
+    private void wantAlwaysOn(boolean startsImmediately, int minInstances, int maxInstances) {
         wanted = new DesiredInstance(
                 KEY,
                 StartMode.ALWAYS,
-                atStart,
+                startsImmediately,
                 minInstances,
                 maxInstances,
                 Optional.empty(),
@@ -29,7 +34,7 @@ class KeptCopiesTest extends PlannedInstance {
 
     @Test
     void allCopiesStartWithoutAKanbanAndABacklogAddsNone() {
-        keep(true, 3, 3);
+        wantAlwaysOn(true, 3, 3);
         assertThat(plan().actions())
                 .containsExactly(start(ID, EMPTY_QUEUE), start(SECOND, EMPTY_QUEUE), start(THIRD, EMPTY_QUEUE));
         live(ID, 0);
@@ -40,8 +45,8 @@ class KeptCopiesTest extends PlannedInstance {
     }
 
     @Test
-    void withoutStartupTheFirstKanbanStartsThem() {
-        keep(false, 2, 4);
+    void firstKanbanStartsTheCopiesIfTheyDoNotStartImmediately() {
+        wantAlwaysOn(false, 2, 4);
         assertThat(plan().actions()).isEmpty();
         backlog = backlog(1, 0);
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(1)));
@@ -52,17 +57,17 @@ class KeptCopiesTest extends PlannedInstance {
 
     @Test
     void failingCopyBacksOffLongerEachTimeWhileTheOtherKeepsRunning() {
-        keep(true, 2, 2);
+        wantAlwaysOn(true, 2, 2);
         live(ID, 0);
         backlog = backlog(0, 1);
         now = now.plusSeconds(600);
-        for (int pause : new int[] {1, 2, 4}) {
+        for (int backoffSeconds : new int[] {1, 2, 4}) {
             assertThat(plan().actions()).containsExactly(start(SECOND, EMPTY_QUEUE));
             live(SECOND, 0);
             plan();
-            runs.set(1, ended(runs.get(1), 1));
+            runs.set(1, ended(runs.get(1), 1)); // The second copy exits with code 1.
             assertThat(plan().actions()).isEmpty();
-            now = now.plusSeconds(pause).minusMillis(1);
+            now = now.plusSeconds(backoffSeconds).minusMillis(1);
             assertThat(plan().actions()).isEmpty();
             now = now.plusMillis(1);
         }

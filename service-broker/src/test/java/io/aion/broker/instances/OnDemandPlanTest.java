@@ -9,7 +9,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rules for on-demand instances one at a time. */
+/**
+ * Tests how {@code InstancePlan} treats an on-demand instance, which is started when a kanban (message) waits in its
+ * queue. A run (one process) counts as failed if it acknowledged no kanban. The base class simulates the device:
+ *
+ * <ul>
+ *   <li>{@code backlog(ready, consumers)} is the queue's state, and {@code wanted(mode, startsImmediately, maxCopies)}
+ *       the desired state.
+ *   <li>{@code live(id, waiting)} starts a run while that many kanban wait. {@code start(id, waiting)} is the action
+ *       that asks for it.
+ *   <li>{@code end(waitingBefore, waitingAfter, exitCode)} ends the run, which prints "cannot open /dev/x".
+ *   <li>{@code failFirst} takes the same arguments and simulates a whole run. {@code runOnce(exitCode)} simulates one
+ *       that handles nothing.
+ *   <li>{@code ask(new Head(id, deliveryCount))} answers the planner's request to inspect the queue's first kanban.
+ * </ul>
+ */
 class OnDemandPlanTest extends PlannedInstance {
 
     @Test
@@ -54,6 +68,7 @@ class OnDemandPlanTest extends PlannedInstance {
     void kanbanThatNoProgramReceivedIsNotDeadLettered() {
         backlog = backlog(1, 0);
         for (int failure = 1; failure <= 12; failure++) {
+            // The exit codes 126 to 128 mean that the program could not be executed.
             Action.InspectHead inspection = (Action.InspectHead) runOnce(126 + failure % 3);
             assertThat(inspection.suspectId()).isEmpty();
             ask(new Head("k1", failure - 1)); // Each inspection counts as a delivery.
@@ -139,7 +154,7 @@ class OnDemandPlanTest extends PlannedInstance {
         backlog = backlog(1, 0);
         examined.put(KEY, new HeadInspection.DeadLettered(runs.getFirst().runId(), new Head("k1", 5)));
         plan();
-        assertThat(reason()).contains("5 times in 15 s, next try in 16 s");
+        assertThat(reason()).contains("5 times in 15 s, next try in 16 s"); // backoffs of 1 + 2 + 4 + 8 s
         now = now.plusSeconds(16);
         Action.InspectHead inspection = (Action.InspectHead) runOnce(7);
         assertThat(inspection.suspectId())
@@ -155,7 +170,7 @@ class OnDemandPlanTest extends PlannedInstance {
     }
 
     @Test
-    void multipleStartsOneMoreForEachWaitingKanban() {
+    void startsOneCopyPerWaitingKanbanUpToTheMaximum() {
         wanted = wanted(StartMode.ON_DEMAND, false, 4);
         backlog = backlog(2, 0);
         assertThat(plan().actions()).hasSize(2);

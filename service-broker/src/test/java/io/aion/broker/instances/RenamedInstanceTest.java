@@ -12,13 +12,16 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests the old instance of a renamed microservice. */
+/**
+ * Tests when the instance planner stops the running instance of a microservice that was renamed from "old" to "new".
+ * Three kanban (messages) still wait in the old queue. {@code backlog(ready, consumers)} describes a queue.
+ */
 class RenamedInstanceTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final InstanceNumber OLD = new InstanceNumber("old", 1);
     private static final InstanceNumber NEW = new InstanceNumber("new", 1);
-    private static final Run RUN = new Run(
+    private static final Run OLD_PROCESS = new Run(
             InstanceId.firstCopy("old", 1),
             "run1",
             "v1",
@@ -28,7 +31,7 @@ class RenamedInstanceTest {
             OptionalLong.of(7),
             false,
             Optional.empty());
-    private static final DesiredInstance WANTED = new DesiredInstance(
+    private static final DesiredInstance DESIRED_NEW_INSTANCE = new DesiredInstance(
             NEW,
             StartMode.ON_DEMAND,
             false,
@@ -40,25 +43,25 @@ class RenamedInstanceTest {
             false);
 
     @Test
-    void stopsAtOnceSoThatItsKanbanCanBeMoved() {
+    void oldInstanceStopsAtOnceSoThatItsKanbanCanBeMoved() {
         InstancePlan.PlanOutcome outcome = plan(Map.of("old", "new"), backlog(0, 0));
-        assertThat(outcome.actions()).containsExactly(new Action.Stop(RUN.id(), RUN.runId(), "its name is now new"));
+        assertThat(outcome.actions()).containsExactly(new Action.Stop(OLD_PROCESS.id(), OLD_PROCESS.runId(), "its name is now new"));
     }
 
     @Test
-    void staysUntilTheNewOneHasAQueue() {
+    void oldInstanceKeepsRunningUntilTheNewOneHasAQueue() {
         assertThat(plan(Map.of("old", "new"), new Backlog.Missing()).actions()).isEmpty();
         assertThat(plan(Map.of("old", "new"), new Backlog.Unknown()).actions()).isEmpty();
     }
 
     @Test
-    void withoutRenamedFromItStaysWhileKanbanWait() {
+    void withoutADeclaredRenameTheOldInstanceKeepsRunningWhileKanbanWait() {
         assertThat(plan(Map.of(), backlog(0, 0)).actions()).isEmpty();
     }
 
-    private static InstancePlan.PlanOutcome plan(Map<String, String> renamed, Backlog ofNew) {
+    private static InstancePlan.PlanOutcome plan(Map<String, String> newNameByOldName, Backlog newQueueBacklog) {
         ObservedInstances observed = new ObservedInstances(
-                List.of(RUN), Map.of(OLD, backlog(3, 1), NEW, ofNew), Map.of(), Map.of(), Map.of());
-        return InstancePlan.plan(List.of(WANTED), renamed, observed, PlannerState.empty(), InstanceLimits.DEFAULT, NOW);
+                List.of(OLD_PROCESS), Map.of(OLD, backlog(3, 1), NEW, newQueueBacklog), Map.of(), Map.of(), Map.of());
+        return InstancePlan.plan(List.of(DESIRED_NEW_INSTANCE), newNameByOldName, observed, PlannerState.empty(), InstanceLimits.DEFAULT, NOW);
     }
 }

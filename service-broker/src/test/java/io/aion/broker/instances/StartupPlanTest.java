@@ -7,7 +7,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests instances that run once when AION starts. */
+/**
+ * Tests how the instance planner treats a microservice that runs once when AION starts. The base class simulates the
+ * process: {@code live(ID, 0)} starts it, and {@code end(0, 0, exitCode)} ends it with the output "cannot open /dev/x"
+ * (the zeros are queue lengths). Resetting {@code memory} simulates a restart of the service broker, which runs the
+ * planner.
+ */
 class StartupPlanTest extends PlannedInstance {
 
     @Test
@@ -33,7 +38,7 @@ class StartupPlanTest extends PlannedInstance {
         plan();
         live(ID, 0);
         plan();
-        stopped();
+        exitOnRequest();
         memory = PlannerState.empty();
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
     }
@@ -46,10 +51,10 @@ class StartupPlanTest extends PlannedInstance {
         plan();
         wanted = startup("v2");
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Stop.class);
-        runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty()));
+        runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty())); // stopping, not yet exited
         wanted = startup("v1");
         assertThat(plan().actions()).isEmpty();
-        stopped();
+        exitOnRequest();
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
     }
 
@@ -62,18 +67,19 @@ class StartupPlanTest extends PlannedInstance {
         assertThat(plan(List.of()).actions()).singleElement().isInstanceOf(Action.Stop.class);
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty()));
         assertThat(plan().actions()).isEmpty();
-        stopped();
+        exitOnRequest();
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
     }
 
+    /** Returns an instance without a queue. Another fingerprint stands for a changed definition. */
     private static DesiredInstance startup(String fingerprint) {
         return new DesiredInstance(
                 KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready(fingerprint), false);
     }
 
     /** Marks the run as exited at AION's request. */
-    private void stopped() {
-        Exit exit = new Exit(OptionalInt.of(143), now, true, "");
+    private void exitOnRequest() {
+        Exit exit = new Exit(OptionalInt.of(143), now, true, ""); // 128 + SIGTERM
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.of(exit)));
     }
 }

@@ -18,7 +18,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests instances that crash repeatedly or are stuck, and the events that end a backoff. */
+/**
+ * Tests how the instance planner treats instances that crash repeatedly or are stuck, and which events end a backoff.
+ * The base class simulates the device:
+ *
+ * <ul>
+ *   <li>{@code wanted(mode, startsImmediately, maxCopies)} is the desired state. {@code plan(List.of())} plans as if
+ *       the instance had been removed from services.yml.
+ *   <li>{@code backlog(ready, consumers)} is the state of its queue of kanban (messages).
+ *   <li>{@code live(id, waiting)} starts a process while that many kanban wait.
+ *   <li>{@code end(waitingBefore, waitingAfter, exitCode)} ends the process, which prints "cannot open /dev/x".
+ * </ul>
+ */
 class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
@@ -27,13 +38,13 @@ class UnhealthyPlanTest extends PlannedInstance {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(4, seconds);
         runAgain();
-        pass(seconds - 1);
+        advanceSeconds(seconds - 1);
 
         assertThat(state()).isEqualTo("running");
         assertThat(reason()).startsWith("keeps exiting: exited 1, 4 times in").endsWith("cannot open /dev/x");
         assertThat(cause().code()).isEqualTo(CauseCode.CRASH_LOOP);
 
-        pass(seconds + 60);
+        advanceSeconds(seconds + 60);
         assertThat(reason()).isEmpty();
         assertThat(outcome.statuses().getFirst().failures()).isZero();
     }
@@ -44,10 +55,10 @@ class UnhealthyPlanTest extends PlannedInstance {
         for (int run = 0; run < 3; run++) {
             backlog = backlog(9, 0);
             runAgain();
-            pass(5);
+            advanceSeconds(5);
             end(9, 2, 1);
         }
-        assertThat(reason()).startsWith("exited 1, 3 times in 12 s, next try in 1 s");
+        assertThat(reason()).startsWith("exited 1, 3 times in 12 s, next try in 1 s"); // 2 x (1 s backoff + 5 s run)
 
         runAgain();
         assertThat(reason()).startsWith("keeps exiting");
@@ -89,11 +100,11 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
-    void interventionEndsTheBackoffAndResetsItsLength(Intervention what) {
+    void interventionEndsTheBackoffAndResetsItsLength(Intervention intervention) {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         crash(8, 1);
 
-        interventions.put(KEY, what);
+        interventions.put(KEY, intervention);
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.of(0)));
         live(ID, 0);
         end(0, 0, 1);
@@ -102,13 +113,13 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @ParameterizedTest
     @EnumSource(names = {"PROGRAM_CHANGED", "RESTART"})
-    void interventionRetriesAFailedStartupInstanceOnce(Intervention what) {
+    void interventionRetriesAFailedStartupInstanceOnce(Intervention intervention) {
         wanted = new DesiredInstance(
                 KEY, StartMode.STARTUP, true, 1, 1, Optional.empty(), "", new Launchable.Ready("v1"), false);
         crash(1, 1);
         assertThat(state()).isEqualTo("failed");
 
-        interventions.put(KEY, what);
+        interventions.put(KEY, intervention);
         assertThat(plan().actions()).containsExactly(start(ID, OptionalInt.empty()));
         live(ID, 0);
         end(0, 0, 1);
@@ -139,11 +150,11 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void stuckInstanceReportsItsKanbanAfterTheTimeout() {
-        hang();
-        pass(59);
+        startStuckInstance();
+        advanceSeconds(59);
         assertThat(reason()).as("they waited before it ran").isEmpty();
 
-        pass(121);
+        advanceSeconds(121);
         assertThat(reason())
                 .isEqualTo("has handled nothing for 3 min while 2 kanban wait; it has not acknowledged kanban k1");
         assertThat(outcome.statuses().getFirst().waitingCount())
@@ -156,9 +167,9 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void instanceWithAnUnreachableRemoteSystemReportsItAndKeepsDraining() {
-        hang();
+        startStuckInstance();
         stuck.put(KEY, new InstanceStall(now, Duration.ofSeconds(10), 2, 1, "k1", "f1", "the PLC can't be reached"));
-        pass(180);
+        advanceSeconds(180);
 
         assertThat(reason()).isEqualTo("has waited for its remote system for 3 min: the PLC can't be reached");
         assertThat(cause().code()).isEqualTo(CauseCode.COUNTERPART_AWAY);
@@ -167,7 +178,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void removingAStuckInstanceStopsIt() {
-        hang();
+        startStuckInstance();
         assertThat(plan(List.of()).actions()).isEmpty();
 
         now = now.plusSeconds(60);
@@ -176,7 +187,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
     @Test
     void drainStopsOnlyInstancesThatWereRemovedFromTheFile() {
-        hang();
+        startStuckInstance();
         interventions.put(KEY, Intervention.DRAIN);
         assertThat(plan().actions()).isEmpty();
 
@@ -184,6 +195,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(plan(List.of()).actions()).singleElement().isInstanceOf(Action.Stop.class);
     }
 
+    /** A rule is a built-in microservice that AION hosts, so it needs no process of its own. */
     @Test
     void aRuleReplacesItsProgramAndRunsWhileItsQueueHasAConsumer() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
@@ -214,6 +226,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(cause("before.history.001").advice()).endsWith("aionctl explain history");
     }
 
+    /** Returns an instance without a queue that is started every hour. */
     private static DesiredInstance job() {
         return new DesiredInstance(
                 KEY,
@@ -227,21 +240,24 @@ class UnhealthyPlanTest extends PlannedInstance {
                 false);
     }
 
-    private void hang() {
+    /** Starts an instance that then holds kanban k1 of flow f1 unacknowledged, while a second kanban waits. */
+    private void startStuckInstance() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         runAgain();
         backlog = new Backlog.Known(1, 1, 1);
+        // The arguments: since, time limit per kanban, waiting, unacknowledged, kanban, flow, outage.
         stuck.put(KEY, new InstanceStall(now.minusSeconds(600), Duration.ofSeconds(60), 2, 1, "k1", "f1", ""));
     }
 
     private void crash(int times, int afterSeconds) {
         for (int run = 0; run < times; run++) {
             runAgain();
-            pass(afterSeconds);
+            advanceSeconds(afterSeconds);
             end(0, 0, 1);
         }
     }
 
+    /** Skips to the next scheduled start, and starts the process. */
     private void runAgain() {
         now = nextTry().orElse(now);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
@@ -249,15 +265,15 @@ class UnhealthyPlanTest extends PlannedInstance {
         plan();
     }
 
-    private void pass(int seconds) {
+    private void advanceSeconds(int seconds) {
         now = now.plusSeconds(seconds);
         plan();
     }
 
-    private Cause cause(String... fullAfter) {
+    private Cause cause(String... fullDownstreamQueues) {
         InstanceFacts facts = new InstanceFacts(
                 outcome.statuses().getFirst(), Optional.of(wanted.launch()), wanted.queue(), backlog, false);
-        return InstanceCauses.diagnose(facts, new RabbitFacts(true, "", false, List.of(), "", List.of(fullAfter)), now)
+        return InstanceCauses.diagnose(facts, new RabbitFacts(true, "", false, List.of(), "", List.of(fullDownstreamQueues)), now)
                 .getFirst();
     }
 }

@@ -11,8 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the bridge queues of microservices with {@code traced: yes}. AION replaces each output queue in such a
+ * microservice's environment with a bridge, which forwards messages to that queue and to AION's log. A bridge is named
+ * {@code to.SERVICE.INSTANCE.QUEUE}, and a {@code QueueId} is a virtual host and a queue name.
+ */
 class BridgesTest {
 
+    /** The host "rabbitmq" is the local RabbitMQ, and "cloud" a remote one. Queues "before.*" are AION's own. */
     private static final ServicesFile FILE = NamedFiles.file("""
             microservices:
               a:
@@ -54,6 +60,7 @@ class BridgesTest {
 
     @Test
     void queueNameTooLongForABridgeIsUsedDirectlyAndReported() {
+        // The routing key for the log is "to.a.001." + target + ".v", which has 257 bytes.
         String target = "q".repeat(246);
         NamedTopology topology = NamedFiles.topology("""
                 microservices:
@@ -77,8 +84,10 @@ class BridgesTest {
                     env: {RABBITMQ_URL: 'amqp://u:p@rabbitmq/v', QUEUE_TO: q}
                 """);
         QueueId bridge = new QueueId("v", "to.a.001.q");
+        // The conflicts: the exchange "traced" has the wrong type; the bridge has a foreign policy, the wrong type or a
+        // consumer; the queue of copies for the log has the wrong type.
         for (String conflict : new String[] {"exchange", "policy", "type", "read", "copies"}) {
-            ObservedNamedTopology.QueueInfo seen = new ObservedNamedTopology.QueueInfo(
+            ObservedNamedTopology.QueueInfo existingBridge = new ObservedNamedTopology.QueueInfo(
                     !conflict.equals("type"),
                     conflict.equals("policy") ? "all" : "",
                     Optional.of(0L),
@@ -97,7 +106,7 @@ class BridgesTest {
                                             "traced.aion",
                                             new ObservedNamedTopology.QueueInfo(
                                                     false, "", Optional.empty(), 0, Optional.empty(), Optional.empty()))
-                                    : Map.of(bridge.name(), seen),
+                                    : Map.of(bridge.name(), existingBridge),
                     Map.of());
             NamedQueuePlan plan = NamedQueuePlan.plan(
                     topology,
@@ -112,9 +121,10 @@ class BridgesTest {
         }
     }
 
+    /** {@code DuplicateCounter} numbers identical messages, so that each gets its own ID in the log. */
     @Test
     void duplicatesGetDistinctOrdinalsThatRepeatAfterARollback() {
-        DuplicateCounter counter = new DuplicateCounter(2);
+        DuplicateCounter counter = new DuplicateCounter(2); // remembers two distinct messages
         assertThat(counter.nextOrdinal("x")).isZero();
         counter.commit();
         assertThat(counter.nextOrdinal("x")).isEqualTo(1);

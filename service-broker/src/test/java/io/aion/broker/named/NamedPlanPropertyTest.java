@@ -17,12 +17,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks from random initial states that plans destroy nothing and converge. */
+/**
+ * Checks from random initial states that a {@code NamedQueuePlan} destroys nothing and converges. The plan creates the
+ * named queues, which users name in the environment of their microservices, on {@code NamedWorld}, a model of RabbitMQ.
+ * A bridge is a helper queue that forwards messages to a named queue and to AION's log.
+ */
 @Tag("more")
 class NamedPlanPropertyTest {
 
     private static final int RUNS = 400;
-    private static final int ROUNDS = 4;
+    private static final int MAX_ROUNDS_TO_CONVERGE = 4;
 
     @Test
     void planKeepsExistingObjectsAndConvergesFromAnyState() {
@@ -31,11 +35,11 @@ class NamedPlanPropertyTest {
             NamedTopology desired = NamedFiles.random(random);
             Set<String> before = world.everything();
             Set<QueueId> foreign = foreignQueues(world);
-            NamedQueuePlan last = converge(world, desired);
+            NamedQueuePlan finalPlan = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
-            assertDesiredObjectsExist(world, desired, last);
+            assertDesiredObjectsExist(world, desired, finalPlan);
             assertPolicy(world, foreign);
-            assertBridgesAreReady(world, desired, last);
+            assertBridgesAreReady(world, desired, finalPlan);
         });
     }
 
@@ -46,14 +50,14 @@ class NamedPlanPropertyTest {
             Set<String> before = world.everything();
             Set<QueueId> foreign = foreignQueues(world);
             for (int i = 0; i < 4; i++) {
-                NamedTopology between = NamedFiles.random(random);
-                List<NamedQueueAction> actions = plan(world, between).actions();
+                NamedTopology intermediateTopology = NamedFiles.random(random);
+                List<NamedQueueAction> actions = plan(world, intermediateTopology).actions();
                 actions.subList(0, random.nextInt(actions.size() + 1)).forEach(world::carryOut);
             }
             NamedTopology desired = NamedFiles.random(random);
-            NamedQueuePlan last = converge(world, desired);
+            NamedQueuePlan finalPlan = converge(world, desired);
             assertThat(world.everything()).containsAll(before);
-            assertDesiredObjectsExist(world, desired, last);
+            assertDesiredObjectsExist(world, desired, finalPlan);
             assertPolicy(world, foreign);
         });
     }
@@ -66,10 +70,11 @@ class NamedPlanPropertyTest {
             converge(world, NamedFiles.random(random));
             Set<String> before = world.everything();
             NamedTopology nothing = NamedFiles.topology("microservices: {}");
-            NamedQueuePlan last = converge(world, nothing);
+            NamedQueuePlan finalPlan = converge(world, nothing);
             assertThat(world.everything()).isEqualTo(before);
-            List<NamedQueueView> views = NamedQueueView.of(nothing, world.observe(nothing), last.conflicts());
+            List<NamedQueueView> views = NamedQueueView.of(nothing, world.observe(nothing), finalPlan.conflicts());
             for (QueueId made : world.made) {
+                // AION's helper queues, for dead letters and for copies to the log, are not listed.
                 if (!made.name().equals("dead") && !made.name().equals(NamedWorld.COPIES)) {
                     assertThat(views)
                             .anyMatch(view -> view.virtualHost().equals(made.virtualHost())
@@ -84,11 +89,12 @@ class NamedPlanPropertyTest {
         return NamedQueuePlan.plan(desired, world.observe(desired), Files.LIMITS, Optional.empty());
     }
 
+    /** Plans and executes until no action is left, and returns that last plan. */
     private static NamedQueuePlan converge(NamedWorld world, NamedTopology desired) {
         NamedQueuePlan plan = plan(world, desired);
         assertReadyBridgesForward(world, plan);
         for (int round = 0; !plan.actions().isEmpty(); round++) {
-            assertThat(round).as("still to do: %s", plan.actions()).isLessThan(ROUNDS);
+            assertThat(round).as("still to do: %s", plan.actions()).isLessThan(MAX_ROUNDS_TO_CONVERGE);
             plan.actions().forEach(world::carryOut);
             plan = plan(world, desired);
             assertReadyBridgesForward(world, plan);
@@ -107,14 +113,15 @@ class NamedPlanPropertyTest {
         return foreignQueues;
     }
 
-    private static void assertDesiredObjectsExist(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
+    private static void assertDesiredObjectsExist(NamedWorld world, NamedTopology desired, NamedQueuePlan finalPlan) {
         for (QueueId id : desired.queues().keySet()) {
             boolean hostExists = world.hosts.containsKey(id.virtualHost());
+            // "aion" is AION's own virtual host, which this plan does not create. "aion-aion" is its default user.
             boolean reserved = id.virtualHost().equals("aion") && (!hostExists || Ownership.isReserved(id.name()));
             if (!reserved) {
                 assertThat(hostExists).as("%s", id).isTrue();
                 assertThat(world.host(id.virtualHost()).queues)
-                        .as("%s; %s", id, last.conflicts())
+                        .as("%s; %s", id, finalPlan.conflicts())
                         .containsKey(id.name());
             }
         }
@@ -124,11 +131,11 @@ class NamedPlanPropertyTest {
                 assertThat(world.rights).containsKey(access);
             }
         }
-        UserPermissions own = world.rights.get(new UserAccess("aion-aion", "aion"));
-        if (own != null) {
-            assertThat(desired.defaultUserInputs()).allMatch(own::mayRead);
-            assertThat(own.mayRead("before.some.001")).isTrue();
-            assertThat(own.mayRead("nobody-named-this")).isFalse();
+        UserPermissions defaultUserPermissions = world.rights.get(new UserAccess("aion-aion", "aion"));
+        if (defaultUserPermissions != null) {
+            assertThat(desired.defaultUserInputs()).allMatch(defaultUserPermissions::mayRead);
+            assertThat(defaultUserPermissions.mayRead("before.some.001")).isTrue();
+            assertThat(defaultUserPermissions.mayRead("nobody-named-this")).isFalse();
         }
     }
 
@@ -153,15 +160,15 @@ class NamedPlanPropertyTest {
     }
 
     /** Checks that every bridge is ready, unless it has a conflict or waits for the log. */
-    private static void assertBridgesAreReady(NamedWorld world, NamedTopology desired, NamedQueuePlan last) {
+    private static void assertBridgesAreReady(NamedWorld world, NamedTopology desired, NamedQueuePlan finalPlan) {
         boolean log =
                 world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG_STREAM);
         for (QueueId id : desired.bridges().keySet()) {
             boolean waits = id.virtualHost().equals("aion") && !log;
-            assertThat(last.readyBridges().contains(id) || last.conflicts().containsKey(id) || waits)
+            assertThat(finalPlan.readyBridges().contains(id) || finalPlan.conflicts().containsKey(id) || waits)
                     .as("%s", id)
                     .isTrue();
-            assertThat(last.readyBridges().contains(id) && last.conflicts().containsKey(id))
+            assertThat(finalPlan.readyBridges().contains(id) && finalPlan.conflicts().containsKey(id))
                     .isFalse();
         }
     }

@@ -15,6 +15,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how AION derives RabbitMQ queues, users and virtual hosts from the environment variables in services.yml, and
+ * plans to create them. {@code QUEUE_ORIGIN} and {@code QUEUE_FROM} name a microservice's input queue, and
+ * {@code QUEUE_TO*} its outputs. A {@code QueueId} is a virtual host ("aion" by default) and a queue name.
+ */
 class NamedTopologyTest {
 
     @Test
@@ -76,6 +81,7 @@ class NamedTopologyTest {
 
     @Test
     void localRabbitMqIsRecognisedByAnyOfItsHostNames() {
+        // The host, virtual host and user of the RabbitMQ that AION uses.
         OwnRabbit local = new OwnRabbit("localhost", "aion", "u");
         assertThat(List.of("rabbitmq", "RabbitMQ", "localhost", "127.0.0.1", "127.3.2.1", "[::1]"))
                 .allMatch(local::matchesHost);
@@ -108,6 +114,7 @@ class NamedTopologyTest {
                   a:
                     env: {RABBITMQ_URL: 'amqp://anna:pw@rabbitmq/v', QUEUE_ORIGIN: q}
                 """);
+        // RabbitMQ stores a password as Base64 of the salt followed by SHA-256(salt + password).
         byte[] salt = {1, 2, 3, 4};
         for (String password : List.of("pw", "other")) {
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
@@ -124,6 +131,7 @@ class NamedTopologyTest {
         }
         NamedQueuePlan plan = NamedQueuePlan.plan(
                 topology,
+                // The permission patterns are: configure, write, read.
                 observedWithUser(new StoredPassword("", ""), new UserPermissions("", ".*", "^other$")),
                 Files.LIMITS,
                 Optional.empty());
@@ -159,6 +167,7 @@ class NamedTopologyTest {
         assertThat(QueueNamePattern.parse("")).isEmpty();
     }
 
+    /** The pattern of one RabbitMQ policy lists all the queues, and its length is limited. */
     @Test
     void moreNamesThanAPolicyHoldsAreRefused() {
         StringBuilder yaml =
@@ -178,7 +187,7 @@ class NamedTopologyTest {
                         + plan.actions().stream()
                                 .filter(action -> action instanceof NamedQueueAction.MakeQueue)
                                 .count())
-                .isEqualTo(201);
+                .isEqualTo(201); // the 200 queues, and the dead-letter queue
         assertThat(plan.conflicts().values()).allMatch(why -> why.contains("too many queues"));
     }
 }

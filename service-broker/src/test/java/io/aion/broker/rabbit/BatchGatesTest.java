@@ -27,24 +27,34 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Each test starts with an open route for batches from {@code sensor} to {@code store}, which acknowledges nothing. */
+/**
+ * Tests when AION lets a sender use batches, which carry many kanban (messages) in one AMQP message, on a real
+ * RabbitMQ. Only some of AION's built-in receivers can read them, so AION must otherwise remove the batch route and
+ * unpack any backlog. Each test starts with an open batch route from {@code sensor} to {@code store}, which
+ * acknowledges nothing.
+ */
 @OnRabbitMq
 @Tag("more")
 @Execution(ExecutionMode.CONCURRENT)
 class BatchGatesTest {
-    private static final String STORE = "before.store.001";
-    private static final String TABLE = "store: {readyMade: {sql: {url: 'sqlite:a.db', table: a}}}";
-    private static final String PROGRAM = "store: {always: yes, startup: yes}";
+    private static final String STORE_QUEUE = "before.store.001";
+    private static final String STORE_AS_SQL_CONNECTOR = "store: {readyMade: {sql: {url: 'sqlite:a.db', table: a}}}";
+    private static final String STORE_AS_USER_PROGRAM = "store: {always: yes, startup: yes}";
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
 
     @TempDir
     private Path home;
 
+    /** Runs the topology reconciler, and sends and reads numbered kanban. {@code sendAll(n)} sends up to number n. */
     private SpillScene scene;
     private Connection connection;
     private Channel store;
 
+    /**
+     * Returns a services.yml in which {@code sensor} sends to {@code targets}, with {@code receiver} as a further
+     * microservice.
+     */
     private static String services(String targets, String receiver) {
         return """
 devices: {hall: {addr: 127.0.0.1}}
@@ -58,11 +68,11 @@ microservices:
 
     @BeforeEach
     void open() throws IOException {
-        scene = new SpillScene(host, home, 1 << 30, services("{name: store}", TABLE));
+        scene = new SpillScene(host, home, 1 << 30, services("{name: store}", STORE_AS_SQL_CONNECTOR));
         connection = host.connect();
         store = connection.createChannel();
-        store.basicConsume(STORE, false, ReadingBatch.CONSUMER_TAG, (_, _) -> {}, _ -> {});
-        soon("batches have a route", this::isOpen);
+        store.basicConsume(STORE_QUEUE, false, ReadingBatch.CONSUMER_TAG, (_, _) -> {}, _ -> {});
+        soon("batches have a route", this::hasBatchRoute);
     }
 
     @AfterEach
@@ -76,12 +86,12 @@ microservices:
         store.queueDeclare("mine", true, false, false, Map.of());
         for (Map<String, Object> arguments : Set.<Map<String, Object>>of(Map.of(), Map.of("owner", "me"))) {
             store.queueBind("mine", "after.sensor", "#", arguments);
-            soon("the route is gone", () -> !isOpen());
+            soon("the route is gone", () -> !hasBatchRoute());
             store.queueUnbind("mine", "after.sensor", "#", arguments);
-            soon("the route is back", this::isOpen);
+            soon("the route is back", this::hasBatchRoute);
         }
         store.queueBind("mine", "after.sensor", "#");
-        soon("batches are returned", () -> !send(0));
+        soon("batches are returned", () -> !sendBatch(0));
         assertThat(store.messageCount("mine")).isZero();
     }
 
@@ -95,7 +105,7 @@ microservices:
                 "{name: plc}",
                 "plc: {readyMade: {modbus: {host: 127.0.0.1, write: {n: holding 0}}}}");
         for (Map.Entry<String, String> other : others.entrySet()) {
-            scene.apply(services("{name: store}, " + other.getKey(), TABLE + "\n  " + other.getValue()));
+            scene.apply(services("{name: store}, " + other.getKey(), STORE_AS_SQL_CONNECTOR + "\n  " + other.getValue()));
             if (!other.getValue().isEmpty()) {
                 String queue = Names.beforeQueue(other.getValue().split(":", 2)[0], 1);
                 connection.createChannel().basicConsume(queue, false, ReadingBatch.CONSUMER_TAG, (_, _) -> {}, _ -> {});
@@ -103,7 +113,7 @@ microservices:
                         "its consumer is counted",
                         () -> scene.owner().queue(queue).orElseThrow().consumers() == 1);
             }
-            assertThat(send(0)).as(other.getKey()).isFalse();
+            assertThat(sendBatch(0)).as(other.getKey()).isFalse();
         }
     }
 
@@ -112,30 +122,32 @@ microservices:
         store.close();
         soon(
                 "the route is gone",
-                () -> !isOpen() && scene.owner().queue(STORE).orElseThrow().consumers() == 0);
-        scene.hold(STORE);
+                () -> !hasBatchRoute() && scene.owner().queue(STORE_QUEUE).orElseThrow().consumers() == 0);
+        // This consumer lacks the consumer tag that announces support for batches.
+        scene.hold(STORE_QUEUE);
         soon(
                 "its consumer is counted",
-                () -> scene.owner().queue(STORE).orElseThrow().consumers() == 1);
-        assertThat(send(0)).isFalse();
+                () -> scene.owner().queue(STORE_QUEUE).orElseThrow().consumers() == 1);
+        assertThat(sendBatch(0)).isFalse();
     }
 
+    /** The files in "upgrades" describe the versions of AION to which a managed device can roll back. */
     @Test
     void aWorkerSendsNoBatchesWhileItMayReturnToAVersionWithoutThem() throws Exception {
         Path upgrades = Files.createDirectories(home.resolve("upgrades"));
         Files.writeString(upgrades.resolve("package"), "0.1.0+1\n");
         Files.writeString(upgrades.resolve("running"), "new\n");
-        soon("the installed version is too old", () -> !isOpen());
+        soon("the installed version is too old", () -> !hasBatchRoute());
 
         Files.writeString(upgrades.resolve("package"), "0.2.0+2\nformats=batches\n");
-        soon("the installed version reads batches", this::isOpen);
+        soon("the installed version reads batches", this::hasBatchRoute);
 
         Path scripts = Files.createDirectories(upgrades.resolve("other/scripts"));
         Files.writeString(upgrades.resolve("previous"), "other\n");
-        soon("the previous version is too old", () -> !isOpen());
+        soon("the previous version is too old", () -> !hasBatchRoute());
 
         Files.copy(Path.of("../package/launcher"), scripts.resolve("launcher"));
-        soon("the previous version reads batches", this::isOpen);
+        soon("the previous version reads batches", this::hasBatchRoute);
     }
 
     @Test
@@ -143,18 +155,19 @@ microservices:
         // Once unpacked, these batches exceed the queue's limit.
         leaveBacklog(8);
         scene.sendAll(600);
-        scene.apply(services("{name: store}", PROGRAM));
+        scene.apply(services("{name: store}", STORE_AS_USER_PROGRAM));
         scene.restartServiceBroker();
         readAsProgram().getsInOrder(600);
     }
 
+    /** A spill is a disk buffer that takes new kanban while their receiver is stalled. */
     @Test
     void programAlsoGetsSingleKanbanInOrderIfPartOfTheBacklogIsSpilled() throws Exception {
         leaveBacklog(2);
         scene.sendAll(280);
         soon("a spill takes new kanban", scene::isDiverted);
         scene.sendAll(800);
-        scene.apply(services("{name: store}", PROGRAM));
+        scene.apply(services("{name: store}", STORE_AS_USER_PROGRAM));
         readAsProgram().getsInOrder(800);
     }
 
@@ -168,7 +181,7 @@ microservices:
     @Test
     void aBacklogThatIsSetAsideBecomesSingleDeadLetters() throws Exception {
         leaveBacklog(2);
-        try (QueueTakeover takeover = new QueueTakeover(scene.owner().mover(), STORE, Clock.systemUTC())) {
+        try (QueueTakeover takeover = new QueueTakeover(scene.owner().mover(), STORE_QUEUE, Clock.systemUTC())) {
             assertThat(takeover.moveTo(new KanbanMover.QueueDestination(Names.DEAD))
                             .count())
                     .isEqualTo(128);
@@ -178,10 +191,10 @@ microservices:
 
     @Test
     void stalledReceiverDisablesBatchingUntilItAcknowledges() throws Exception {
-        assertThat(send(0)).isTrue();
-        soon("the route is gone", () -> !isOpen());
+        assertThat(sendBatch(0)).isTrue();
+        soon("the route is gone", () -> !hasBatchRoute());
         store.basicAck(1, false);
-        soon("the route is back", this::isOpen);
+        soon("the route is back", this::hasBatchRoute);
     }
 
     private SpillScene.Reader readAsProgram() throws IOException {
@@ -189,22 +202,23 @@ microservices:
                 "the program may start",
                 () -> scene.owner().batchGates().queuesWithBatches().equals(Optional.of(Set.of()))
                         && scene.owner()
-                                .queue(STORE)
+                                .queue(STORE_QUEUE)
                                 .filter(queue -> !queue.draining() && queue.messages() > 0)
                                 .isPresent());
-        return scene.read(STORE);
+        return scene.read(STORE_QUEUE);
     }
 
+    /** Queues batches of 64 kanban each, and disconnects their consumer. */
     private void leaveBacklog(int batches) throws Exception {
         for (int batch = 0; batch < batches; batch++) {
-            assertThat(send(64 * batch)).isTrue();
+            assertThat(sendBatch(64 * batch)).isTrue();
         }
         scene.skip(64 * batches);
         store.close();
     }
 
-    /** Returns whether RabbitMQ has routed the batch. */
-    private boolean send(int from) throws Exception {
+    /** Publishes a batch of 64 kanban, numbered from {@code from}, and returns whether RabbitMQ has routed it. */
+    private boolean sendBatch(int from) throws Exception {
         try (Channel channel = connection.createChannel()) {
             AtomicBoolean routed = new AtomicBoolean(true);
             channel.addReturnListener(_ -> routed.set(false));
@@ -217,7 +231,7 @@ microservices:
         }
     }
 
-    private boolean isOpen() {
+    private boolean hasBatchRoute() {
         return host.api()
                 .get("/bindings/" + host.name())
                 .findValuesAsString("source")

@@ -23,6 +23,11 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests on a real RabbitMQ that {@code ConfirmedPublisher} acknowledges the original messages only after all their
+ * copies are confirmed. Three messages wait in the queue "source". The queue "small" nacks all but one message, and
+ * "missing" does not exist.
+ */
 @OnRabbitMq
 class ConfirmedPublisherTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

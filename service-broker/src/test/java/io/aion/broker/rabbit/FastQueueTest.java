@@ -13,13 +13,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that the classic queue of a microservice with {@code fast: yes} behaves like a quorum queue. */
+/**
+ * Checks on a real RabbitMQ that the classic queue of a microservice with {@code fast: yes} behaves like the usual
+ * quorum queue. Microservice "a" publishes kanban (messages) to the exchange {@code after.a}, which routes them to
+ * {@code before.b.001}, the input queue of "b". The inherited {@code owner} is the reconciler that declares this
+ * topology.
+ */
 class FastQueueTest extends OwnedTopology {
 
     private static final String QUEUE = "before.b.001";
-    private static final Microservice A = Files.startup("a", 1, Map.of("default", List.of(Files.to("b"))));
-    private static final Microservice B = Files.startup("b", 1, Map.of());
-    private static final ServicesFile FAST = Files.file(A, Files.fast(B));
+    private static final Microservice SENDER = Files.startup("a", 1, Map.of("default", List.of(Files.to("b"))));
+    private static final Microservice RECEIVER = Files.startup("b", 1, Map.of());
+    private static final ServicesFile FAST = Files.file(SENDER, Files.fast(RECEIVER));
 
     @Test
     void fastQueueRejectsKanbanAtItsLimitAndOtherQueuesKeepTheirPolicy() throws Exception {
@@ -28,12 +33,13 @@ class FastQueueTest extends OwnedTopology {
         await().until(() -> queue("before.a.001").path("policy").asString("").equals("aion.before"));
         assertThat(queue(QUEUE).path("type").asString()).isEqualTo("classic");
 
-        int taken = 0;
+        // Each message takes a quarter of the queue's size limit.
+        int accepted = 0;
         do {
             channel.basicPublish(
                     "before.b", "1", MessageProperties.PERSISTENT_BASIC, new byte[(int) Files.LIMITS.queueBytes() / 4]);
-        } while (channel.waitForConfirms(60_000) && ++taken < 10);
-        assertThat(taken).isEqualTo(4);
+        } while (channel.waitForConfirms(60_000) && ++accepted < 10);
+        assertThat(accepted).isEqualTo(4);
         assertThat(host.countMessages(QUEUE)).isEqualTo(4);
     }
 
@@ -52,11 +58,11 @@ class FastQueueTest extends OwnedTopology {
     @Test
     @Tag("more")
     void waitingKanbanKeepTheirOrderWhenFastIsSetAndRemoved() throws Exception {
-        apply(Files.file(A, B));
+        apply(Files.file(SENDER, RECEIVER));
         publish("after.a", "default.1", "1");
         applyAndAssertType(FAST, "classic");
         publish("after.a", "default.1", "2");
-        applyAndAssertType(Files.file(A, B), "quorum");
+        applyAndAssertType(Files.file(SENDER, RECEIVER), "quorum");
         publish("after.a", "default.1", "3");
         assertThat(List.of(take(QUEUE), take(QUEUE), take(QUEUE))).containsExactly("1", "2", "3");
     }
@@ -72,6 +78,7 @@ class FastQueueTest extends OwnedTopology {
 
     private void applyAndAssertType(ServicesFile file, String type) {
         apply(file);
+        // A temporary queue ".next" exists while the type changes.
         await().until(() -> !names("queues").contains(QUEUE + ".next"));
         assertThat(queue(QUEUE).path("type").asString()).isEqualTo(type);
     }

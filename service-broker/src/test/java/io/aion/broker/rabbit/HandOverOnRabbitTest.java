@@ -34,7 +34,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests new queues, renamed services and changed queue types on a real RabbitMQ. */
+/**
+ * Tests on a real RabbitMQ that waiting kanban (messages) survive in order when their receiver is renamed or its queue
+ * changes type. Microservice "a" publishes numbered kanban to the exchange {@code after.a}. Its receiver is called
+ * "old" and then "new", and reads the queue {@code before.NAME.001}.
+ */
 @OnRabbitMq
 @Tag("more")
 class HandOverOnRabbitTest {
@@ -44,6 +48,7 @@ class HandOverOnRabbitTest {
     private static final ServicesFile RENAMED = Files.file(
             Files.startup("a", 1, Map.of("default", List.of(Files.to("new")))),
             Files.renamed(Files.startup("new", 1, Map.of()), "old"));
+    /** Gives "old" the flag {@code multiple}, which needs a queue without a single active consumer. */
     private static final ServicesFile MULTIPLE = Files.file(
             Files.startup("a", 1, Map.of("default", List.of(Files.to("old")))),
             Files.service("old", 1, true, true, true, false, Map.of()));
@@ -71,17 +76,17 @@ class HandOverOnRabbitTest {
     @Test
     void newQueueIsBoundOnlyAfterItsDelayEvenIfTheClockJumps() {
         SetClock clock = new SetClock();
-        Duration pause = Duration.ofSeconds(3);
-        try (TopologyReconciler reconciler = Owners.open(host, home, pause, clock)) {
+        Duration newQueueDelay = Duration.ofSeconds(3);
+        try (TopologyReconciler reconciler = Owners.open(host, home, newQueueDelay, clock)) {
             long begin = System.nanoTime();
             reconciler.setDesired(OLD);
             awaitTrue(() -> reconciler.isNew("before.old.001")
                     && reconciler.queue("before.old.001").isPresent());
             clock.set(Duration.ofHours(1));
             awaitTrue(() -> reconciler.status().inPlace());
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(pause);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(newQueueDelay);
             assertThat(reconciler.isNew("before.old.001")).isFalse();
-            assertThat(bindings("before.old.001")).isEqualTo(2);
+            assertThat(bindingCount("before.old.001")).isEqualTo(2); // the route from "a", and the one for direct sends
         }
     }
 
@@ -121,7 +126,7 @@ class HandOverOnRabbitTest {
         Microservice sender = Files.startup("a", 1, Map.of("default", List.of(Files.to("new"), Files.to("history"))));
         ServicesFile edited = Files.file(
                 sender, Files.renamed(Files.startup("new", 1, Map.of()), "old"), Files.startup("history", 1, Map.of()));
-        String limit = "/policies/" + host.name() + "/limit";
+        String limitPolicyPath = "/policies/" + host.name() + "/limit";
         try (TopologyReconciler reconciler = Owners.open(host, home)) {
             apply(reconciler, OLD);
             for (int i = 0; i < 300; i++) {
@@ -129,7 +134,7 @@ class HandOverOnRabbitTest {
             }
             host.api()
                     .put(
-                            limit,
+                            limitPolicyPath,
                             Map.of(
                                     "pattern",
                                     "^before.new",
@@ -144,7 +149,7 @@ class HandOverOnRabbitTest {
             assertThat(drain("before.history.001", 1)).containsExactly(300);
             assertThat(reconciler.status().pending()).anyMatch(reason -> reason.contains("before.new.001 is full"));
 
-            host.api().delete(limit);
+            host.api().delete(limitPolicyPath);
             awaitTrue(() -> reconciler.status().inPlace());
             assertThat(drain("before.new.001", 301).stream().distinct())
                     .containsExactlyElementsOf(IntStream.range(0, 301).boxed().toList());
@@ -256,7 +261,7 @@ class HandOverOnRabbitTest {
         await().until(condition);
     }
 
-    private long bindings(String queue) {
+    private long bindingCount(String queue) {
         return host.api().get("/bindings/" + host.name()).findValuesAsString("destination").stream()
                         .filter(queue::equals)
                         .count()
@@ -282,6 +287,7 @@ class HandOverOnRabbitTest {
         return Integer.toString(i).getBytes(StandardCharsets.UTF_8);
     }
 
+    /** Consumes until at least that many distinct numbers have arrived, and returns all in order of arrival. */
     private List<Integer> drain(String queue, int atLeast) throws Exception {
         List<Integer> receivedNumbers = Collections.synchronizedList(new ArrayList<>());
         try (Channel own = connection.createChannel()) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code KanbanPack}, which serializes many kanban (AMQP messages) into one gzipped message body. */
 class KanbanPackTest {
     private static final AMQP.BasicProperties PROPERTIES = new AMQP.BasicProperties.Builder()
             .messageId("k1")
@@ -30,9 +31,9 @@ class KanbanPackTest {
     }
 
     @Test
-    void noticesAWrongChecksum() throws IOException {
+    void rejectsAPackWithAWrongChecksum() throws IOException {
         byte[] pack = KanbanPack.write(KANBAN);
-        pack[pack.length - 6] ^= 1;
+        pack[pack.length - 6] ^= 1; // A gzip stream ends with 4 bytes of CRC-32 and 4 bytes of length.
 
         assertThatIOException().isThrownBy(() -> KanbanPack.read(pack));
     }

@@ -30,7 +30,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests how kanban are routed through the topology that the reconciler creates, on a real RabbitMQ. */
+/**
+ * Tests how kanban (messages) are routed through the topology that the reconciler ({@code owner}) creates, on a real
+ * RabbitMQ. The inherited file {@code WATCH} and the names are:
+ *
+ * <ul>
+ *   <li>"sensor" sends to "watch", which has two instances. "watch" sends the key "alert" to "report", both here and on
+ *       the device "ot.her", and all other keys to "recorder". "keyed" routes only "alert".
+ *   <li>A microservice publishes to the exchange {@code after.NAME} with the routing key {@code key.instanceNumber}.
+ *       The queue {@code to.NAME.00N} forwards there with the key "default".
+ *   <li>Instance N reads the queue {@code before.NAME.00N}. The exchange {@code before.NAME} addresses it directly by
+ *       number.
+ *   <li>{@code activate.report} gets a hint, which is a copy of a kanban that makes AION start the on-demand
+ *       microservice "report".
+ * </ul>
+ */
 class KanbanWaysTest extends OwnedTopology {
 
     @Test
@@ -53,7 +67,7 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("unrouted")).isEqualTo("g");
         publish("", "to.watch.002", "h");
         assertThat(take("before.recorder.001")).isEqualTo("h");
-        await().until(() -> logged() == 6); // a to e, and h. f and g bypassed the "after" exchanges.
+        await().until(() -> loggedCount() == 6); // a to e, and h. f and g bypassed the "after" exchanges.
     }
 
     @Test
@@ -82,6 +96,7 @@ class KanbanWaysTest extends OwnedTopology {
                 Files.startup("b", 1, Map.of()));
     }
 
+    /** A kanban whose key has an empty list of receivers is only logged. */
     @Test
     void anEmptyListEndsTheFlow() throws Exception {
         apply(Files.file(
@@ -92,12 +107,15 @@ class KanbanWaysTest extends OwnedTopology {
         publish("after.last", "nonsense.1", "c");
         publish("after.loop", "again.1", "d");
         assertThat(take("before.loop.001")).isEqualTo("d");
-        await().until(() -> logged() == 4);
+        await().until(() -> loggedCount() == 4);
         assertThat(host.countMessages("before.loop.001")).isZero();
         assertThat(host.countMessages("unrouted")).isZero();
     }
 
-    /** Rules and routes do not pick up a change at the same moment. */
+    /**
+     * A rule is a built-in microservice. Its outputs "soFar" and "seen" are delivered only if services.yml lists them,
+     * because rules and routes do not pick up a change at the same moment.
+     */
     @Test
     void optInOutputsOfARuleNeverTakeTheDefaultRoute() throws Exception {
         String file = """
@@ -128,7 +146,7 @@ class KanbanWaysTest extends OwnedTopology {
         publish("after.recorder", Names.afterKey("default", 1, "nobody"), "d"); // Only logged: no nextService.
         publish("after.watch", Names.afterKey("alert", 1), "e");
         assertThat(take("before.report.001")).isEqualTo("e");
-        await().until(() -> logged() == 5);
+        await().until(() -> loggedCount() == 5);
         for (String queue : List.of("unrouted", "before.recorder.001", "before.report.001", "device.ot%2Eher")) {
             assertThat(host.countMessages(queue)).as(queue).isZero();
         }
@@ -158,7 +176,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     /** Returns the number of kanban in the log. */
-    private long logged() throws IOException, TimeoutException {
+    private long loggedCount() throws IOException, TimeoutException {
         try (Channel reader = connection.createChannel()) {
             AMQP.Queue.DeclareOk state = reader.queueDeclarePassive("kanban.log");
             return state.getMessageCount();
@@ -187,7 +205,7 @@ class KanbanWaysTest extends OwnedTopology {
     void runningInstanceGetsNoHintsUntilItStops() throws Exception {
         apply(WATCH);
         owner.setRunning(Set.of(new Instance("report", 1)));
-        await().until(() -> hints().isEmpty());
+        await().until(() -> hintBindingKeys().isEmpty());
         assertThat(owner.status().inPlace()).isTrue();
         publish("after.watch", "alert.1", "a");
         publish("before.report", "1", "b");
@@ -201,14 +219,14 @@ class KanbanWaysTest extends OwnedTopology {
         // them. Calls for earlier changes may come first.
         do {
             assertThat(changes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
-        } while (hints().size() < 3);
-        assertThat(hints()).containsExactlyInAnyOrder("alert.1", "alert.2", "1");
+        } while (hintBindingKeys().size() < 3);
+        assertThat(hintBindingKeys()).containsExactlyInAnyOrder("alert.1", "alert.2", "1");
         publish("after.watch", "alert.1", "c");
         // This is the first hint, because a and b produced none.
         assertThat(take("activate.report")).isEqualTo("c");
     }
 
-    private List<String> hints() throws Exception {
+    private List<String> hintBindingKeys() throws Exception {
         return observe().bindings().stream()
                 .filter(binding -> binding.destination().equals("activate.report"))
                 .map(Binding::key)

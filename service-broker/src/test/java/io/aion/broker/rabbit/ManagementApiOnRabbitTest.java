@@ -11,18 +11,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code ManagementApi}, the client for RabbitMQ's management HTTP API, against a real RabbitMQ. */
 @OnRabbitMq
 class ManagementApiOnRabbitTest {
 
     private static final int STREAMS = 10;
 
-    /** RabbitMQ 3.10 can't list a stream that has no process yet, and answers 500. */
+    /** RabbitMQ 3.10 answers 500 while a stream has no process yet. The client must not fail on that. */
     @Test
     void queuesCanBeListedWhileStreamsAreBeingCreated() throws Exception {
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(60))) {
             String queues = "/queues/" + host.name();
-            CompletableFuture<Void> making = CompletableFuture.runAsync(() -> {
+            CompletableFuture<Void> streamCreation = CompletableFuture.runAsync(() -> {
                 for (int n = 0; n < STREAMS; n++) {
                     host.api()
                             .put(
@@ -30,10 +31,10 @@ class ManagementApiOnRabbitTest {
                                     Map.of("durable", true, "arguments", Map.of("x-queue-type", "stream")));
                 }
             });
-            while (!making.isDone()) {
+            while (!streamCreation.isDone()) {
                 api.get(queues);
             }
-            making.get();
+            streamCreation.get();
             assertThat(api.get(queues)).hasSize(STREAMS);
         }
     }

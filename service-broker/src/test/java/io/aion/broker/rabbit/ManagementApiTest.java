@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code ManagementApi}, the client for RabbitMQ's management HTTP API, against a fake server. */
 class ManagementApiTest {
 
     /** Simulates a server that loses power in the middle of a response. */

@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the RabbitMQ user of the microservices on a real RabbitMQ. */
+/**
+ * Tests on a real RabbitMQ how {@code MicroserviceUser} creates the account with which microservices connect, and keeps
+ * its random password in a file.
+ */
 @OnRabbitMq
 class MicroserviceUserTest {
 

@@ -32,12 +32,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a change of services.yml that replaces the chain a, b, c with a direct edge from a to c, while a keeps sending.
+ * Tests a change of services.yml that replaces the chain a, b, c with a direct edge (route) from a to c, while a keeps
+ * sending numbered kanban (messages). To avoid losses and duplicates, the reconciler ({@code owner}) holds a's new
+ * kanban in a queue until b has finished its backlog. It releases them once the routes have changed and the rules
+ * (built-in microservices) have adopted the new file.
  */
 @Tag("more")
 class MovedEdgeTest extends OwnedTopology {
 
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** The placeholders are the receivers of a and of b. */
     private static final String FILE = """
             microservices:
               a: {startup: yes, nextService: {default: [%s]}}
@@ -45,7 +49,8 @@ class MovedEdgeTest extends OwnedTopology {
               c: {startup: yes}
               rule: {readyMade: {compute: {where: n > 0}}}
             """;
-    private static final String MEMORY = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
+    /** An Erlang expression. A tiny limit raises RabbitMQ's memory alarm, which blocks publishers. */
+    private static final String SET_MEMORY_LIMIT = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
     private static final byte[] CHAIN = bytes(FILE.formatted("{name: b}", "{name: c}"));
     private static final byte[] DIRECT = bytes(FILE.formatted("{name: b}, {name: c}", ""));
 
@@ -58,7 +63,7 @@ class MovedEdgeTest extends OwnedTopology {
     void eachKanbanArrivesOnceDespiteABacklogARestartAndARollback() throws Exception {
         try (DesiredFile file = openDesiredFile()) {
             file.apply(CHAIN);
-            await().atMost(SOON).until(() -> owner.status().inPlace());
+            await().atMost(TIMEOUT).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
             assertThat(file.apply(DIRECT).faults().toString()).contains("reroutes kanban");
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
@@ -73,9 +78,9 @@ class MovedEdgeTest extends OwnedTopology {
             sendUntil(() -> ruleChecks.get() >= 2);
             assertThat(new HoldPlan(observe()).isHoldingAll(Set.of("a"))).isTrue();
             // Releasing the held kanban can be refused too.
-            byte[] longer = bytes(
+            byte[] withExtraStep = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
-            assertThat(file.preview(longer).faults().toString()).contains("that receives from a");
+            assertThat(file.preview(withExtraStep).faults().toString()).contains("that receives from a");
             rulesAdopted = true;
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
             assertThat(view.current(Duration.ZERO)).isEqualTo(file.current());
@@ -84,7 +89,7 @@ class MovedEdgeTest extends OwnedTopology {
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
         }
 
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(arrived.stream().sorted().toList())
                         .isEqualTo(IntStream.range(0, sent).boxed().toList()));
         assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
@@ -104,7 +109,7 @@ class MovedEdgeTest extends OwnedTopology {
             channel.confirmSelect();
             try (DesiredFile file = openDesiredFile()) {
                 file.apply(CHAIN);
-                await().atMost(SOON).until(() -> owner.status().inPlace());
+                await().atMost(TIMEOUT).until(() -> owner.status().inPlace());
                 startReceivers();
                 file.apply(DIRECT);
                 sendUntil(() -> ruleChecks.get() > 0);
@@ -115,15 +120,15 @@ class MovedEdgeTest extends OwnedTopology {
                         file,
                         () -> alarm.isDone()
                                 || alarm.complete(own.changed(
-                                        MEMORY.formatted("0.000001"), MEMORY.formatted("{absolute, \"400MB\"}"))));
+                                        SET_MEMORY_LIMIT.formatted("0.000001"), SET_MEMORY_LIMIT.formatted("{absolute, \"400MB\"}"))));
                 try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
-                    await().atMost(SOON).until(() -> owner.status().alarm().contains("low on memory"));
+                    await().atMost(TIMEOUT).until(() -> owner.status().alarm().contains("low on memory"));
                     // The reconciler fetches these figures when the confirms are overdue.
-                    await().atMost(SOON).until(() -> owner.status().alarm().contains("its limit"));
+                    await().atMost(TIMEOUT).until(() -> owner.status().alarm().contains("its limit"));
                 }
                 sendUntil(() -> owner.status().inPlace());
             }
-            await().atMost(SOON).until(() -> arrived.contains(sent - 1));
+            await().atMost(TIMEOUT).until(() -> arrived.contains(sent - 1));
             assertThat(arrived).doesNotHaveDuplicates().hasSize(sent);
         }
     }
@@ -131,28 +136,28 @@ class MovedEdgeTest extends OwnedTopology {
     @Test
     void noRouteOfASenderChangesWhileItMayRepeatARefusedKanban() throws Exception {
         String step = "  step: {startup: yes, nextService: {default: [{name: %s}]}}\n";
-        byte[] longer = bytes(FILE.formatted("{name: b}, {name: step}", "") + step.formatted("c"));
-        byte[] relieving = bytes(FILE.formatted("{name: step}, {name: c}", "") + step.formatted("b"));
+        byte[] withExtraStep = bytes(FILE.formatted("{name: b}, {name: step}", "") + step.formatted("c"));
+        byte[] stepBeforeFullQueue = bytes(FILE.formatted("{name: step}, {name: c}", "") + step.formatted("b"));
         try (DesiredFile file = openDesiredFile()) {
             file.apply(DIRECT);
-            await().atMost(SOON).until(() -> owner.status().inPlace());
-            assertThat(file.preview(longer).faults().toString()).doesNotContain("waits");
+            await().atMost(TIMEOUT).until(() -> owner.status().inPlace());
+            assertThat(file.preview(withExtraStep).faults().toString()).doesNotContain("waits");
             channel.basicConsume(Names.beforeQueue("c", 1), true, (_, _) -> {}, _ -> {});
-            // With a reader that is only slow, the queue gets no spill.
+            // With a reader that is only slow, the queue gets no disk buffer, so it fills up.
             channel.basicQos(1);
             channel.basicConsume(Names.beforeQueue("b", 1), false, (_, _) -> {}, _ -> {});
-            for (int i = 0; i < 70; i++) {
+            for (int i = 0; i < 70; i++) { // fills b's queue to 70 %
                 publish(Names.afterExchange("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
             }
-            await().atMost(SOON)
-                    .until(() -> file.preview(longer).faults().toString().contains("that receives from a"));
+            await().atMost(TIMEOUT)
+                    .until(() -> file.preview(withExtraStep).faults().toString().contains("that receives from a"));
             // A step before the full queue itself can't cause a duplicate.
-            assertThat(file.preview(relieving).faults().toString()).doesNotContain("waits");
+            assertThat(file.preview(stepBeforeFullQueue).faults().toString()).doesNotContain("waits");
 
             file.apply(CHAIN);
-            await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for free space"));
+            await().atMost(TIMEOUT).until(() -> owner.status().pending().toString().contains("waits for free space"));
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
-            file.apply(longer);
+            file.apply(withExtraStep);
             assertThat(file.current().microservices()).doesNotContainKey("step");
         }
         try (DesiredFile restarted = openDesiredFile()) {
@@ -160,7 +165,7 @@ class MovedEdgeTest extends OwnedTopology {
 
             channel.queuePurge(Names.beforeQueue("b", 1));
             ServicesView view = new ServicesView(home.resolve("services.yml"));
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> view.current(Duration.ZERO).microservices().containsKey("step"));
         }
     }
@@ -172,7 +177,7 @@ class MovedEdgeTest extends OwnedTopology {
         owner.bypassedBacklogs().setBacklogMover(emptier::bypass);
         try (DesiredFile file = openDesiredFile()) {
             file.apply(CHAIN);
-            await().atMost(SOON).until(() -> owner.status().inPlace());
+            await().atMost(TIMEOUT).until(() -> owner.status().inPlace());
             sendUntil(() -> sent == 50);
             file.apply(DIRECT);
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
@@ -189,7 +194,7 @@ class MovedEdgeTest extends OwnedTopology {
         startReceivers();
         channel.basicConsume(
                 Names.DEAD, true, (_, one) -> arrived.add(Integer.valueOf(new String(one.getBody(), UTF_8))), _ -> {});
-        await().atMost(SOON).untilAsserted(() -> assertThat(Set.copyOf(arrived)).hasSize(sent));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Set.copyOf(arrived)).hasSize(sent));
     }
 
     private DesiredFile openDesiredFile() throws IOException {
@@ -201,17 +206,18 @@ class MovedEdgeTest extends OwnedTopology {
                 _ -> List.of(),
                 () -> true,
                 Clock.systemUTC());
-        owner.watchPendingFile(file, this::rulesFollow);
+        owner.watchPendingFile(file, this::haveRulesAdoptedFile);
         file.onChange(owner::setDesired);
         owner.setDesired(file.current());
         return file;
     }
 
-    private boolean rulesFollow() {
+    private boolean haveRulesAdoptedFile() {
         ruleChecks.incrementAndGet();
         return rulesAdopted;
     }
 
+    /** Acts as b, which forwards each kanban, and as c, which records it in {@code arrived}. */
     private void startReceivers() throws IOException {
         Channel own = connection.createChannel();
         own.basicConsume(
@@ -227,7 +233,7 @@ class MovedEdgeTest extends OwnedTopology {
     }
 
     private void sendUntil(Callable<Boolean> done) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> {

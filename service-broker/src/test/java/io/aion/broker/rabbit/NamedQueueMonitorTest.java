@@ -33,13 +33,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the budget and the relay of named queues on a real RabbitMQ. */
+/**
+ * Tests {@code NamedQueueMonitor} on a real RabbitMQ, with a program that reads the queue "in", which its environment
+ * names. The monitor limits such named queues to a shared budget, here 4 MB. It also relays the kanban (messages) from
+ * the instance's AION input queue into "in", if the program reads only that.
+ */
 @OnRabbitMq
 @Tag("more")
 class NamedQueueMonitorTest {
 
     private static final Instance READER = new Instance("reader", 1);
-    private static final String KANBAN = "before.reader.001";
+    private static final String AION_INPUT_QUEUE = "before.reader.001";
     private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(2))
             .pollInterval(Duration.ofMillis(500))
             .ignoreExceptions();
@@ -55,20 +59,20 @@ class NamedQueueMonitorTest {
     private final NamedQueuesReconciler reconciler = hosts.owner(() -> 1);
     private NamedQueueMonitor monitor;
     private NamedHosts.Client program;
-    private Channel aion;
+    private Channel aionChannel;
 
     @BeforeEach
     void open() throws Exception {
-        aion = address.connections().newConnection().createChannel();
-        aion.queueDeclare(
-                KANBAN, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
+        aionChannel = address.connections().newConnection().createChannel();
+        aionChannel.queueDeclare(
+                AION_INPUT_QUEUE, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
         reconciler.setDesired(NamedHosts.file("""
                 microservices:
                   reader:
                     env: {RMQ_USER: %s, RMQ_PASS: p, RMQ_ADDRESS: rabbitmq, RMQ_VHOST: %s, RMQ_QUEUE_FROM: in, RMQ_QUEUE_TO: out}
                 """.formatted(user, host)));
         startMonitor();
-        SOON.until(() -> limit() > Files.LIMITS.queueBytes());
+        SOON.until(() -> inputQueueLimitBytes() > Files.LIMITS.queueBytes());
         program = hosts.client(user, "p", host);
     }
 
@@ -76,23 +80,23 @@ class NamedQueueMonitorTest {
     void close() {
         monitor.close();
         reconciler.close();
-        aion.getConnection().abort();
+        aionChannel.getConnection().abort();
         hosts.close();
         own.close();
     }
 
     @Test
     void warnsBeforeTheBudgetIsUsedUpAndRemembersTheOverflowAcrossARestart() throws Exception {
-        publish(20);
+        publishMessagesOf100Kb(20); // 2 MB, half of the budget
         SOON.untilAsserted(() -> assertThat(monitor.usage().backlogs())
                 .extracting(SpillStatus::receiver)
                 .containsExactly("reader"));
         assertThat(monitor.usage().overflows()).isEmpty();
 
-        publish(25);
-        SOON.until(() -> !saved().overflows().isEmpty());
-        Instant since = saved().overflows().getFirst().since();
-        assertThat(limit()).isEqualTo(Files.LIMITS.queueBytes());
+        publishMessagesOf100Kb(25); // 4.5 MB in all
+        SOON.until(() -> !savedState().overflows().isEmpty());
+        Instant since = savedState().overflows().getFirst().since();
+        assertThat(inputQueueLimitBytes()).isEqualTo(Files.LIMITS.queueBytes());
         program.publish("out", "a queue without a backlog still accepts messages");
 
         SOON.until(() -> !isAccepted());
@@ -103,8 +107,8 @@ class NamedQueueMonitorTest {
         for (int i = 0; i < 20; i++) {
             program.take(true);
         }
-        SOON.until(() -> saved().overflows().getFirst().ended() != null);
-        assertThat(saved().overflows()).extracting(Overflow::since).containsExactly(since);
+        SOON.until(() -> savedState().overflows().getFirst().ended() != null);
+        assertThat(savedState().overflows()).extracting(Overflow::since).containsExactly(since);
         assertThat(isAccepted())
                 .as("the refused sender continues on its channel")
                 .isTrue();
@@ -113,12 +117,12 @@ class NamedQueueMonitorTest {
     @Test
     void relaysTheExactMetadataOnceTheProgramReadsItsQueue() throws Exception {
         String metadata = "{\"id\":12345678901234567890,\"kg\":1.10,\"名\":[null],\"none\":null}";
-        send("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
-        send("{not JSON");
-        send("{\"plain\":2}");
+        sendKanban("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
+        sendKanban("{not JSON");
+        sendKanban("{\"plain\":2}");
         SOON.until(() -> readerState().hasReceivedKanban()
                 && readerState().timeWithoutConsumer().isPositive());
-        assertThat(aion.messageCount(KANBAN)).isEqualTo(3);
+        assertThat(aionChannel.messageCount(AION_INPUT_QUEUE)).isEqualTo(3);
 
         program.consume("in");
         assertThat(program.take(true)).isEqualTo(metadata);
@@ -129,16 +133,17 @@ class NamedQueueMonitorTest {
     @Test
     void kanbanAreNotRelayedWhileAProgramThatConsumesThemReconnects() throws Exception {
         program.consume("in");
-        String consumer = aion.basicConsume(KANBAN, (_, _) -> {}, _ -> {});
-        SOON.until(() -> saved().readers().getFirst().program() != 0);
+        String consumer = aionChannel.basicConsume(AION_INPUT_QUEUE, (_, _) -> {}, _ -> {});
+        // The program's hash is saved once it has been seen reading both queues.
+        SOON.until(() -> savedState().readers().getFirst().program() != 0);
         monitor.close();
-        aion.basicCancel(consumer);
-        send("{}");
+        aionChannel.basicCancel(consumer);
+        sendKanban("{}");
         SOON.until(() -> reconciler.observer.queuesConsumedByPrograms().isEmpty());
 
         startMonitor();
         SOON.until(() -> readerState().hasReceivedKanban() && readerState().pollsWithConsumer() > 3);
-        assertThat(aion.messageCount(KANBAN)).isEqualTo(1);
+        assertThat(aionChannel.messageCount(AION_INPUT_QUEUE)).isEqualTo(1);
     }
 
     private void startMonitor() {
@@ -147,7 +152,7 @@ class NamedQueueMonitorTest {
         monitor.start();
     }
 
-    private long limit() throws Exception {
+    private long inputQueueLimitBytes() throws Exception {
         var load = reconciler.observer.readLoads(Set.of(host), new HashSet<>()).get(new QueueId(host, "in"));
         return Objects.requireNonNull(load).limit().orElseThrow().bytes();
     }
@@ -156,25 +161,26 @@ class NamedQueueMonitorTest {
         return monitor.readers().stateOf(READER).orElseThrow();
     }
 
-    private NamedQueueFile.Content saved() {
+    private NamedQueueFile.Content savedState() {
         return new NamedQueueFile(new AionHome(home)).read();
     }
 
+    /** Publishes a message to "in", and returns whether RabbitMQ confirms it. */
     private boolean isAccepted() throws Exception {
         program.channel().basicPublish("", "in", null, new byte[1]);
         return program.channel().waitForConfirms(30_000);
     }
 
-    private void publish(int count) throws Exception {
+    private void publishMessagesOf100Kb(int count) throws Exception {
         for (int i = 0; i < count; i++) {
             program.publish("in", "x".repeat(100_000));
         }
     }
 
-    private void send(String body) throws Exception {
+    private void sendKanban(String body) throws Exception {
         var json = new AMQP.BasicProperties.Builder()
                 .contentType("application/json")
                 .build();
-        aion.basicPublish("", KANBAN, json, body.getBytes(StandardCharsets.UTF_8));
+        aionChannel.basicPublish("", AION_INPUT_QUEUE, json, body.getBytes(StandardCharsets.UTF_8));
     }
 }

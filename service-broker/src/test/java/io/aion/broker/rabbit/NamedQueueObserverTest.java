@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests observing named queues on a real RabbitMQ. */
+/**
+ * Tests on a real RabbitMQ that {@code NamedQueueObserver} returns a consistent snapshot of virtual hosts and their
+ * details, while another thread keeps creating and deleting one of them.
+ */
 @OnRabbitMq
 class NamedQueueObserverTest {
 
@@ -37,15 +40,15 @@ class NamedQueueObserverTest {
                 api.delete("/vhosts/" + host);
             }
         });
-        Set<Boolean> seen = new HashSet<>();
+        Set<Boolean> observedExistence = new HashSet<>();
         try (ManagementApi api = new ManagementApi(URI.create(own.management()), Duration.ofSeconds(20))) {
             NamedQueueObserver observer = new NamedQueueObserver(
                     api, own.name(), "worker", new NamedHostHistory(new AionHome(home), Set::of));
-            for (int i = 0; (i < POLLS || seen.size() < 2) && !churn.isDone(); i++) {
+            for (int i = 0; (i < POLLS || observedExistence.size() < 2) && !churn.isDone(); i++) {
                 ObservedNamedTopology observed = observer.observe(Set.of(host));
                 assertThat(observed.hostDetails().containsKey(host))
                         .isEqualTo(observed.virtualHosts().contains(host));
-                seen.add(observed.virtualHosts().contains(host));
+                observedExistence.add(observed.virtualHosts().contains(host));
             }
         } finally {
             stop.set(true);

@@ -17,6 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how {@code NamedQueueReaders} decides which instances need a relay. AION delivers kanban (messages) to an
+ * instance's kanban queue, such as {@code before.a.001}, and must relay them if the program reads only the queue that
+ * its environment names, here "in". Each result lists instances 1 and 2 of the microservice "a".
+ */
 class NamedQueueReadersTest {
 
     private static final ServicesFile FILE = NamedHosts.file("microservices: {a: {scale: 2, env: {QUEUE_ORIGIN: in}}}");
@@ -26,26 +31,27 @@ class NamedQueueReadersTest {
 
     @Test
     void relaysOnlyForTheInstanceOfASharedQueueThatRuns() {
-        count(true);
-        assertThat(count(true)).map(readers::mayRelay).containsExactly(true, false);
+        // The relay starts only after two consecutive polls have seen a consumer.
+        poll(true);
+        assertThat(poll(true)).map(readers::mayRelay).containsExactly(true, false);
     }
 
     @Test
     void forgetsAnEarlierProgramThatReadOnlyKanban() {
-        assertThat(count(false, "before.a.001")).map(QueueReader::readsKanban).containsExactly(true, false);
-        assertThat(count(true)).noneMatch(QueueReader::readsKanban);
+        assertThat(poll(false, "before.a.001")).map(QueueReader::readsKanban).containsExactly(true, false);
+        assertThat(poll(true)).noneMatch(QueueReader::readsKanban);
     }
 
     @Test
     void remembersForAllInstancesThatTheProgramReadsBothQueues() {
-        count(true, "before.a.001");
-        assertThat(count(true)).map(QueueReader::readsKanban).containsExactly(true, true);
+        poll(true, "before.a.001");
+        assertThat(poll(true)).map(QueueReader::readsKanban).containsExactly(true, true);
     }
 
-    private List<QueueReader> count(boolean read, String... consumed) {
+    private List<QueueReader> poll(boolean namedQueueHasConsumer, String... consumedKanbanQueues) {
         var topology = NamedTopology.of(
                 FILE, new OwnRabbit("localhost", "v", "u"), (service, _) -> new InstanceEnv.Resolved(service.env()));
-        var loads = Map.of(new QueueId("v", "in"), new NamedQueueLoad(QueueSize.ZERO, Optional.empty(), read));
-        return readers.update(FILE, topology, loads, Set.of(consumed), new NamedQueueBudget(QueueSize.ZERO, 100, 10));
+        var loads = Map.of(new QueueId("v", "in"), new NamedQueueLoad(QueueSize.ZERO, Optional.empty(), namedQueueHasConsumer));
+        return readers.update(FILE, topology, loads, Set.of(consumedKanbanQueues), new NamedQueueBudget(QueueSize.ZERO, 100, 10));
     }
 }

@@ -24,7 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Tests the queues that services.yml names, on a real RabbitMQ, with microservices that use plain AMQP. */
+/**
+ * Tests on a real RabbitMQ how the reconciler creates the virtual hosts, users and queues that services.yml names in
+ * environment variables. The microservices are plain AMQP clients. A queue's state is "ok", "unread" (it has no
+ * reader), "unused" (no longer in the file), "elsewhere" (on another RabbitMQ) or "fault".
+ */
 @OnRabbitMq
 class NamedQueuesTest {
 
@@ -58,23 +62,24 @@ class NamedQueuesTest {
                 network: NodePort
             """;
 
-    private final TestVirtualHost own = TestBroker.get().newVirtualHost();
-    private final NamedHosts hosts = new NamedHosts(own);
+    private final TestVirtualHost aionHost = TestBroker.get().newVirtualHost();
+    private final NamedHosts hosts = new NamedHosts(aionHost);
+    /** The leadership term of this service broker. 0 means that it is on standby. */
     private final AtomicLong term = new AtomicLong(1);
     private final String host = hosts.host("vision");
     private final String user = hosts.user("username");
-    private NamedQueuesReconciler owner;
+    private NamedQueuesReconciler reconciler;
 
     @BeforeEach
     void open() {
-        owner = hosts.owner(term::get);
+        reconciler = hosts.owner(term::get);
     }
 
     @AfterEach
     void close() {
-        owner.close();
+        reconciler.close();
         hosts.close();
-        own.close();
+        aionHost.close();
     }
 
     @Test
@@ -94,6 +99,7 @@ class NamedQueuesTest {
             identify.consume("identify-queue");
             register.consume("register-queue");
             register.publish("identify-queue", "{\"n\":1}");
+            // take(true) acknowledges the message, and take(false) rejects it.
             assertThat(identify.take(true)).isEqualTo("{\"n\":1}");
             identify.publish("register-queue", "{\"n\":2}");
             assertThat(register.take(true)).isEqualTo("{\"n\":2}");
@@ -107,7 +113,7 @@ class NamedQueuesTest {
                     .isInstanceOf(IOException.class);
         }
         // The reconciler sees the queue "dead" at its next poll.
-        await().untilAsserted(() -> assertThat(owner.deadLetterHosts())
+        await().untilAsserted(() -> assertThat(reconciler.deadLetterHosts())
                 .as("what is parked there is shown")
                 .containsExactly(host));
         NamedQueueView edge = view("register-queue");
@@ -115,10 +121,10 @@ class NamedQueuesTest {
         assertThat(edge.readers()).containsExactly("register");
         assertThat(edge.state()).isEqualTo("ok");
         assertThat(view("log-queue").state()).isEqualTo("unread");
-        NamedQueueView far = NamedHosts.view(owner, "theirs", "far-queue");
+        NamedQueueView far = NamedHosts.view(reconciler, "theirs", "far-queue");
         assertThat(far.state()).isEqualTo("elsewhere");
         assertThat(far.reason()).contains("cloud.example.com");
-        assertThat(owner.queues().toString()).doesNotContain("pass@word").doesNotContain("pass%40word");
+        assertThat(reconciler.queues().toString()).doesNotContain("pass@word").doesNotContain("pass%40word");
         assertThat(names("vhosts", api())).doesNotContain("theirs");
     }
 
@@ -129,7 +135,7 @@ class NamedQueuesTest {
     void existingObjectsAreNotChangedAndNothingIsDeleted() throws Exception {
         api().put("/vhosts/" + host, Map.of("description", "ours"));
         api().put("/users/" + user, Map.of("password", "pass@word", "tags", "monitoring"));
-        api().put("/permissions/" + host + "/" + own.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
+        api().put("/permissions/" + host + "/" + aionHost.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
         Map<String, Object> quorum = Map.of("durable", true, "arguments", Map.of("x-queue-type", "quorum"));
         api().put("/queues/" + host + "/identify-queue", quorum);
         api().put(
@@ -147,7 +153,7 @@ class NamedQueuesTest {
             client.publish("log-queue", "{}");
         }
 
-        owner.setDesired(NamedHosts.file("microservices: {}"));
+        reconciler.setDesired(NamedHosts.file("microservices: {}"));
         await().until(() -> view("log-queue").state().equals("unused"));
         await().until(() -> Long.valueOf(1).equals(view("log-queue").messages()));
         assertThat(names("queues/" + host, api())).contains("identify-queue", "register-queue", "log-queue", "dead");
@@ -163,49 +169,49 @@ class NamedQueuesTest {
                   b:
                     env: {QUEUE_TO: my.queue}
                 """);
-        try (TopologyReconciler topology = Owners.open(own, home)) {
+        try (TopologyReconciler topology = Owners.open(aionHost, home)) {
             topology.setDesired(file);
             await().until(() -> topology.microserviceUrl().isPresent());
-            owner.setDesired(file);
+            reconciler.setDesired(file);
             await().until(() ->
-                    NamedHosts.view(owner, own.name(), "my.queue").state().equals("ok"));
+                    NamedHosts.view(reconciler, aionHost.name(), "my.queue").state().equals("ok"));
             await().until(() -> topology.status().inPlace());
-            await().until(() -> api().get("/queues/" + own.name() + "/my.queue")
+            await().until(() -> api().get("/queues/" + aionHost.name() + "/my.queue")
                     .path("policy")
                     .asString("")
                     .equals("aion.named"));
         }
         // A restart of AION leaves the queue and the permissions unchanged.
-        try (TopologyReconciler topology = Owners.open(own, home)) {
+        try (TopologyReconciler topology = Owners.open(aionHost, home)) {
             topology.setDesired(file);
             await().until(() -> topology.status().inPlace());
             String url = topology.microserviceUrl().orElseThrow();
             String password = java.net.URI.create(url).getUserInfo().split(":")[1];
-            try (NamedHosts.Client client = hosts.client("aion-" + own.name(), password, own.name())) {
+            try (NamedHosts.Client client = hosts.client("aion-" + aionHost.name(), password, aionHost.name())) {
                 client.consume("my.queue");
                 client.publish("my.queue", "{\"n\":1}");
                 assertThat(client.take(true)).isEqualTo("{\"n\":1}");
             }
-            assertThat(names("policies/" + own.name(), api())).contains("aion.named", "aion.before");
-            owner.setDesired(NamedHosts.file("microservices: {}"));
-            await().until(() -> !api().get("/permissions/" + own.name() + "/aion-" + own.name())
+            assertThat(names("policies/" + aionHost.name(), api())).contains("aion.named", "aion.before");
+            reconciler.setDesired(NamedHosts.file("microservices: {}"));
+            await().until(() -> !api().get("/permissions/" + aionHost.name() + "/aion-" + aionHost.name())
                     .path("read")
                     .asString()
                     .contains("my"));
         } finally {
-            api().delete("/users/aion-" + own.name());
+            api().delete("/users/aion-" + aionHost.name());
         }
     }
 
     @Test
     void standbyBrokerCreatesNothing() throws Exception {
         term.set(0);
-        owner.setDesired(NamedHosts.file(FILE.formatted(user, host)));
-        owner.wake();
+        reconciler.setDesired(NamedHosts.file(FILE.formatted(user, host)));
+        reconciler.wake();
         await().until(() -> view("log-queue").state().equals("fault"));
         assertThat(names("vhosts", api())).doesNotContain(host);
         term.set(2);
-        owner.wake();
+        reconciler.wake();
         await().until(() -> view("log-queue").state().equals("unread"));
         // Waits until the last queue works. If a virtual host is deleted while a quorum queue starts in it, RabbitMQ
         // 4.0 restarts that queue's dead-letter worker until it gives up on all such workers. After that, no other test
@@ -220,9 +226,9 @@ class NamedQueuesTest {
     @Test
     void queueThatRabbitMqRejectsIsReportedAndTheOthersAreCreated() {
         String file = FILE.formatted(user, host).replace("log-queue", "$(AMQ)log");
-        owner.setDesired(NamedHosts.file(file));
+        reconciler.setDesired(NamedHosts.file(file));
         await().until(() -> view("register-queue").state().equals("ok"));
-        await().until(() -> owner.queues().stream()
+        await().until(() -> reconciler.queues().stream()
                 .anyMatch(view -> view.state().equals("fault") && view.reason().contains("answered 4")));
     }
 
@@ -258,17 +264,17 @@ class NamedQueuesTest {
 
     private void apply(String yaml) {
         ServicesFile file = NamedHosts.file(yaml);
-        owner.setDesired(file);
+        reconciler.setDesired(file);
         await().until(() ->
-                owner.queues().stream().noneMatch(view -> view.state().equals("fault")));
+                reconciler.queues().stream().noneMatch(view -> view.state().equals("fault")));
     }
 
     private NamedQueueView view(String queue) throws Exception {
-        return NamedHosts.view(owner, host, queue);
+        return NamedHosts.view(reconciler, host, queue);
     }
 
     private Management api() {
-        return own.broker().api();
+        return aionHost.broker().api();
     }
 
     private static List<String> names(String path, Management api) {

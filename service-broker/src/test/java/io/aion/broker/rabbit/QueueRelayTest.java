@@ -15,6 +15,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests on a real RabbitMQ how {@code QueueRelay} moves batches of kanban (messages) to another queue, as one message
+ * per kanban.
+ */
 @OnRabbitMq
 class QueueRelayTest {
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
@@ -31,6 +35,7 @@ class QueueRelayTest {
                     false,
                     false,
                     Map.of("x-dead-letter-exchange", "", "x-dead-letter-routing-key", "rejected"));
+            // Two batches, with the kanban 0 to 2 and 3 to 5. Kanban 1 is invalid, because it is not a JSON object.
             for (int first = 0; first < 6; first += 3) {
                 byte[] batch = ReadingBatches.body(
                         first, first + 3, ReadingBatches::id, n -> n == 1 ? "[1]" : "{\"n\":" + n + "}");

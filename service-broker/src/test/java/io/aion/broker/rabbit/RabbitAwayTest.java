@@ -27,7 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses a dedicated RabbitMQ, which the tests stop and start. */
+/**
+ * Tests how the reconcilers, which declare AION's queues, behave while RabbitMQ is down or blocks publishers. Each test
+ * starts its own RabbitMQ. The input queue of a microservice is named {@code before.NAME.001}, and a kanban is a
+ * message.
+ */
 @OnRabbitMq
 @Tag("more")
 class RabbitAwayTest {
@@ -62,9 +66,10 @@ class RabbitAwayTest {
         }
     }
 
+    /** AION's user has only RabbitMQ's tag "policymaker", so it can't read the node's statistics. */
     @Test
     void aPolicymakerSeesAMemoryAlarmAndASenderInAClusterDoesNotResendMeanwhile() throws Exception {
-        String limit = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
+        String setMemoryLimit = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
         try (TestBroker broker = TestBroker.own();
                 TestVirtualHost host = broker.newVirtualHost()) {
             String password = URI.create(host.amqp()).getUserInfo().split(":")[1];
@@ -77,7 +82,7 @@ class RabbitAwayTest {
 
                 CompletableFuture<Void> confirmed;
                 try (TestBroker.Changed _ =
-                        broker.changed(limit.formatted("0.000001"), limit.formatted("{absolute, \"400MB\"}"))) {
+                        broker.changed(setMemoryLimit.formatted("0.000001"), setMemoryLimit.formatted("{absolute, \"400MB\"}"))) {
                     await().until(() -> reconciler.status().alarm().endsWith("it is low on disk space or memory"));
                     confirmed = sender.send(
                             PublishTarget.forQueue(Names.DEAD), Kanban.empty(), Trail.first("a", "test", 1, 0));

@@ -30,7 +30,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests changing the type of a queue while a reader is attached, on a real RabbitMQ. */
+/**
+ * Tests on a real RabbitMQ that a queue can change from a single active consumer (ordered) to shared consumers while it
+ * is being read. New kanban (messages) wait in a temporary second queue until the old one is empty and has been
+ * declared again. Microservice "a" sends, and "b" receives.
+ */
 @OnRabbitMq
 @Tag("more")
 class ReadQueueChangesTypeTest {
@@ -38,7 +42,7 @@ class ReadQueueChangesTypeTest {
     private static final ServicesFile ORDERED = file(false);
     private static final ServicesFile SHARED = file(true);
     private static final String QUEUE = "before.b.001";
-    private static final String SECOND = "before.b.001.next";
+    private static final String TEMPORARY_QUEUE = "before.b.001.next";
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final List<Delivery> received = new CopyOnWriteArrayList<>();
@@ -60,9 +64,10 @@ class ReadQueueChangesTypeTest {
                         address, QUEUE, ReaderSettings.DEFAULT.withMaxPrefetch(2), received::add, Clock.systemUTC())) {
             apply(reconciler, ORDERED);
             send(sender, 0, 5);
-            await().until(() -> received.size() == 2);
+            await().until(() -> received.size() == 2); // the prefetch limit
             reconciler.setDesired(SHARED);
-            await().until(() -> bindings(QUEUE) == 0 && bindings(SECOND) == 2);
+            // Both bindings, from "a" and for direct sends, move to the temporary queue.
+            await().until(() -> bindingCount(QUEUE) == 0 && bindingCount(TEMPORARY_QUEUE) == 2);
             send(sender, 5, 10);
 
             acknowledgeFirst(4);
@@ -70,16 +75,16 @@ class ReadQueueChangesTypeTest {
             // The reader holds the last kanban unacknowledged, for longer than AION keeps an empty queue without a
             // reader.
             await().during(Duration.ofSeconds(3))
-                    .until(() -> reconciler.queue(SECOND).isPresent());
+                    .until(() -> reconciler.queue(TEMPORARY_QUEUE).isPresent());
             assertThat(orderedQueueCount()).isEqualTo(1);
-            assertThat(host.countMessages(SECOND)).isEqualTo(5);
+            assertThat(host.countMessages(TEMPORARY_QUEUE)).isEqualTo(5);
 
             acknowledgeFirst(5);
             await().until(() -> reconciler.status().inPlace());
             await().until(() -> orderedQueueCount() == 0);
             send(sender, 10, 15);
             acknowledgeFirst(15);
-            await().until(() -> reconciler.queue(SECOND).isEmpty());
+            await().until(() -> reconciler.queue(TEMPORARY_QUEUE).isEmpty());
             send(sender, 15, 20);
             acknowledgeFirst(20);
             assertThat(reader.stats().inHand()).isZero();
@@ -124,7 +129,7 @@ class ReadQueueChangesTypeTest {
                 : 0;
     }
 
-    private long bindings(String queue) {
+    private long bindingCount(String queue) {
         return host.api().get("/bindings/" + host.name()).findValuesAsString("destination").stream()
                         .filter(queue::equals)
                         .count()

@@ -7,6 +7,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that {@code ReconcilerThread}, which runs a task periodically, keeps running after the task throws an error.
+ */
 class ReconcilerThreadTest {
 
     @Test

@@ -16,12 +16,17 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code RoutesInPlace}, which tracks whether RabbitMQ already has the routes that services.yml gives each
+ * microservice. The new file adds a route from "a" to "b". {@code record} takes the microservices whose routes are
+ * still missing, and {@code publish} saves the state to a file.
+ */
 class RoutesInPlaceTest {
 
-    private static final Microservice ALONE = Files.startup("a", 1, Map.of());
-    private static final Microservice SENDER = Files.startup("a", 1, Map.of("default", List.of(Files.to("b"))));
-    private static final ServicesFile OLD = Files.file(ALONE);
-    private static final ServicesFile NEW = Files.file(SENDER, Files.startup("b", 1, Map.of()));
+    private static final Microservice A_WITHOUT_ROUTES = Files.startup("a", 1, Map.of());
+    private static final Microservice A_SENDING_TO_B = Files.startup("a", 1, Map.of("default", List.of(Files.to("b"))));
+    private static final ServicesFile OLD = Files.file(A_WITHOUT_ROUTES);
+    private static final ServicesFile NEW = Files.file(A_SENDING_TO_B, Files.startup("b", 1, Map.of()));
 
     @TempDir
     Path home;
@@ -31,22 +36,22 @@ class RoutesInPlaceTest {
     @Test
     void keepsThePreviousRoutesAcrossARestartAndReportsAWaitAfterThirtySeconds() {
         RoutesFile store = new RoutesFile(new AionHome(home));
-        RoutesInPlace first = new RoutesInPlace(store, () -> now);
-        first.record(OLD, Set.of());
-        first.publish(TopologyStatus.UNKNOWN);
+        RoutesInPlace beforeRestart = new RoutesInPlace(store, () -> now);
+        beforeRestart.record(OLD, Set.of());
+        beforeRestart.publish(TopologyStatus.UNKNOWN);
 
         RoutesInPlace routes = new RoutesInPlace(store, () -> now);
         routes.setDesired(NEW);
         routes.record(NEW, Set.of("a"));
         routes.publish(TopologyStatus.UNKNOWN);
-        assertThat(routes.has(OLD, ALONE)).isTrue();
-        assertThat(routes.has(NEW, SENDER)).isFalse();
+        assertThat(routes.has(OLD, A_WITHOUT_ROUTES)).isTrue();
+        assertThat(routes.has(NEW, A_SENDING_TO_B)).isFalse();
         assertThat(store.read().orElseThrow().overdue()).isEmpty();
 
         assertThat(routes.outdatedRoutes("a")).isEmpty();
 
         now = now.plusSeconds(31);
-        assertThat(routes.outdatedRoutes("a")).contains(InstanceRoutes.of(OLD).fingerprint(ALONE));
+        assertThat(routes.outdatedRoutes("a")).contains(InstanceRoutes.of(OLD).fingerprint(A_WITHOUT_ROUTES));
         routes.setWaitReasons(Map.of("a", "before.c.001 still has a consumer", "other", "before.d.001 is full"));
         routes.publish(TopologyStatus.UNKNOWN);
         assertThat(store.read().orElseThrow().overdue().get("a")).endsWith("before.c.001 still has a consumer");
@@ -56,7 +61,7 @@ class RoutesInPlaceTest {
 
         routes.record(NEW, Set.of());
         routes.publish(TopologyStatus.UNKNOWN);
-        assertThat(routes.has(NEW, SENDER)).isTrue();
+        assertThat(routes.has(NEW, A_SENDING_TO_B)).isTrue();
         assertThat(store.read().orElseThrow().overdue()).isEmpty();
     }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Uses the node data of the management API, in the format of RabbitMQ 3.10 and 4.3. */
+/**
+ * Tests how {@code ServerAlarm} describes RabbitMQ's disk and memory alarms, which block all kanban (messages). The
+ * input is the node data of the management API, in the format of RabbitMQ 3.10 and 4.3.
+ */
 class ServerAlarmTest {
 
     @Test

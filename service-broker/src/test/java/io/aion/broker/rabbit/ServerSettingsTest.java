@@ -10,6 +10,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how {@code ServerSettings} compares a running RabbitMQ with the configuration that AION ships.
+ * {@code ActualSettings} has the version, the plugins, the free disk limit and the memory limit. The limits are in
+ * bytes, and 0 means unknown.
+ */
 class ServerSettingsTest {
 
     private static final Set<String> PLUGINS = Set.of("rabbitmq_management", "rabbitmq_stream", "rabbitmq_prometheus");

@@ -21,7 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** AION as one of several tenants of a company's RabbitMQ. */
+/**
+ * Tests AION as one of several tenants of a company's RabbitMQ, where it may lack administrator rights and must not
+ * touch other tenants' users or virtual hosts. One reconciler declares AION's own topology, and another the queues that
+ * services.yml names.
+ */
 @OnRabbitMq
 class SharedRabbitMqTest {
 
@@ -33,10 +37,11 @@ class SharedRabbitMqTest {
             """);
     private static final ServicesFile EMPTY = NamedHosts.file("microservices: {}");
 
-    private final TestVirtualHost own = TestBroker.get().newVirtualHost();
-    private final NamedHosts hosts = new NamedHosts(own);
-    private final Management api = own.broker().api();
-    private final String sharedUser = "aion-" + own.name();
+    private final TestVirtualHost aionHost = TestBroker.get().newVirtualHost();
+    private final NamedHosts hosts = new NamedHosts(aionHost);
+    private final Management api = aionHost.broker().api();
+    /** The name of the RabbitMQ user that AION creates for all its microservices. */
+    private final String sharedUser = "aion-" + aionHost.name();
 
     @TempDir
     Path home;
@@ -46,19 +51,20 @@ class SharedRabbitMqTest {
         hosts.close();
         api.delete("/users/" + sharedUser);
         api.delete("/users/" + sharedUser + "-microservices");
-        own.close();
+        aionHost.close();
     }
 
     @Test
     void aPolicymakerOfOneVirtualHostRunsThePipeline() throws Exception {
         TestVirtualHost team = asUser(hosts.user("team"), "management,policymaker");
         try (TopologyReconciler topology = Owners.open(team, home);
+                // The last two arguments: the virtual hosts of earlier revisions, and the leadership term.
                 NamedQueuesReconciler named = NamedHosts.owner(team, home, Set::of, () -> 1)) {
             topology.setDesired(OWN_QUEUE);
             named.setDesired(OWN_QUEUE);
             await().until(() -> topology.status().inPlace());
             await().until(() ->
-                    NamedHosts.view(named, own.name(), "orders").state().equals("ok"));
+                    NamedHosts.view(named, aionHost.name(), "orders").state().equals("ok"));
 
             assertThat(topology.status().refused()).isEmpty();
             assertThat(topology.status().alarm()).isEmpty();
@@ -66,7 +72,7 @@ class SharedRabbitMqTest {
             assertThat(topology.freeDiskBytes()).isEmpty();
             assertThat(named.observer.queuesConsumedByPrograms()).isEmpty();
             assertThat(api.get("/users").findValuesAsString("name")).doesNotContain(sharedUser);
-            passKanban(team.amqp());
+            assertCanSendAndReceive(team.amqp());
         }
     }
 
@@ -75,26 +81,26 @@ class SharedRabbitMqTest {
         try (TopologyReconciler topology = Owners.open(asUser(hosts.user("viewer"), "management"), home)) {
             topology.setDesired(OWN_QUEUE);
             await().untilAsserted(() -> assertThat(topology.status().trouble())
-                    .contains("needs the tag policymaker and all permissions in the virtual host " + own.name()));
+                    .contains("needs the tag policymaker and all permissions in the virtual host " + aionHost.name()));
         }
     }
 
     @Test
     void aForeignUserWithTheNameOfTheMicroservicesUserStaysUnchanged() throws Exception {
         api.put("/users/" + sharedUser, Map.of("password", "given", "tags", ""));
-        api.put("/permissions/" + own.name() + "/" + sharedUser, ALL_PERMISSIONS);
-        assertTakesSecondName(own);
+        api.put("/permissions/" + aionHost.name() + "/" + sharedUser, ALL_PERMISSIONS);
+        assertUsesFallbackUserName(aionHost);
     }
 
     @Test
     void aionDoesNotLockOutItsOwnUser() throws Exception {
-        assertTakesSecondName(asUser(sharedUser, "administrator"));
+        assertUsesFallbackUserName(asUser(sharedUser, "administrator"));
     }
 
     @Test
     void aionRecognizesItsUserAfterTheLossOfItsHome(@TempDir Path newHome) {
         for (Path folder : new Path[] {home, newHome}) {
-            try (TopologyReconciler topology = Owners.open(own, folder)) {
+            try (TopologyReconciler topology = Owners.open(aionHost, folder)) {
                 await().until(() -> topology.microserviceUrl().isPresent());
                 assertThat(topology.microserviceUrl().orElseThrow()).startsWith("amqp://" + sharedUser + ":");
             }
@@ -109,11 +115,11 @@ class SharedRabbitMqTest {
                 microservices:
                   a: {env: {RABBITMQ_URL: "amqp://%s:%s@rabbitmq/%s", QUEUE_ORIGIN: wages}}
                 """;
-        try (NamedQueuesReconciler first = NamedHosts.owner(own, home, Set::of, () -> 1)) {
+        try (NamedQueuesReconciler first = NamedHosts.owner(aionHost, home, Set::of, () -> 1)) {
             first.setDesired(NamedHosts.file(yaml.formatted(user, "password", host)));
             await().until(() -> first.deadLetterHosts().contains(host));
         }
-        try (NamedQueuesReconciler restarted = NamedHosts.owner(own, home, Set::of, () -> 1)) {
+        try (NamedQueuesReconciler restarted = NamedHosts.owner(aionHost, home, Set::of, () -> 1)) {
             restarted.setDesired(EMPTY);
             assertThat(NamedHosts.view(restarted, host, "wages").state()).isEqualTo("unused");
         }
@@ -122,10 +128,10 @@ class SharedRabbitMqTest {
         try (NamedQueuesReconciler stranger = NamedHosts.owner(other, otherHome, Set::of, () -> 1)) {
             stranger.setDesired(OWN_QUEUE);
             await().until(() ->
-                    NamedHosts.view(stranger, own.name(), "orders").state().equals("ok"));
+                    NamedHosts.view(stranger, aionHost.name(), "orders").state().equals("ok"));
             assertThat(stranger.queues())
                     .extracting(NamedQueueView::virtualHost)
-                    .containsOnly(own.name());
+                    .containsOnly(aionHost.name());
             assertThat(api.get("/vhosts/" + host + "/permissions").findValuesAsString("user"))
                     .doesNotContain(hosts.user("other"));
         }
@@ -133,14 +139,15 @@ class SharedRabbitMqTest {
         // An earlier release kept no record, but one of its revisions names the virtual host.
         Set<String> inRevision = NamedTopology.virtualHostsNamedIn(
                 NamedHosts.file(yaml.formatted(user, "${secret:lost}", host)),
-                new OwnRabbit("localhost", own.name(), sharedUser));
-        try (NamedQueuesReconciler upgraded = NamedHosts.owner(own, otherHome, () -> inRevision, () -> 0)) {
+                new OwnRabbit("localhost", aionHost.name(), sharedUser));
+        try (NamedQueuesReconciler upgraded = NamedHosts.owner(aionHost, otherHome, () -> inRevision, () -> 0)) {
             upgraded.setDesired(EMPTY);
             assertThat(NamedHosts.view(upgraded, host, "wages").state()).isEqualTo("unused");
         }
     }
 
-    private void assertTakesSecondName(TestVirtualHost login) throws Exception {
+    /** Checks that AION creates its microservices' user under a fallback name, and leaves the existing user alone. */
+    private void assertUsesFallbackUserName(TestVirtualHost login) throws Exception {
         JsonNode user = api.get("/users/" + sharedUser);
         JsonNode permissions = api.get("/users/" + sharedUser + "/permissions");
         try (TopologyReconciler topology = Owners.open(login, home);
@@ -149,17 +156,17 @@ class SharedRabbitMqTest {
             await().until(() -> topology.status().inPlace());
             named.setDesired(OWN_QUEUE);
             await().until(() ->
-                    NamedHosts.view(named, own.name(), "orders").state().equals("ok"));
+                    NamedHosts.view(named, aionHost.name(), "orders").state().equals("ok"));
 
             String url = topology.microserviceUrl().orElseThrow();
             assertThat(url).startsWith("amqp://" + sharedUser + "-microservices:");
-            passKanban(url);
+            assertCanSendAndReceive(url);
             assertThat(api.get("/users/" + sharedUser)).isEqualTo(user);
             assertThat(api.get("/users/" + sharedUser + "/permissions")).isEqualTo(permissions);
         }
     }
 
-    private void passKanban(String url) throws Exception {
+    private void assertCanSendAndReceive(String url) throws Exception {
         String[] login = URI.create(url).getUserInfo().split(":");
         try (NamedHosts.Client client = hosts.client(login[0], login[1], new BrokerAddress(url).virtualHost())) {
             client.consume("orders");
@@ -171,11 +178,11 @@ class SharedRabbitMqTest {
     /** Creates a user with all permissions in the test's virtual host, and returns its addresses. */
     private TestVirtualHost asUser(String user, String tags) {
         api.put("/users/" + user, Map.of("password", "given", "tags", tags));
-        api.put("/permissions/" + own.name() + "/" + user, ALL_PERMISSIONS);
+        api.put("/permissions/" + aionHost.name() + "/" + user, ALL_PERMISSIONS);
         return new TestVirtualHost(
-                own.broker(),
-                own.name(),
-                own.amqp().replaceFirst("//.*@", "//" + user + ":given@"),
-                own.management().replaceFirst("//.*@", "//" + user + ":given@"));
+                aionHost.broker(),
+                aionHost.name(),
+                aionHost.amqp().replaceFirst("//.*@", "//" + user + ":given@"),
+                aionHost.management().replaceFirst("//.*@", "//" + user + ":given@"));
     }
 }

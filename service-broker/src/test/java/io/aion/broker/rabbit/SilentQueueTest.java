@@ -28,22 +28,27 @@ import org.junit.jupiter.api.Test;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 
-/** Tests a queue that does not respond, on a real RabbitMQ, which then reports no messages and no consumers. */
+/**
+ * Tests on a real RabbitMQ that AION does not mistake an unresponsive queue for an empty one, although RabbitMQ reports
+ * no messages and no consumers for it. {@code SilentQueue} makes a queue unresponsive until it is closed. The old queue
+ * holds one kanban (message), and the new one is empty.
+ */
 @OnRabbitMq
 @Tag("more")
 class SilentQueueTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Queue OLD = new Queue("before.old.001", QueueKind.ORDERED);
     private static final Queue NEW = new Queue("before.new.001", QueueKind.ORDERED);
-    private static final MoveResult SILENT = new MoveResult(0, OLD.name() + " did not respond; AION will retry");
+    /** A result has the number of kanban moved, and the reason why some remain. */
+    private static final MoveResult NO_RESPONSE = new MoveResult(0, OLD.name() + " did not respond; AION will retry");
 
     private final TestBroker broker = TestBroker.own();
     private final TestVirtualHost host = broker.newVirtualHost();
     private final CachingConnectionFactory connections =
             new CachingConnectionFactory(new BrokerAddress(host.amqp()).connections());
-    private final ManagementApi api = new ManagementApi(URI.create(host.management()), LIMIT);
-    private final KanbanMover mover = new KanbanMover(connections, LIMIT, LIMIT);
+    private final ManagementApi api = new ManagementApi(URI.create(host.management()), TIMEOUT);
+    private final KanbanMover mover = new KanbanMover(connections, TIMEOUT, TIMEOUT);
     private final TopologyExecutor executor =
             new TopologyExecutor(new RabbitTemplate(connections), api, mover, host.name());
 
@@ -57,7 +62,7 @@ class SilentQueueTest {
             }
             channel.confirmSelect();
             channel.basicPublish("", OLD.name(), MessageProperties.PERSISTENT_BASIC, new byte[1]);
-            channel.waitForConfirmsOrDie(LIMIT.toMillis());
+            channel.waitForConfirmsOrDie(TIMEOUT.toMillis());
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
     }
@@ -81,9 +86,9 @@ class SilentQueueTest {
     }
 
     @Test
-    void aQueueThatDoesNotAnswerIsNotHandedOver() throws Exception {
+    void backlogOfAnUnresponsiveQueueIsMovedOnlyOnceItResponds() throws Exception {
         try (SilentQueue _ = new SilentQueue(host, OLD.name())) {
-            assertThat(move()).isEqualTo(SILENT);
+            assertThat(move()).isEqualTo(NO_RESPONSE);
             assertThatThrownBy(() -> new QueueTakeover(mover, OLD.name(), Clock.systemUTC()))
                     .as("nor emptied")
                     .hasMessageContaining("the queue did not respond");
@@ -93,6 +98,7 @@ class SilentQueueTest {
         assertThat(moveWhenItAnswers()).isEqualTo(new MoveResult(0, ""));
     }
 
+    /** Asks for the queue to be deleted if it is empty, and returns the number of queues deleted. */
     private int delete(Queue queue) throws IOException, InterruptedException {
         return executor.execute(List.of(new TopologyAction.DeleteQueue(queue, false)), () -> true)
                 .changeCount();
@@ -100,7 +106,7 @@ class SilentQueueTest {
 
     /** On a busy machine a queue may answer too late, and then nothing is moved. */
     private MoveResult moveWhenItAnswers() {
-        return await().pollDelay(Duration.ZERO).until(this::move, moved -> !moved.equals(SILENT));
+        return await().pollDelay(Duration.ZERO).until(this::move, moved -> !moved.equals(NO_RESPONSE));
     }
 
     private MoveResult move() throws IOException, InterruptedException {

@@ -30,7 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how long a moved edge waits for a backlog of 100 kanban. {@link MovedEdgeTest} tests the move itself. */
+/**
+ * Tests how long {@code SourceHold} delays a route change while a backlog of 100 kanban (messages) remains on the old
+ * path. It waits 1 minute for a user's program, and 3 minutes for a rule (a built-in microservice), or longer while the
+ * rule's backlog shrinks. {@code drain} returns whether the change may go ahead, and a timeout leaves a notice for the
+ * operator.
+ */
 class SourceHoldTest {
 
     private static final ServicesFile FILE =
@@ -53,6 +58,7 @@ class SourceHoldTest {
         hold = new SourceHold(null, null, new BypassedBacklogs(notices), clock, Duration.ZERO, () -> true);
     }
 
+    /** A spill is a disk buffer for the kanban of a stalled receiver. */
     @Test
     void changeWaitsIndefinitelyForASpill() throws Exception {
         HoldPlan plan = queue(Names.spillQueue(Names.beforeQueue("program", 1)), 100);
@@ -67,7 +73,8 @@ class SourceHoldTest {
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
     @CsvSource({"rule, 5, 0, 20", "rule, 0, 0, 3", "rule, 10, 70, 6", "rule, -5, 0, 3", "program, 5, 0, 1"})
-    void holdWaitsWhileARuleMakesProgress(String service, int perMinute, int left, int minutes) throws Exception {
+    void holdWaitsWhileARuleMakesProgress(String service, int perMinute, int left, int expectedMinutes) throws Exception {
+        // The arguments: held sources, microservices that must finish their backlog, rerouted senders, bypassed.
         MovedEdges moved = new MovedEdges(Set.of("source"), Set.of(service), Set.of("source"), Map.of());
 
         while (minute.get() < 60
@@ -75,30 +82,32 @@ class SourceHoldTest {
             minute.incrementAndGet();
         }
 
-        assertThat(minute).hasValue(minutes);
+        assertThat(minute).hasValue(expectedMinutes);
         assertThat(notices.readAll().stream().map(Notices.Notice::name))
-                .isEqualTo(minutes == 20 ? List.of() : List.of("rerouted." + service));
+                .isEqualTo(expectedMinutes == 20 ? List.of() : List.of("rerouted." + service));
     }
 
+    /** A change waits up to 3 minutes while a full queue rejects the kanban of the rerouted sender, "source". */
     @ParameterizedTest
     @CsvSource({"source, 1, 1", "source, 60, 3", "another, 60, 0"})
-    void aNewStepWaitsWhileItsSenderIsRefused(String refused, int fullFor, int minutes) throws Exception {
+    void routeChangeWaitsWhileAFullQueueRejectsItsSender(String rejectedSender, int minutesFull, int expectedMinutes) throws Exception {
         MovedEdges step = new MovedEdges(Set.of(), Set.of(), Set.of("source"), Map.of());
 
-        Set<MovedEdges.Rejection> full = Set.of(new MovedEdges.Rejection(refused, "program"));
+        Set<MovedEdges.Rejection> full = Set.of(new MovedEdges.Rejection(rejectedSender, "program"));
         hold.trackRejections(full);
         while (minute.get() < 60 && !hold.drain(backlog("program", 100), step, FILE)) {
-            hold.trackRejections(minute.incrementAndGet() < fullFor ? full : Set.of());
+            hold.trackRejections(minute.incrementAndGet() < minutesFull ? full : Set.of());
         }
 
-        assertThat(minute).hasValue(minutes);
-        assertThat(notices.readAll()).hasSize(minutes == 3 ? 1 : 0);
+        assertThat(minute).hasValue(expectedMinutes);
+        assertThat(notices.readAll()).hasSize(expectedMinutes == 3 ? 1 : 0);
     }
 
     private static HoldPlan backlog(String service, long kanban) {
         return queue(Names.beforeQueue(service, 1), kanban);
     }
 
+    /** Returns a state in which the output of "source" is already held, and the queue has that many kanban. */
     private static HoldPlan queue(String name, long kanban) {
         Queue queue = new Queue(name, QueueKind.ORDERED);
         Optional<Instant> emptySince = kanban == 0 ? Optional.of(Instant.EPOCH) : Optional.empty();

@@ -23,29 +23,31 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Tests spills (disk buffers) behind a queue that holds 250 kanban. Each test waits several times for RabbitMQ's
- * counts, which are updated every 5 s.
+ * Tests spills on a real RabbitMQ: disk buffers that take new kanban (messages) while their receiver is stalled and its
+ * queue of 250 fills up. The scene's "sensor" sends numbered kanban: {@code sendAll(n)} waits until n in total are
+ * confirmed, and {@code sendUntil(n)} sends in the background. Each test waits several times for RabbitMQ's counts,
+ * which are updated every 5 s.
  */
 @OnRabbitMq
 @Execution(ExecutionMode.CONCURRENT)
 class SpillTest {
-    private static final String STORE = "before.store.001";
-    private static final long PLENTY = 1 << 30;
+    private static final String STORE_QUEUE = "before.store.001";
+    private static final long AMPLE_SPILL_BYTES = 1 << 30;
 
     @TempDir
     private Path home;
 
-    private static String services(String target, String more) {
+    private static String services(String target, String receiverDefinitions) {
         return """
                 devices: {hall: {addr: 192.0.2.1}}
                 microservices:
                   sensor: {always: yes, nextService: {default: [%1$s], odd: [%1$s]}}
                   %2$s
-                """.formatted(target, more);
+                """.formatted(target, receiverDefinitions);
     }
 
-    private static SpillScene scene(Path home, long spillBytes, String target, String more) {
-        return new SpillScene(TestBroker.get().newVirtualHost(), home, spillBytes, services(target, more));
+    private static SpillScene scene(Path home, long spillBytes, String target, String receiverDefinitions) {
+        return new SpillScene(TestBroker.get().newVirtualHost(), home, spillBytes, services(target, receiverDefinitions));
     }
 
     /** Sends fewer kanban than the queue holds, and waits until new ones are diverted to the spill. */
@@ -59,15 +61,15 @@ class SpillTest {
     @Tag("more")
     void absentReceiverBlocksNoSenderAndLaterGetsAllKanbanInOrder() throws Exception {
         try (SpillScene scene =
-                scene(home, PLENTY, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {
+                scene(home, AMPLE_SPILL_BYTES, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {
             SpillScene.Reader alarm = scene.read("before.alarm.001");
             beginSpill(scene);
             scene.sendAll(1_000);
             alarm.getsInOrder(1_000);
-            soon("all count as waiting", () -> scene.waiting(STORE) == 1_000);
+            soon("all count as waiting", () -> scene.waiting(STORE_QUEUE) == 1_000);
 
             scene.restartServiceBroker();
-            SpillScene.Reader store = scene.read(STORE);
+            SpillScene.Reader store = scene.read(STORE_QUEUE);
             scene.sendAheadOf(store);
             soon("senders reach the queue again", () -> !scene.isDiverted());
             int all = scene.sent() + 200;
@@ -82,8 +84,8 @@ class SpillTest {
     @Test
     @Tag("more")
     void receiverThatHoldsAKanbanGetsASpillOnlyIfReportedAsStuck() throws Exception {
-        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
-            scene.hold(STORE);
+        try (SpillScene scene = scene(home, AMPLE_SPILL_BYTES, "{name: store}", "store: {always: yes}")) {
+            scene.hold(STORE_QUEUE); // takes one kanban and never acknowledges it
             scene.sendUntil(600);
             soon(
                     "its queue is full",
@@ -104,9 +106,10 @@ class SpillTest {
     void kanbanForAnotherDeviceSurviveAKillOfRabbitMq() throws Exception {
         try (TestBroker broker = TestBroker.own();
                 SpillScene scene = new SpillScene(
-                        broker.newVirtualHost(), home, PLENTY, services("{name: store, device: hall}", ""))) {
+                        broker.newVirtualHost(), home, AMPLE_SPILL_BYTES, services("{name: store, device: hall}", ""))) {
             beginSpill(scene);
             scene.sendUntil(1_500);
+            // A spill stores kanban in packs, many to one message.
             soon("packs are being written", () -> scene.sent() > 700);
             broker.kill();
             broker.restart();
@@ -120,7 +123,7 @@ class SpillTest {
     @Test
     @Tag("more")
     void renamedReceiverGetsSpilledKanbanInOrder() throws Exception {
-        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
+        try (SpillScene scene = scene(home, AMPLE_SPILL_BYTES, "{name: store}", "store: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(600);
             scene.sendUntil(1_000);
@@ -135,7 +138,7 @@ class SpillTest {
     @Test
     @Tag("more")
     void drainIncludesTheSpillOfARemovedReceiver() throws Exception {
-        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
+        try (SpillScene scene = scene(home, AMPLE_SPILL_BYTES, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(800);
             scene.apply(services("{name: other}", "other: {always: yes}"));
@@ -157,6 +160,7 @@ class SpillTest {
     @Test
     @Tag("more")
     void sendersWaitWhenTheSpillIsFull() throws Exception {
+        // The spill's budget is one byte, so it is full at once.
         try (SpillScene scene = scene(home, 1, "{name: store}", "store: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(200);
@@ -165,9 +169,9 @@ class SpillTest {
 
             soon(
                     "AION knows it",
-                    () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE, true)));
+                    () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE_QUEUE, true)));
             assertThat(scene.sent()).isLessThan(1_500);
-            SpillScene.Reader store = scene.read(STORE);
+            SpillScene.Reader store = scene.read(STORE_QUEUE);
             soon("all have arrived", () -> store.count() == 1_500);
         }
     }
@@ -181,7 +185,7 @@ class SpillTest {
             soon("the disk buffer is full", () -> scene.hoursLeft().equals(List.of(0.0)));
             scene.sendAll(1_500);
 
-            SpillScene.Reader store = scene.read(STORE);
+            SpillScene.Reader store = scene.read(STORE_QUEUE);
             soon("the spill has ended", () -> scene.noted().spills().stream().anyMatch(one -> one.ended() != null));
             DroppedKanban dropped =
                     Objects.requireNonNull(scene.noted().spills().getFirst().dropped());

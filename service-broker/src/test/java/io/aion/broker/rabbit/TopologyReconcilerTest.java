@@ -15,7 +15,12 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the reconciler brings a real RabbitMQ in line with services.yml. */
+/**
+ * Tests how the reconciler ({@code owner}) brings a real RabbitMQ in line with services.yml. In the inherited file
+ * {@code WATCH}, "sensor" sends kanban (messages) to "watch", which has two instances and sends to "recorder" and
+ * "report". A microservice publishes to the exchange {@code after.NAME} with the routing key
+ * {@code key.instanceNumber}, and its instance N reads the queue {@code before.NAME.00N}.
+ */
 class TopologyReconcilerTest extends OwnedTopology {
 
     @Test
@@ -78,6 +83,7 @@ class TopologyReconcilerTest extends OwnedTopology {
         await().until(() -> observe().bindings().equals(bindings));
     }
 
+    /** Triggers 18 passes. After 15 without work, the reconciler polls less often and less thoroughly. */
     private void awaitIdle() throws InterruptedException {
         CountDownLatch passes = new CountDownLatch(18);
         owner.setPassListener(_ -> {
@@ -91,6 +97,7 @@ class TopologyReconcilerTest extends OwnedTopology {
 
     @Test
     void nothingIsDeletedWithoutAFile() throws Exception {
+        // The baseline applies while there is no valid services.yml. It has only the queues that always exist.
         owner.setBaselineDesired();
         await().until(() -> owner.status().inPlace());
         assertThat(names("queues")).containsExactlyInAnyOrder("kanban.log", "dead", "unrouted");
@@ -103,7 +110,7 @@ class TopologyReconcilerTest extends OwnedTopology {
         assertThat(observe().bindings()).isEqualTo(before.bindings());
         assertThat(owner.status().draining()).isEmpty();
         apply(ServicesFile.empty());
-        await().until(() -> observe().bindings().size() == 2);
+        await().until(() -> observe().bindings().size() == 2); // those of "dead" and "unrouted"
     }
 
     @Test

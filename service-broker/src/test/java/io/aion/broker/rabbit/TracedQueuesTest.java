@@ -33,8 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks on a real RabbitMQ that messages of traced microservices on plain AMQP reach both the named queue and AION's
- * log.
+ * Checks on a real RabbitMQ that the messages of a plain AMQP microservice with {@code traced: yes} reach both its
+ * output queue and AION's log. The microservice publishes to a bridge queue, {@code to.SERVICE.INSTANCE.QUEUE}, which
+ * forwards to both. Outside AION's own virtual host, the copies for the log pass through a queue {@code traced.*} that
+ * the leading service broker reads.
  */
 @OnRabbitMq
 @Tag("more")
@@ -59,8 +61,9 @@ class TracedQueuesTest {
     @TempDir
     Path home;
 
-    private final TestVirtualHost own = TestBroker.get().newVirtualHost();
-    private final NamedHosts hosts = new NamedHosts(own);
+    private final TestVirtualHost aionHost = TestBroker.get().newVirtualHost();
+    private final NamedHosts hosts = new NamedHosts(aionHost);
+    /** The leadership term of this service broker. 0 means that it is on standby. */
     private final AtomicLong term = new AtomicLong(1);
     private final String host = hosts.host("vision");
     private final String user = hosts.user("username");
@@ -69,7 +72,7 @@ class TracedQueuesTest {
 
     @BeforeEach
     void open() {
-        topology = Owners.open(own, home);
+        topology = Owners.open(aionHost, home);
         reconciler = hosts.owner(term::get);
     }
 
@@ -78,15 +81,15 @@ class TracedQueuesTest {
         reconciler.close();
         topology.close();
         hosts.close();
-        own.broker().api().delete("/users/aion-" + own.name());
-        own.close();
+        aionHost.broker().api().delete("/users/aion-" + aionHost.name());
+        aionHost.close();
     }
 
     @Test
     void messageReachesItsQueueUnchangedAndIsCopiedToTheLog() throws Exception {
         apply(FILE.formatted(user, host));
         try (NamedHosts.Client identify = hosts.client(user, "pw", host);
-                LogEntries log = LogEntries.of(own)) {
+                LogEntries log = LogEntries.of(aionHost)) {
             AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
                     .contentType("application/json")
                     .deliveryMode(2)
@@ -99,6 +102,7 @@ class TracedQueuesTest {
             for (int i = 1; i <= 50; i++) {
                 identify.publish(BRIDGE, "{\"n\":" + i + "}");
             }
+            // A duplicate, which must get its own log entry. That makes 52 messages.
             identify.publish(BRIDGE, "{\"n\":50}");
             List<GetResponse> received = take(channel, "my.queue", 52);
             assertThat(received)
@@ -129,7 +133,7 @@ class TracedQueuesTest {
                     .extracting(each -> each.getProperties().getMessageId())
                     .doesNotHaveDuplicates();
         }
-        await().until(() -> waiting(host, "traced." + own.name()) == 0);
+        await().until(() -> messageCount(host, "traced." + aionHost.name()) == 0);
         NamedQueueView edge = NamedHosts.view(reconciler, host, "my.queue");
         assertThat(edge.writers()).containsExactly("identify");
         assertThat(edge.readers()).containsExactly("register");
@@ -149,8 +153,8 @@ class TracedQueuesTest {
         assertThat(reconciler.bridgeWaitReason(bridges(file, "a"))).isEmpty();
         String url = topology.microserviceUrl().orElseThrow();
         String password = java.net.URI.create(url).getUserInfo().split(":")[1];
-        try (NamedHosts.Client a = hosts.client("aion-" + own.name(), password, own.name());
-                LogEntries log = LogEntries.of(own)) {
+        try (NamedHosts.Client a = hosts.client("aion-" + aionHost.name(), password, aionHost.name());
+                LogEntries log = LogEntries.of(aionHost)) {
             a.publish("to.a.001.mid", "{\"n\":1}");
             a.consume("mid");
             assertThat(a.take(true)).isEqualTo("{\"n\":1}");
@@ -162,9 +166,9 @@ class TracedQueuesTest {
         // Two reconcilers share this virtual host. Neither may delete the other's objects.
         topology.setDesired(file);
         await().until(() -> topology.status().inPlace());
-        assertThat(api().get("/policies/" + own.name()).findValuesAsString("name"))
+        assertThat(api().get("/policies/" + aionHost.name()).findValuesAsString("name"))
                 .contains("aion.named", "aion.named.bridges", "aion.before");
-        assertThat(api().get("/queues/" + own.name()).findValuesAsString("name"))
+        assertThat(api().get("/queues/" + aionHost.name()).findValuesAsString("name"))
                 .contains("to.a.001.mid", "mid");
     }
 
@@ -186,12 +190,13 @@ class TracedQueuesTest {
                     .extracting(each -> text(each.getBody()))
                     .containsExactlyInAnyOrderElementsOf(bodies(20));
         }
-        await().until(() -> waiting(host, BRIDGE) == 0);
+        await().until(() -> messageCount(host, BRIDGE) == 0);
     }
 
+    /** Sends 21 messages to a queue limited to 3, and checks that all are logged and none is lost. */
     private void overfillTargetQueue() throws Exception {
         api().put("/vhosts/" + host, Map.of());
-        api().put("/permissions/" + host + "/" + own.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
+        api().put("/permissions/" + host + "/" + aionHost.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
         api().put(
                         "/policies/" + host + "/small",
                         Map.of(
@@ -205,23 +210,23 @@ class TracedQueuesTest {
                                 200));
         apply(FILE.formatted(user, host));
         try (NamedHosts.Client identify = hosts.client(user, "pw", host);
-                LogEntries log = LogEntries.of(own)) {
+                LogEntries log = LogEntries.of(aionHost)) {
             for (int i = 0; i <= 20; i++) {
                 identify.publish(BRIDGE, "{\"n\":" + i + "}");
             }
             assertThat(log.take(21)).hasSize(21);
-            await().until(() -> waiting(host, "my.queue") > 0
-                    && waiting(host, BRIDGE) > 0
-                    && waiting(host, "my.queue") + waiting(host, BRIDGE) == 21);
+            await().until(() -> messageCount(host, "my.queue") > 0
+                    && messageCount(host, BRIDGE) > 0
+                    && messageCount(host, "my.queue") + messageCount(host, BRIDGE) == 21);
         }
     }
 
     @Test
     void nextLeaderCopiesPendingMessagesToTheLog() throws Exception {
         apply(FILE.formatted(user, host));
-        String password = java.net.URI.create(own.amqp()).getUserInfo().split(":")[1];
+        String password = java.net.URI.create(aionHost.amqp()).getUserInfo().split(":")[1];
         // Uses AMQP, because the management API may still show 0 consumers from before the broker started to read.
-        try (NamedHosts.Client broker = hosts.client(own.name(), password, host)) {
+        try (NamedHosts.Client broker = hosts.client(aionHost.name(), password, host)) {
             awaitReadersOfCopies(broker.channel(), 1);
             term.set(0);
             reconciler.wake();
@@ -231,12 +236,12 @@ class TracedQueuesTest {
             identify.publish(BRIDGE, "{\"n\":1}");
             take(identify.channel(), "my.queue", 1);
         }
-        await().until(() -> waiting(host, "traced." + own.name()) == 1);
+        await().until(() -> messageCount(host, "traced." + aionHost.name()) == 1);
         // The pending copy must reach the log even if the file no longer names these queues.
         reconciler.setDesired(NamedHosts.file("microservices: {}"));
         term.set(2);
         reconciler.wake();
-        try (LogEntries log = LogEntries.of(own)) {
+        try (LogEntries log = LogEntries.of(aionHost)) {
             assertThat(log.take(1)).hasSize(1);
         }
         await().until(() -> NamedHosts.view(reconciler, host, BRIDGE).state().equals("unused"));
@@ -273,7 +278,7 @@ class TracedQueuesTest {
     private Bridges bridges(ServicesFile file, String service) {
         var microservice = file.microservice(service).orElseThrow();
         return Bridges.of(
-                NamedQueuesReconciler.ownRabbitAt(new BrokerAddress(own.amqp())), microservice, 1, microservice.env());
+                NamedQueuesReconciler.ownRabbitAt(new BrokerAddress(aionHost.amqp())), microservice, 1, microservice.env());
     }
 
     private static List<GetResponse> take(Channel channel, String queue, int count) {
@@ -287,6 +292,7 @@ class TracedQueuesTest {
         return received;
     }
 
+    /** Returns the bodies with the numbers 0 to {@code last}, followed by {@code more}. */
     private static List<String> bodies(int last, String... more) {
         List<String> all = new ArrayList<>(IntStream.rangeClosed(0, last)
                 .mapToObj(n -> "{\"n\":" + n + "}")
@@ -296,19 +302,19 @@ class TracedQueuesTest {
     }
 
     private void awaitReadersOfCopies(Channel channel, int count) {
-        await().until(() -> QueueDepths.readBeforeConsuming(channel, "traced." + own.name())
+        await().until(() -> QueueDepths.readBeforeConsuming(channel, "traced." + aionHost.name())
                 .filter(depth -> depth.consumers() == count)
                 .isPresent());
     }
 
-    private long waiting(String virtualHost, String queue) {
+    private long messageCount(String virtualHost, String queue) {
         return api().get("/queues/" + virtualHost + "/" + Management.segment(queue))
                 .path("messages")
                 .asLong(-1);
     }
 
     private Management api() {
-        return own.broker().api();
+        return aionHost.broker().api();
     }
 
     private static byte[] bytes(String text) {

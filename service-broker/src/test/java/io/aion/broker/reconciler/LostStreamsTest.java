@@ -26,7 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only an instance that had a gRPC stream is restarted for not reading its queue. */
+/**
+ * Tests how {@code LostStreams} picks instances to restart: those whose gRPC stream to AION broke, and that have not
+ * reconnected although a message waits. {@code mark(service, number, open)} records that an instance opened or closed
+ * its stream. The file {@code streams-since} dates the upgrade to the first release that records these marks.
+ */
 class LostStreamsTest {
 
     private static final InstanceId READER = InstanceId.firstCopy("reader", 1);
@@ -84,6 +88,7 @@ class LostStreamsTest {
         assertThat(isRestarted(upgradedAt.minusSeconds(60), 0)).isTrue();
     }
 
+    /** Returns whether a stalled instance, with one waiting message and that many consumers, would be restarted. */
     private boolean isRestarted(Instant startedAt, int consumers) {
         var stalled =
                 new InstanceState.NotHandling(new InstanceStall(startedAt, Duration.ofSeconds(30), 1, 0, "", "", ""));

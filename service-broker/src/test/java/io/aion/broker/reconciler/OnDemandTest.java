@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests on-demand instances with a real RabbitMQ and real processes. The process only waits for a signal from the test,
- * which consumes the queue in its place. The test thus controls each step of a run.
+ * Tests on-demand instances, which start when a kanban (message) waits for them, with a real RabbitMQ and real
+ * processes. The process only waits, while the test acts for it: {@code world.handle(id)} acknowledges a kanban, and
+ * {@code world.end(code)} makes the process exit. AION notices a kanban through a hint (a copy in an activation queue)
+ * or at a periodic resync.
  */
 @OnRabbitMq
 @Tag("more")
@@ -45,6 +47,7 @@ class OnDemandTest {
 
     @Test
     void kanbanStartsTheInstanceAndTheQueueDecidesWhetherTheRunFailed(TestVirtualHost host) throws Exception {
+        // The durations are the resync interval and the first backoff.
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER, Duration.ofSeconds(3))) {
             world.fixture.apply(FILE);
             world.awaitState("waiting", "no kanban is waiting");
@@ -119,7 +122,7 @@ class OnDemandTest {
             Connection instance = host.connect();
             world.take(instance, "k1");
             // The process exits first and its connection closes a moment later, as after a kill.
-            world.end(137);
+            world.end(137); // 128 + SIGKILL
             await().until(() -> world.view().pid() == null);
             world.awaitState("waiting", "checking whether the instance's last run acknowledged a kanban");
             instance.abort();
@@ -142,12 +145,12 @@ class OnDemandTest {
             Files.createFile(world.folder().resolve("work"));
             assertThat(dead.getProps().getMessageId()).isEqualTo("bad");
             assertThat(dead.getBody()).isEqualTo("{}".getBytes(StandardCharsets.UTF_8));
-            DeadHeaders.FailureInfo why = DeadHeaders.read(dead.getProps().getHeaders());
-            assertThat(why.reason())
+            DeadHeaders.FailureInfo failure = DeadHeaders.read(dead.getProps().getHeaders());
+            assertThat(failure.reason())
                     .isEqualTo("5 runs of alert-001 ended without acknowledging this kanban; the last run exited 3;"
                             + " last lines: no camera");
-            assertThat(why.queue()).isEqualTo(OnDemandWorld.QUEUE);
-            assertThat(why.service()).isEqualTo("alert");
+            assertThat(failure.queue()).isEqualTo(OnDemandWorld.QUEUE);
+            assertThat(failure.service()).isEqualTo("alert");
             await().untilAsserted(() -> assertThat(world.view().state()).isEqualTo("running"));
             world.handle("good");
             world.end(0);
@@ -165,16 +168,17 @@ class OnDemandTest {
                     command: [sh, -c, 'exit 3']
                 """);
             world.send("bad");
+            // Waits for more than the five failures after which the kanban would be dead-lettered.
             await().until(() -> world.view().reason().matches(".* ([6-9]|[1-9][0-9]+) times in .*"));
             await().until(() -> host.countMessages(OnDemandWorld.QUEUE) == 1);
         }
     }
 
     @Test
-    void eachNumberIsStartedByItsOwnKanbanAndOnlyTheRemovedOneIsDrained(TestVirtualHost host) throws Exception {
+    void eachInstanceIsStartedByItsOwnKanbanAndOnlyTheRemovedOneIsDrained(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
-            String two = FILE + "    scale: 2\n";
-            world.fixture.apply(two);
+            String twoInstances = FILE + "    scale: 2\n";
+            world.fixture.apply(twoInstances);
             world.send("k1");
             world.awaitState("running");
             Long first = world.view().pid();

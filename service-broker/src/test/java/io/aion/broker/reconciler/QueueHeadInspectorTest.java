@@ -26,12 +26,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests inspecting the head of a queue on a real RabbitMQ. */
+/**
+ * Tests on a real RabbitMQ that inspecting the first kanban (message) of a queue does not change the queue's order.
+ * AION does this after a receiver has crashed, to find out whether that kanban is the cause.
+ */
 @OnRabbitMq
 class QueueHeadInspectorTest {
 
     private static final String QUEUE = "before.watch.001";
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** An inspection that took only the first kanban would requeue it behind the others that the receiver returned. */
     @ParameterizedTest
@@ -52,21 +55,22 @@ class QueueHeadInspectorTest {
                 channel.basicPublish(
                         "", QUEUE, MessageProperties.PERSISTENT_BASIC, message.getBytes(StandardCharsets.UTF_8));
             }
-            channel.waitForConfirmsOrDie(LIMIT.toMillis());
+            channel.waitForConfirmsOrDie(TIMEOUT.toMillis());
             consumeAndDisconnect(host, prefetch, 0);
-            await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
+            await().atMost(TIMEOUT).until(() -> host.countMessages(QUEUE) == all.size());
             try (RabbitInstanceQueues queues = new RabbitInstanceQueues(
                     new BrokerAddress(host.amqp()), Clock.systemUTC(), _ -> false, _ -> -1, connected::countDown)) {
-                assertThat(connected.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                // No kanban is suspected, so the inspection removes none.
                 HeadInspection answer = queues.inspectHead(new Action.InspectHead(
                         new InstanceNumber("watch", 1), QUEUE, "run", Optional.empty(), -1, "tried"));
                 assertThat(answer).isInstanceOf(HeadInspection.Found.class);
             }
-            await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
+            await().atMost(TIMEOUT).until(() -> host.countMessages(QUEUE) == all.size());
             List<String> rest = all.subList(handledByNextRun, all.size());
             if (handledByNextRun > 0) {
                 consumeAndDisconnect(host, prefetch, handledByNextRun);
-                await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == rest.size());
+                await().atMost(TIMEOUT).until(() -> host.countMessages(QUEUE) == rest.size());
             }
             List<String> read = new CopyOnWriteArrayList<>();
             channel.basicConsume(
@@ -74,11 +78,15 @@ class QueueHeadInspectorTest {
                     true,
                     (_, message) -> read.add(new String(message.getBody(), StandardCharsets.UTF_8)),
                     _ -> {});
-            await().atMost(LIMIT).until(() -> read.size() == rest.size());
+            await().atMost(TIMEOUT).until(() -> read.size() == rest.size());
             assertThat(read).isEqualTo(rest);
         }
     }
 
+    /**
+     * Fills the prefetch window, acknowledges the first {@code handled} kanban, and disconnects like a crashed
+     * receiver.
+     */
     private static void consumeAndDisconnect(TestVirtualHost host, int prefetch, int handled) throws Exception {
         CountDownLatch delivered = new CountDownLatch(prefetch + handled);
         try (Connection connection = host.connect()) {
@@ -94,7 +102,7 @@ class QueueHeadInspectorTest {
                         delivered.countDown();
                     },
                     _ -> {});
-            assertThat(delivered.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(delivered.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 }

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses real processes, and a backoff that is longer than any test. */
+/**
+ * Tests that the instance reconciler restarts a crashing microservice as soon as its program file changes. It uses real
+ * processes, a resync every 100 ms, and a backoff ({@code Fixture.NEVER}) that is longer than any test.
+ */
 class RepairTest {
 
     @TempDir
@@ -24,6 +27,7 @@ class RepairTest {
             broker.apply(
                     "microservices: {one: {always: yes, withoutKanban: yes, command: [sh, %s]}}".formatted(script));
             await().until(() -> broker.only("one").state().equals("backing-off"));
+            // Lets the reconciler record the checksum of the broken program.
             AtomicInteger passes = new AtomicInteger();
             broker.reconciler.setPassListener(took -> passes.incrementAndGet());
             broker.reconciler.wake();

@@ -11,7 +11,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests clock changes with real processes. A device without a battery-backed clock sets its time while AION runs. */
+/**
+ * Tests that the instance reconciler's timers survive a jump of the wall clock, as on a device without a battery-backed
+ * clock. It uses real processes and a first backoff of 500 ms. {@code clock.set} moves the clock by a duration, and
+ * {@code fixture.only} returns the status of a microservice's only instance.
+ */
 class SetClockTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -48,8 +52,8 @@ class SetClockTest {
                   report: {command: ['true'], withoutKanban: yes, interval: 600000}
                 """);
             await().until(() -> fixture.only("report").nextTry() != null);
-            for (Duration by : new Duration[] {HOUR, HOUR.multipliedBy(-3)}) {
-                clock.set(by);
+            for (Duration jump : new Duration[] {HOUR, HOUR.multipliedBy(-3)}) {
+                clock.set(jump);
                 fixture.reconciler.wake();
                 Instant next = Objects.requireNonNull(fixture.only("report").nextTry());
                 assertThat(Duration.between(clock.instant(), next))

@@ -25,6 +25,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests how {@code StateHandover} moves the state of a microservice that is renamed from "parts" to "results". Each
+ * instance has a data folder {@code NAME_NUMBER}. Hidden entries and the SQLite database move, but other files and
+ * incomplete transfers ({@code .in-hand/arriving}) stay.
+ */
 class StateHandoverTest {
 
     private static final String SQL = "readyMade: {sql: {url: 'sqlite:%s', table: parts}}";
@@ -56,13 +61,13 @@ class StateHandoverTest {
                 .contains("stay in Data/parts_1: received");
         assertThat(StateHandover.warnings(data, renamed, renamed)).isEmpty();
 
-        assertThat(waiting(renamed, "parts")).containsExactly("results");
+        assertThat(handOverAndListBlocked(renamed, "parts")).containsExactly("results");
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
-        assertThat(waiting(renamed)).isEmpty();
+        assertThat(handOverAndListBlocked(renamed)).isEmpty();
         assertThat(filesIn("results_1")).contains(stateFiles);
         assertThat(filesIn("parts_1")).containsExactly(".in-hand/arriving/b.csv", "received/a.csv");
 
-        assertThat(waiting(OLD.withRenamesOf(renamed))).isEmpty();
+        assertThat(handOverAndListBlocked(OLD.withRenamesOf(renamed))).isEmpty();
         assertThat(filesIn("parts_1")).contains(stateFiles);
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
     }
@@ -73,7 +78,7 @@ class StateHandoverTest {
         create("results_1", ".sent.db", "db/parts.db");
         ServicesFile renamed = parse(RENAMED).withRenamesOf(OLD);
         assertThat(StateHandover.warnings(data, OLD, renamed).toString()).contains(".sent.db, .sent.db-wal, db");
-        assertThat(waiting(renamed)).isEmpty();
+        assertThat(handOverAndListBlocked(renamed)).isEmpty();
         assertThat(filesIn("results_1")).containsExactly(".sent.db", "db/parts.db");
         assertThat(data.resolve("results_1/db/parts.db")).hasContent("results_1");
     }
@@ -82,20 +87,20 @@ class StateHandoverTest {
     void aSharedDatabaseMovesOnlyWithAllItsUsersAndWhileNoneRuns() throws IOException {
         create("parts_1", "db/parts.db");
         String other = "  other: {" + SQL + "}\n";
-        ServicesFile unaware =
+        ServicesFile otherKeepsOldPath =
                 parse(RENAMED + other.formatted("../parts_1/db/parts.db")).withRenamesOf(OLD);
-        assertThat(waiting(unaware, "other")).isEmpty();
+        assertThat(handOverAndListBlocked(otherKeepsOldPath, "other")).isEmpty();
         assertThat(filesIn("parts_1")).containsExactly("db/parts.db");
 
-        ServicesFile following =
+        ServicesFile otherUsesNewPath =
                 parse(RENAMED + other.formatted("../results_1/db/parts.db")).withRenamesOf(OLD);
-        assertThat(waiting(following, "other")).containsExactly("results", "other");
-        assertThat(waiting(following)).isEmpty();
+        assertThat(handOverAndListBlocked(otherUsesNewPath, "other")).containsExactly("results", "other");
+        assertThat(handOverAndListBlocked(otherUsesNewPath)).isEmpty();
         assertThat(filesIn("results_1")).containsExactly("db/parts.db");
     }
 
     /** Runs the hand-over while the given microservices run, and returns those that must wait for it. */
-    private List<String> waiting(ServicesFile file, String... running) {
+    private List<String> handOverAndListBlocked(ServicesFile file, String... running) {
         Map<InstanceNumber, ResolvedLaunch> launches = new LinkedHashMap<>();
         file.microservices()
                 .keySet()
@@ -120,6 +125,7 @@ class StateHandoverTest {
                         .toList();
     }
 
+    /** Creates files whose content is the name of the folder, which shows later where they came from. */
     private void create(String folder, String... names) throws IOException {
         for (String name : names) {
             Path file = data.resolve(folder).resolve(name);

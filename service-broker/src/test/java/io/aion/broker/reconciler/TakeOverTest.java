@@ -13,7 +13,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that instances keep running when the broker dies or is replaced, and that the next broker adopts them. */
+/**
+ * Checks with real processes that microservice instances keep running when the service broker, their supervisor, dies
+ * or is replaced, and that the next broker adopts them. A {@code Fixture} is a broker without RabbitMQ, and
+ * {@code only(name)} returns the status of a microservice's only instance.
+ */
 class TakeOverTest {
 
     private static final String FILE = """
@@ -88,7 +92,7 @@ class TakeOverTest {
             assertThat(first.only("other").state()).isEqualTo("running");
         });
         Long ticker = first.only("ticker").pid();
-        first.leave();
+        first.leave(); // Stops the broker, but not its instances.
         try (Fixture next = new Fixture(home, new NoQueues(), Duration.ofMillis(100))) {
             next.apply(FILE);
             await().untilAsserted(() -> assertThat(next.runtime.observe())
@@ -103,7 +107,7 @@ class TakeOverTest {
     @Test
     void onlyChangedMicroservicesAreRestarted() throws IOException, InterruptedException {
         try (Fixture broker = new Fixture(home, new NoQueues(), Fixture.NEVER)) {
-            String two = FILE + """
+            String twoServices = FILE + """
                   other:
                     command: [sleep, '1000']
                     startup: yes
@@ -112,14 +116,14 @@ class TakeOverTest {
                     env:
                       LEVEL: %s
                 """;
-            broker.apply(two.formatted("low"));
+            broker.apply(twoServices.formatted("low"));
             await().untilAsserted(() -> {
                 assertThat(broker.only("ticker").state()).isEqualTo("running");
                 assertThat(broker.only("other").state()).isEqualTo("running");
             });
             Long ticker = broker.only("ticker").pid();
             Long other = broker.only("other").pid();
-            broker.apply(two.formatted("high"));
+            broker.apply(twoServices.formatted("high"));
             await().untilAsserted(() -> {
                 assertThat(broker.only("other").pid()).isNotNull().isNotEqualTo(other);
                 assertThat(broker.only("other").state()).isEqualTo("running");

@@ -9,12 +9,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a broker that loses and regains the leadership, with real processes. */
+/**
+ * Tests with real processes how the instance reconciler of a service broker behaves when it fails a pass, or loses and
+ * regains the leadership. {@code term} numbers each period of leadership, and is 0 on standby. {@code only(name)}
+ * returns the status of a microservice's only instance.
+ */
 class TermsTest {
 
-    private static final String ONE =
+    private static final String ONE_SERVICE =
             "microservices:\n  one:\n    command: [sleep, '300']\n    startup: yes\n    always: yes\n";
-    private static final String TWO = ONE + ONE.substring(ONE.indexOf("  one")).replace("one", "two");
+    private static final String TWO_SERVICES = ONE_SERVICE + ONE_SERVICE.substring(ONE_SERVICE.indexOf("  one")).replace("one", "two");
 
     @TempDir
     Path home;
@@ -35,7 +39,7 @@ class TermsTest {
     @Test
     void standbyStartsAndStopsNothing() throws Exception {
         try (Fixture broker = new Fixture(home, new NoQueues(), Duration.ofMillis(200))) {
-            broker.apply(ONE);
+            broker.apply(ONE_SERVICE);
             await().until(() -> broker.only("one").state().equals("running"));
             Long pid = broker.only("one").pid();
 
@@ -44,7 +48,7 @@ class TermsTest {
             await().until(() -> broker.reconciler.instances().isEmpty());
             AtomicInteger passes = new AtomicInteger();
             broker.reconciler.setPassListener(took -> passes.incrementAndGet());
-            broker.apply(TWO);
+            broker.apply(TWO_SERVICES);
             await().until(() -> passes.get() >= 3);
             assertThat(home.resolve("run/two-001")).doesNotExist();
             broker.term = 2;

@@ -7,6 +7,10 @@ import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the warnings about Linux real-time priorities in services.yml. A microservice whose {@code cycle} (its deadline
+ * per message) is 1 ms or less should start with {@code chrt}, which systemd must permit through {@code LimitRTPRIO}.
+ */
 class CyclePriorityTest {
 
     @Test
@@ -23,13 +27,14 @@ class CyclePriorityTest {
         assertThat(warning("command: [taskset, '1', /usr/bin/chrt, -f, '20', run]", false))
                 .contains("can't start", "LimitRTPRIO=20");
         assertThat(warning("command: [chrt, --idle, '0', run]", false)).isEmpty();
-        assertThat(CyclePriority.isAllowed("100")).isFalse();
+        assertThat(CyclePriority.isAllowed("100")).isFalse(); // Linux's highest priority is 99.
     }
 
-    private static String warning(String keys, boolean allowed) {
+    /** Returns the warning for a microservice with the given YAML keys, or an empty string. */
+    private static String warning(String keys, boolean priorityPermitted) {
         byte[] file = ("microservices: {press: {" + keys + "}}").getBytes(StandardCharsets.UTF_8);
         var press = ServicesParser.parse(file, "").file().orElseThrow().microservice("press");
-        return CyclePriority.findWarning(press.orElseThrow(), _ -> allowed)
+        return CyclePriority.findWarning(press.orElseThrow(), _ -> priorityPermitted)
                 .map(Fault::toString)
                 .orElse("");
     }

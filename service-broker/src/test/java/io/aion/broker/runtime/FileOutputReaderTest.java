@@ -13,6 +13,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests reading a process's output file incrementally, across rotations and crashes.
+ * {@code rotate(maxFileBytes, maxFiles)} copies and truncates {@code output.log}. The file {@code output.begin} stores
+ * how many bytes have been truncated, and {@code output.cutting} marks a truncation in progress.
+ */
 class FileOutputReaderTest {
 
     @TempDir
@@ -24,6 +29,7 @@ class FileOutputReaderTest {
         Files.writeString(folder.resolve("output.log"), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
+    /** Returns a log that masks the secret "tiger-42". */
     private OutputLog log() {
         return new OutputLog(folder, List.of("tiger-42"));
     }
@@ -97,6 +103,7 @@ class FileOutputReaderTest {
         print("five\n");
         assertThat(read()).as("12 bytes are kept").isEqualTo("three\nfour\nfive\n");
         print("six\n");
+        // Simulates a full disk: the copy fails, and "six" is truncated anyway.
         Files.createSymbolicLink(folder.resolve("output.log.copy"), Path.of("/dev/full"));
         assertThatThrownBy(() -> log().rotate(2, 2)).isInstanceOf(IOException.class);
         print("seven\n");
@@ -109,7 +116,7 @@ class FileOutputReaderTest {
         print("one\n");
         assertThat(read()).isEqualTo("one\n");
         OutputOffsets offsets = new OutputOffsets(folder);
-        offsets.beginTruncation(4);
+        offsets.beginTruncation(4); // the 4 bytes of "one\n"
         print("two\n");
         assertThat(read()).as("nobody knows yet").isEmpty();
         log().recover();
@@ -123,10 +130,10 @@ class FileOutputReaderTest {
 
     @Test
     void offsetFilesEmptiedByAPowerCutAreTreatedAsMissing() throws IOException {
-        for (String left : List.of("", "\0\0\0\0")) {
+        for (String corruptContent : List.of("", "\0\0\0\0")) {
             print("one\n");
-            Files.writeString(folder.resolve("output.begin"), left);
-            Files.writeString(folder.resolve("output.cutting"), left);
+            Files.writeString(folder.resolve("output.begin"), corruptContent);
+            Files.writeString(folder.resolve("output.cutting"), corruptContent);
             log().recover();
             assertThat(read()).isEqualTo("one\n");
             log().rotate(2, 2);

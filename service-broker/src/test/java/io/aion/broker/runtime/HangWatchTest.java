@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Uses the real heartbeat of the connectors. The test triggers the checks itself, so it need not wait for minutes. */
+/**
+ * Tests how {@code HangWatch} kills a built-in connector whose heartbeat has stopped, with a real process and the real
+ * heartbeat module. Each check counts as 10 s. The test triggers the checks itself, so it need not wait for minutes.
+ */
 class HangWatchTest extends RealProcesses {
 
+    /** Beats once at the start, and once more for each SIGUSR1. */
     private static final String PROGRAM = """
             import signal
             from readymade import heartbeat
@@ -30,6 +34,7 @@ class HangWatchTest extends RealProcesses {
         long pid = awaitPid();
         HangWatch watch = new HangWatch(new Notices(new AionHome(home)));
         await().until(() -> log().contains("beat 1") && !ProcessTable.isBusy(pid));
+        // The first check sees the beat, and the other 11 add up to 110 s.
         runChecks(watch, 12);
         new ProcessBuilder("sh", "-c", "kill -USR1 " + pid).start().waitFor();
         await().until(() -> log().contains("beat 2") && !ProcessTable.isBusy(pid));
@@ -38,7 +43,7 @@ class HangWatchTest extends RealProcesses {
 
         runChecks(watch, 1);
 
-        assertThat(awaitEnd().code()).hasValue(137);
+        assertThat(awaitEnd().code()).hasValue(137); // 128 + SIGKILL
         assertThat(home.resolve("notices/restarted.sensor-001")).content().contains("hung");
     }
 

@@ -20,7 +20,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** Tests instances as local processes, from start to exit. */
+/**
+ * Tests how {@code LocalRuntime} runs a microservice instance as a real local process, from start to exit. The
+ * inherited {@code start(script, environment)} runs a shell script as instance {@code sensor-001}, {@code only()}
+ * returns that run, and {@code open(timeout)} opens a runtime that waits that long between SIGTERM and SIGKILL. The
+ * exit codes 137 and 143 mean SIGKILL and SIGTERM.
+ */
 class LocalRuntimeTest extends RealProcesses {
 
     @Test
@@ -88,6 +93,7 @@ class LocalRuntimeTest extends RealProcesses {
         assertThat(awaitEnd().lastLines()).contains("no folder of PATH").endsWith("write ./watch.py");
     }
 
+    /** Runs a file with this content, and returns the last lines that are reported for its exit. */
     private String lastLinesOf(String script) throws IOException {
         Path file = home.resolve("run.sh");
         Files.writeString(file, script);
@@ -114,6 +120,7 @@ class LocalRuntimeTest extends RealProcesses {
         start("trap 'echo bye; exit 0' TERM; sleep 1000 & (trap '' HUP; sleep 1001) & wait", Map.of());
         awaitPid();
         Run run = only();
+        // The wrapper, the shell, the two sleeps, and two processes that copy the output.
         await().until(() -> ProcessTable.processesOfRun(run.runId()).size() >= 6);
         runtime.stop(ID, run.runId());
         Exit exit = awaitEnd();
@@ -176,7 +183,7 @@ class LocalRuntimeTest extends RealProcesses {
                 """));
         long pid = awaitPid();
         Path status = Path.of("/proc/" + pid + "/status");
-        await().until(() -> Files.readString(status).contains("State:\tZ"));
+        await().until(() -> Files.readString(status).contains("State:\tZ")); // The process looks like a zombie.
         assertThat(ProcessTable.hasMarker(pid, only().runId())).isTrue();
         runtime.close();
         runtime = open(Duration.ofSeconds(5));
@@ -201,7 +208,7 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void aLateStopOfAnotherRunDoesNothing() {
+    void stopForAnotherRunIsIgnoredAndASecondStartIsRejected() {
         start("exec sleep 1000", Map.of());
         awaitPid();
         runtime.stop(ID, "0123");
@@ -223,8 +230,8 @@ class LocalRuntimeTest extends RealProcesses {
     @Test
     void childrenOfACrashedProcessAreKilledEvenWithAClearedEnvironment() {
         start("env -i sleep 1000 & while grep -q AION /proc/$!/environ; do :; done; echo $!; exit 1", Map.of());
-        long left = Long.parseLong(awaitEnd().lastLines());
-        assertThat(ProcessTable.find(left).filter(entry -> !entry.isDead())).isEmpty();
+        long childPid = Long.parseLong(awaitEnd().lastLines());
+        assertThat(ProcessTable.find(childPid).filter(entry -> !entry.isDead())).isEmpty();
     }
 
     @Test
@@ -258,6 +265,7 @@ class LocalRuntimeTest extends RealProcesses {
         runtime.close();
         runtime = LocalRuntime.open(
                 new LocalRuntimeSettings(
+                        // Keeps 2 rotated files of 1,000 bytes, and checks the size every 20 ms.
                         home, Duration.ofSeconds(5), 1_000, 2, Duration.ofMillis(20), Optional.empty()),
                 Clock.systemUTC());
         start("i=0; while :; do i=$((i+1)); echo line $i; sleep 0.001; done", Map.of());

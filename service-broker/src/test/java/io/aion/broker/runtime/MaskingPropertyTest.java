@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Prints random secrets in random contexts, splits the output at random positions, and searches it for leaks. */
+/**
+ * Checks that secrets are masked in the output of microservices and in error messages. The tests print random secrets
+ * in random contexts and encodings, split the text at random positions, and search what is shown for leaks.
+ */
 class MaskingPropertyTest {
 
     /** The surrounding text has none of these letters, so each one in the output is a leak. */

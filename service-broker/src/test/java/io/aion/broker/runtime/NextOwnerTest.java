@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a restarted runtime recovers the runs that it finds in the AION home. The "owner" is the runtime that holds
- * the home's lock.
+ * Tests how a restarted {@code LocalRuntime} recovers the runs (processes of microservices) that it finds in AION's
+ * home folder. The inherited {@code start(script, environment)} runs a shell script as instance {@code sensor-001},
+ * {@code only()} returns that run, and {@code open(timeout)} opens a runtime that waits that long between SIGTERM and
+ * SIGKILL. Overwriting {@code run/boot}, the saved boot ID, simulates a reboot.
  */
 class NextOwnerTest extends RealProcesses {
 
@@ -50,9 +52,9 @@ class NextOwnerTest extends RealProcesses {
     void newRuntimeKnowsTheUptimeEvenIfTheClockWasSet() throws IOException {
         start("exec sleep 1000", Map.of());
         awaitPid();
-        for (Duration by : new Duration[] {Duration.ofDays(20_000), Duration.ofDays(-20_100)}) {
+        for (Duration clockJump : new Duration[] {Duration.ofDays(20_000), Duration.ofDays(-20_100)}) {
             runtime.close();
-            clock.set(by);
+            clock.set(clockJump);
             runtime = open(Duration.ofSeconds(5));
             assertThat(Duration.between(only().startedAt(), clock.instant()))
                     .isBetween(Duration.ZERO, Duration.ofMinutes(2));
@@ -93,6 +95,7 @@ class NextOwnerTest extends RealProcesses {
                 .extracting(
                         run -> run.id().number(),
                         run -> run.exit().orElseThrow().stopRequested())
+                // Instance 1 had exited by itself, and instance 2 was stopped.
                 .containsExactlyInAnyOrder(tuple(1, false), tuple(2, true));
     }
 
@@ -107,7 +110,7 @@ class NextOwnerTest extends RealProcesses {
         runtime = open(Duration.ofMillis(300));
         Exit exit = awaitEnd();
         assertThat(exit.stopRequested()).isTrue();
-        assertThat(exit.code()).hasValue(137);
+        assertThat(exit.code()).hasValue(137); // 128 + SIGKILL
     }
 
     @Test
@@ -173,6 +176,7 @@ class NextOwnerTest extends RealProcesses {
     @Test
     void filesOfOldRunsAreDeletedWithTheirMicroservice() throws IOException {
         ResolvedLaunch wanted = ResolvedLaunch.notReady(new Launchable.NotYet("a test"), "");
+        // Instance 1, a second copy of it (sensor-001.2), and instance 11.
         for (InstanceId id : List.of(ID, new InstanceId("sensor", 1, 2), InstanceId.firstCopy("sensor", 11))) {
             runtime.start(id, launch(Map.of("API_TOKEN", "hidden-value"), "true"), OptionalInt.empty());
         }
@@ -213,6 +217,7 @@ class NextOwnerTest extends RealProcesses {
         assertThat(Files.readString(LOCKS)).contains(lockEntry());
     }
 
+    /** Returns how /proc/locks refers to the home's lock file: by its inode. */
     private String lockEntry() throws IOException {
         return ":" + Files.getAttribute(home.resolve("lock"), "unix:ino") + " ";
     }

@@ -13,6 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests {@code OutputLog}, which rotates, tails and follows the output file of a microservice's process, and masks the
+ * given secrets. {@code rotate(maxFileBytes, maxFiles)} copies and truncates {@code output.log}. {@code follow(n)}
+ * starts with the last n lines, and {@code copyTo} returns whether it wrote anything.
+ */
 class OutputLogTest {
 
     @TempDir
@@ -55,7 +60,7 @@ class OutputLogTest {
             print("line %03d\n".formatted(i));
         }
         log().rotate(10, 3);
-        assertThat(folder.resolve("output.log.1")).hasContent("line 997\nline 998\nline 999");
+        assertThat(folder.resolve("output.log.1")).hasContent("line 997\nline 998\nline 999"); // 3 files of 10 bytes
         assertThat(folder.resolve("output.log.2")).doesNotExist();
         assertThat(log().size()).isZero();
     }
@@ -115,14 +120,14 @@ class OutputLogTest {
 
     @Test
     void readWindowThatStartsInsideASecretDoesNotLeakIt() throws IOException {
-        String rest = "r".repeat(99) + "\n";
+        String fillerLine = "r".repeat(99) + "\n";
         String secret = "tiger-and-lion-42";
         print(secret + "\n");
-        print(rest.repeat(1024 * 1024 / rest.length()));
-        // The window begins within the secret.
+        print(fillerLine.repeat(1024 * 1024 / fillerLine.length()));
+        // Only the last MiB is read, and that window begins within the secret.
         print("e".repeat(1024 * 1024 - (int) log().size() + 8) + "\n");
         assertThat(new OutputLog(folder, List.of(secret)).lastLines(1_000_000))
-                .startsWith(rest)
+                .startsWith(fillerLine)
                 .doesNotContain("lion");
     }
 
@@ -149,6 +154,7 @@ class OutputLogTest {
         assertThat(log().lastLines(1)).doesNotContain("\uFFFD").startsWith("xää");
         Files.delete(folder.resolve("output.log"));
         String secret = "tiger-and-lion-42";
+        // An oversized line is cut after 64 KiB.
         print("-".repeat(64 * 1024 - 5) + secret + "-".repeat(1_000_000));
         assertThat(new OutputLog(folder, List.of(secret)).lastLines(1)).doesNotContain("tig");
         Files.delete(folder.resolve("output.log"));

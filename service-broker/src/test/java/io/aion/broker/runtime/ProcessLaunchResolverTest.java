@@ -17,6 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests how {@code ProcessLaunchResolver} turns a microservice in services.yml into the command, environment and
+ * working directory of a local process. {@code launch(yaml, number)} resolves that instance of the file's first
+ * microservice.
+ */
 class ProcessLaunchResolverTest {
 
     private static final String WITH_SECRET = """
@@ -30,9 +35,11 @@ class ProcessLaunchResolverTest {
     @TempDir
     Path home;
 
+    /** The folder that contains services.yml. */
     @TempDir
     Path services;
 
+    /** The RabbitMQ URL for microservices, which is empty until their user exists. */
     private Optional<String> url = Optional.of("amqp://ms:pw@broker:5672/v");
 
     @Test
@@ -165,6 +172,7 @@ class ProcessLaunchResolverTest {
                 .directory(lib.toFile())
                 .redirectErrorStream(true);
         node.environment().putAll(launch(file, 1).environment());
+        // The user's option and URL are unchanged. The frame size 4096 is raised to 131072, and 8192 is kept.
         assertThat(node.start().getInputStream()).hasContent("own amqp://h 131072 8192");
     }
 
@@ -324,28 +332,32 @@ class ProcessLaunchResolverTest {
         assertThat(own.environment()).isEqualTo(launch.environment());
     }
 
+    /**
+     * A worker is a device that gets its services.yml and programs from another, its master. A comment "# program" in
+     * that file pins a folder to a version.
+     */
     @Test
     void workerRunsTheProgramVersionsThatTheMasterPinned() throws IOException {
         String id = "a".repeat(64);
-        String part = "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
-        String beside = part.formatted("""
+        String workerFile = "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
+        String pinnedToolFolder = workerFile.formatted("""
                 {command: [./tool/.venv/bin/python, $(AION_SERVICES_DIR)/tool/a.py, $(AION_SERVICES_DIR)/tool2/b],
                     env: {LIBS: "$(AION_SERVICES_DIR)/tool:$(AION_SERVICES_DIR)/tool/.venv"}}""", "./tool");
-        assertThat(resolve(beside, 1).launchable().toString())
+        assertThat(resolve(pinnedToolFolder, 1).launchable().toString())
                 .contains("its folder ./tool has not been copied from the master to");
         Path version = Files.createDirectories(home.resolve("programs/versions/" + id));
         Files.createFile(version.resolve("run"));
         Path python = Files.createFile(
                 Files.createDirectories(services.resolve("tool/.venv/bin")).resolve("python"));
 
-        ProcessLaunch launch = launch(beside, 1);
+        ProcessLaunch launch = launch(pinnedToolFolder, 1);
         assertThat(launch.command()).containsExactly(python.toString(), version + "/a.py", services + "/tool2/b");
         assertThat(launch.environment()).containsEntry("LIBS", version + ":" + services + "/tool/.venv");
         assertThat(launch.directory()).isEqualTo(home.resolve("Runtime/a"));
 
-        ProcessLaunch inside = launch(part.formatted("{}", "Runtime/a"), 1);
-        assertThat(inside.command()).containsExactly(version + "/run");
-        assertThat(inside.directory()).isEqualTo(version);
+        ProcessLaunch pinnedWorkingDirectory = launch(workerFile.formatted("{}", "Runtime/a"), 1);
+        assertThat(pinnedWorkingDirectory.command()).containsExactly(version + "/run");
+        assertThat(pinnedWorkingDirectory.directory()).isEqualTo(version);
     }
 
     /** Writes the secret {@code db}. */

@@ -12,6 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the checksum by which AION notices that a microservice's program has changed. The command is
+ * {@code python3 beside/main.py errors.log}, and its working directory is {@code work}.
+ */
 class ProgramFilesTest {
 
     @TempDir
@@ -28,12 +32,12 @@ class ProgramFilesTest {
         "beside/.venv/lib/site.py, false",
         "beside/node_modules/a/index.js, false"
     })
-    void onlySourceFilesAffectTheChecksum(String file, boolean counts) throws IOException {
+    void onlySourceFilesAffectTheChecksum(String file, boolean changesChecksum) throws IOException {
         write("beside/main.py", "one");
         long before = checksum();
 
         write(file, "two");
-        assertThat(checksum() != before).isEqualTo(counts);
+        assertThat(checksum() != before).isEqualTo(changesChecksum);
     }
 
     @Test

@@ -26,36 +26,39 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks {@code docs/clients/asyncapi.yml} against the code. */
+/**
+ * Checks the AsyncAPI document {@code docs/clients/asyncapi.yml} against the code. It describes the exchanges, queues
+ * and headers through which microservices exchange kanban (messages). To "finish" is to send a kanban as output.
+ */
 class AsyncApiTest {
 
-    private static final Path PAGE = Path.of("../docs/clients/asyncapi.yml");
+    private static final Path DOCUMENT_PATH = Path.of("../docs/clients/asyncapi.yml");
     private static final ServicesFile FILE =
             Files.file(Files.always("watch", 1, Map.of("default", List.of(Files.to("watch")))));
 
-    private final Map<?, ?> page = page();
+    private final Map<?, ?> document = loadDocument();
 
     /** Compares the names and types of the exchanges and queues with those that the broker creates. */
     @Test
     void channelsMatchTheTopology() {
         Topology topology = TopologyCompiler.compile(FILE, Files.LIMITS);
-        Set<String> named = new TreeSet<>();
-        for (Object channel : map(page, "channels").values()) {
+        Set<String> documentedNames = new TreeSet<>();
+        for (Object channel : map(document, "channels").values()) {
             Map<?, ?> amqp = map((Map<?, ?>) channel, "bindings", "amqp");
-            String name = filledIn(String.valueOf(((Map<?, ?>) channel).get("address")));
-            named.add(name);
+            String name = withExampleValues(String.valueOf(((Map<?, ?>) channel).get("address")));
+            documentedNames.add(name);
             if ("queue".equals(amqp.get("is"))) {
                 assertThat(topology.queues()).containsKey(name);
-                assertThat(filledIn(String.valueOf(map(amqp, "queue").get("name"))))
+                assertThat(withExampleValues(String.valueOf(map(amqp, "queue").get("name"))))
                         .isEqualTo(name);
             } else {
                 Exchange exchange = Objects.requireNonNull(topology.exchanges().get(name), name);
                 assertThat(map(amqp, "exchange").get("type")).isEqualTo(exchange.type());
-                assertThat(filledIn(String.valueOf(map(amqp, "exchange").get("name"))))
+                assertThat(withExampleValues(String.valueOf(map(amqp, "exchange").get("name"))))
                         .isEqualTo(name);
             }
         }
-        assertThat(named)
+        assertThat(documentedNames)
                 .containsExactlyInAnyOrder(
                         Names.afterExchange("watch"),
                         Names.beforeExchange("watch"),
@@ -67,7 +70,7 @@ class AsyncApiTest {
     @Test
     void routingKeysMatchTheCode() {
         assertThat(summary("finish")).endsWith(Names.afterKey("default", 1));
-        assertThat(String.valueOf(map(page, "operations", "finish").get("description")))
+        assertThat(String.valueOf(map(document, "operations", "finish").get("description")))
                 .endsWith(Names.afterKey("default", 1, "edge-2"));
         assertThat(summary("leaveReceipt")).contains(Names.receiptKey(1).replace("1", "<number>"));
         assertThat(summary("tellProgress")).contains(Names.progressKey(1).replace("1", "<number>"));
@@ -75,9 +78,9 @@ class AsyncApiTest {
 
     @Test
     void everyHeaderIsDocumented() {
-        Set<String> named = new LinkedHashSet<>();
-        collect(map(page, "components", "schemas"), named);
-        assertThat(named)
+        Set<String> documentedNames = new LinkedHashSet<>();
+        collect(map(document, "components", "schemas"), documentedNames);
+        assertThat(documentedNames)
                 .containsExactlyInAnyOrder(
                         "message-id",
                         "correlation-id",
@@ -112,21 +115,21 @@ class AsyncApiTest {
     }
 
     private String contentType(String message) {
-        return String.valueOf(map(page, "components", "messages", message).get("contentType"));
+        return String.valueOf(map(document, "components", "messages", message).get("contentType"));
     }
 
     private byte[] example(String message) {
         List<?> examples = (List<?>) Objects.requireNonNull(
-                map(page, "components", "messages", message).get("examples"));
+                map(document, "components", "messages", message).get("examples"));
         Object payload = ((Map<?, ?>) examples.getFirst()).get("payload");
         return JsonMapper.shared().writeValueAsString(payload).getBytes(StandardCharsets.UTF_8);
     }
 
     private String summary(String operation) {
-        return String.valueOf(map(page, "operations", operation).get("summary"));
+        return String.valueOf(map(document, "operations", operation).get("summary"));
     }
 
-    private static String filledIn(String address) {
+    private static String withExampleValues(String address) {
         return address.replace("{service}", "watch").replace("{number}", "001");
     }
 
@@ -142,6 +145,7 @@ class AsyncApiTest {
         }
     }
 
+    /** Returns the nested map at the given path of keys. */
     private static Map<?, ?> map(Map<?, ?> from, String... path) {
         Map<?, ?> at = from;
         for (String name : path) {
@@ -150,10 +154,10 @@ class AsyncApiTest {
         return at;
     }
 
-    private static Map<?, ?> page() {
+    private static Map<?, ?> loadDocument() {
         try {
-            Map<?, ?> page = new Yaml().load(java.nio.file.Files.readString(PAGE));
-            return Objects.requireNonNull(page);
+            Map<?, ?> document = new Yaml().load(java.nio.file.Files.readString(DOCUMENT_PATH));
+            return Objects.requireNonNull(document);
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -12,13 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests {@code CutOver}, the state machine that switches to an edited services.yml without mixing versions. The
+ * affected rules (built-in microservices) pause, then the routes change, and then the rules resume. {@code pauseId} is
+ * non-empty while the rules are asked to pause.
+ */
 class CutOverTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    // The flags of Facts: some rule lacks its new routes, some queue is too new to use, the rules have paused.
     private static final Facts QUEUES_ARE_NEW = new Facts(START, true, true, false);
     private static final Facts QUEUES_ARE_READY = new Facts(START, true, false, false);
     private static final Facts RULES_ARE_PAUSED = new Facts(START, true, false, true);
     private static final Facts ROUTES_ARE_IN_PLACE = new Facts(START, false, false, true);
+    /** The rule "convert" and the program "history", its receiver, must switch at the same time. */
     private static final CoupledChanges COUPLED = new CoupledChanges(Set.of("convert"), Set.of("history"));
 
     private static final TopologyAction DECLARE =
@@ -27,6 +34,7 @@ class CutOverTest {
             new TopologyAction.Bind(Binding.queue("route.convert", "*.*", "before.history.001"));
     private static final TopologyAction UNRELATED_MOVE = new TopologyAction.HandOver(
             "other", List.of(new TopologyAction.Move("before.a.001", "before.b.001", false)), List.of(), List.of());
+    /** Has three actions, and lists "convert" as a sender whose routes are missing. */
     private static final TopologyAction.Plan PLAN = new TopologyAction.Plan(
             List.of(DECLARE, BIND, UNRELATED_MOVE),
             List.of(),

@@ -18,20 +18,26 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests renaming a service and changing the type of its queue, on a model of RabbitMQ. The backlog must move to the new
- * queue ahead of newer kanban.
+ * Tests renaming a service and changing the type of its queue, on {@code World}, a model of RabbitMQ. The backlog of
+ * kanban (messages) must move to the new queue ahead of newer ones. A service publishes to the exchange
+ * {@code after.NAME} with the routing key {@code key.instanceNumber}, and its instance N reads the queue
+ * {@code before.NAME.00N}; {@code world.reach} returns the queues that a kanban would reach.
  */
 class HandOverTest {
 
-    private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    /** A removed queue is deleted after 10 s without kanban, and a new queue is bound after 2 s. */
+    private static final PlanDelays DELAYS = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    /** The arguments are the name, the number of instances, and the receivers by key. */
     private static final Microservice SENDER = Files.startup("a", 2, Map.of("default", List.of(Files.to("b"))));
     private static final ServicesFile OLD = Files.file(SENDER, Files.startup("b", 2, Map.of()));
     private static final ServicesFile RENAMED = Files.file(
             Files.startup("a", 2, Map.of("default", List.of(Files.to("new")))),
             Files.renamed(Files.startup("new", 1, Map.of()), "b"));
+    /** Gives "b" the flag {@code multiple}, which changes its queues from ORDERED to SHARED. */
     private static final ServicesFile MULTIPLE =
             Files.file(SENDER, Files.service("b", 2, true, true, true, false, Map.of()));
 
+    /** Changes the queues of "b" to FAST_ORDERED. */
     private static final ServicesFile FAST = Files.file(SENDER, Files.fast(Files.startup("b", 2, Map.of())));
     private static final ServicesFile RENAMED_WITH_NEIGHBOURS = Files.file(
             Files.startup("a", 2, Map.of("default", List.of(Files.to("new"), Files.to("history")))),
@@ -148,7 +154,7 @@ class HandOverTest {
                 .containsExactlyInAnyOrder("before.b.001", Names.LOG_STREAM);
         List<TopologyAction> changes = new ArrayList<>();
         world.carryOut(
-                TopologyPlan.plan(desired, world.observe(), world.now, PAUSES).actions(), desired, changes::add);
+                TopologyPlan.plan(desired, world.observe(), world.now, DELAYS).actions(), desired, changes::add);
         assertThat(changes).allMatch(TopologyAction.HandOver.class::isInstance);
 
         world.full.clear();
@@ -197,6 +203,7 @@ class HandOverTest {
         assertThat(world.messages).as("what came meanwhile").containsEntry("before.b.001", 1);
     }
 
+    /** A rule is a built-in microservice, here "b". The backlog of the program "a" moves to its temporary queue. */
     @Test
     void theBacklogOfAnAbsentRuleStaysInItsFirstQueue() {
         String file = """
@@ -282,10 +289,10 @@ class HandOverTest {
     @Tag("more")
     void randomInterruptionsAndChangesLoseNoKanban() {
         List<ServicesFile> files = List.of(OLD, RENAMED, RENAMED_WITH_NEIGHBOURS, MULTIPLE, FAST);
-        Seeds.forEach(200, random -> run(random, files));
+        Seeds.forEach(200, random -> runRandomScenario(random, files));
     }
 
-    private void run(Random random, List<ServicesFile> files) {
+    private void runRandomScenario(Random random, List<ServicesFile> files) {
         world = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
         Topology desired = TopologyCompiler.compile(OLD, Files.LIMITS);
         for (int i = 0; i < 40; i++) {
@@ -302,15 +309,15 @@ class HandOverTest {
             }
             world.full.clear();
             queues.stream().filter(_ -> random.nextBoolean()).forEach(world.full::add);
-            Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
-            int before = waiting();
+            Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, DELAYS);
+            int before = totalBacklog();
             int stop = random.nextInt(plan.actions().size() + 1);
             world.carryOut(plan.actions().subList(0, stop), desired, action -> {});
-            assertThat(waiting()).as("kanban after %s", plan.actions()).isEqualTo(before);
+            assertThat(totalBacklog()).as("kanban after %s", plan.actions()).isEqualTo(before);
             advanceSeconds(random.nextInt(4));
         }
         world.consumers.replaceAll((name, count) -> 0);
-        int before = waiting();
+        int before = totalBacklog();
         Topology last = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
         world.full.addAll(last.queues().keySet());
         for (int i = 0; i < 4; i++) {
@@ -322,14 +329,14 @@ class HandOverTest {
                 .doesNotContain("a", "scanner");
         world.full.clear();
         converge(last);
-        assertThat(waiting()).isEqualTo(before);
+        assertThat(totalBacklog()).isEqualTo(before);
         assertThat(world.messages.keySet().stream().filter(Ownership::isInputQueue))
                 .containsExactlyInAnyOrder(
                         "before.a.001", "before.a.002", "before.new.001", "before.scanner.001", "before.history.001");
         assertThat(world.bindings).isEqualTo(last.bindings());
     }
 
-    private int waiting() {
+    private int totalBacklog() {
         return world.messages.entrySet().stream()
                 .filter(queue -> Ownership.isInputQueue(queue.getKey()))
                 .mapToInt(Map.Entry::getValue)
@@ -337,7 +344,7 @@ class HandOverTest {
     }
 
     private Plan reconcileOnce(Topology desired) {
-        Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
+        Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, DELAYS);
         world.carryOut(plan.actions(), desired, action -> {});
         return plan;
     }

@@ -7,24 +7,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how {@code IdlePollSchedule} reduces the polling of RabbitMQ while there is no work. After 15 idle polls, the
+ * interval doubles and only every seventh poll reads the routes.
+ */
 class IdlePollScheduleTest {
 
-    private static final Duration RESYNC = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @Test
     void routesAreReadTwiceAMinuteUntilThereIsWork() {
-        IdlePollSchedule pace = new IdlePollSchedule();
-        List<Long> routesRead = new ArrayList<>();
-        for (long second = 0; second < 120; second += pace.nextDelay(RESYNC).toSeconds()) {
-            if (!pace.canSkipRoutes()) {
-                routesRead.add(second);
+        IdlePollSchedule schedule = new IdlePollSchedule();
+        List<Long> routesReadAtSeconds = new ArrayList<>();
+        for (long second = 0; second < 120; second += schedule.nextDelay(POLL_INTERVAL).toSeconds()) {
+            if (!schedule.canSkipRoutes()) {
+                routesReadAtSeconds.add(second);
             }
-            pace.recordPoll(true);
+            schedule.recordPoll(true); // idle
         }
-        assertThat(routesRead).startsWith(0L, 2L).endsWith(26L, 28L, 56L, 84L, 112L);
+        assertThat(routesReadAtSeconds).startsWith(0L, 2L).endsWith(26L, 28L, 56L, 84L, 112L);
 
-        pace.recordPoll(false);
-        assertThat(pace.canSkipRoutes()).isFalse();
-        assertThat(pace.nextDelay(RESYNC)).isEqualTo(RESYNC);
+        schedule.recordPoll(false); // found work
+        assertThat(schedule.canSkipRoutes()).isFalse();
+        assertThat(schedule.nextDelay(POLL_INTERVAL)).isEqualTo(POLL_INTERVAL);
     }
 }

@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A stream for which RabbitMQ reports no count may be broken. Only an operator may delete it. */
+/**
+ * Tests how the topology planner treats AION's message log, the stream {@code kanban.log}, when RabbitMQ reports no
+ * message count (-1) for more than 15 s. The stream may be broken, but only an operator may delete it. {@code World} is
+ * a model of RabbitMQ.
+ */
 class LostLogTest {
 
-    private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    private static final PlanDelays DELAYS = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
     private static final ServicesFile FILE = Files.file(
             Files.startup("a", 1, Map.of("default", List.of(Files.to("b")))), Files.startup("b", 1, Map.of()));
 
@@ -38,6 +42,6 @@ class LostLogTest {
     }
 
     private Plan plan() {
-        return TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
+        return TopologyPlan.plan(desired, world.observe(), world.now, DELAYS);
     }
 }

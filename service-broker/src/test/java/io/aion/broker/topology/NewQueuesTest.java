@@ -9,9 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a new quorum queue is bound only after a delay, when a kill of RabbitMQ can no longer empty it. */
+/**
+ * Checks on {@code World}, a model of RabbitMQ, that a new quorum queue is bound only after a delay of 2 s, when a kill
+ * of RabbitMQ can no longer empty it. The new file reroutes the kanban (messages) of "a" from "b" to the new service
+ * "c". A service publishes to the exchange {@code after.NAME} with the routing key {@code key.instanceNumber}, and
+ * reads the queue {@code before.NAME.001}.
+ */
 class NewQueuesTest {
 
+    /** How long a removed queue must stay empty before it is deleted. */
     private static final Duration QUIET = Duration.ofSeconds(10);
     private static final PlanDelays WITH_DELAY = new PlanDelays(QUIET, Duration.ofSeconds(2));
     private static final PlanDelays WITHOUT_DELAY = new PlanDelays(QUIET, Duration.ZERO);
@@ -72,7 +78,7 @@ class NewQueuesTest {
         assertThat(world.reach("before.c", "1")).containsExactly("before.c.001");
     }
 
-    /** Pods and rules send before their routes exist. They resend a kanban that reaches no queue. */
+    /** Some senders start before their routes exist. They resend a kanban that reaches no queue. */
     @Test
     void newSenderReachesAllTargetsOrNoneWhereverAPlanWasInterrupted() {
         Topology forked = TopologyCompiler.compile(
@@ -84,21 +90,21 @@ class NewQueuesTest {
         List<TopologyAction> first = TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT_DELAY)
                 .actions();
         for (int done = 0; done < first.size(); done++) {
-            World cut = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
-            cut.carryOut(first.subList(0, done), forked, _ -> {});
+            World interrupted = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
+            interrupted.carryOut(first.subList(0, done), forked, _ -> {});
 
-            cut.carryOut(
-                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT_DELAY)
+            interrupted.carryOut(
+                    TopologyPlan.plan(forked, interrupted.observe(), interrupted.now, WITHOUT_DELAY)
                             .actions(),
                     forked,
-                    action -> assertThat(cut.reach("after.fork", "default.1"))
+                    action -> assertThat(interrupted.reach("after.fork", "default.1"))
                             .as("after %s", action)
                             .satisfiesAnyOf(
                                     queues -> assertThat(queues).isEmpty(),
                                     queues -> assertThat(List.<String>copyOf(queues))
                                             .contains("before.b.001", "before.other.001")));
 
-            assertThat(cut.reach("after.fork", "default.1")).isNotEmpty();
+            assertThat(interrupted.reach("after.fork", "default.1")).isNotEmpty();
         }
     }
 

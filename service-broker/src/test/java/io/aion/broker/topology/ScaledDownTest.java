@@ -11,12 +11,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a change that both scales a service down and changes its {@code nextService}. The remaining instances use the
- * new routes at once. The removed instance forwards its backlog along the old routes.
+ * Tests, on a model of RabbitMQ, a change that scales the service "a" from two instances to one and changes its
+ * receivers ({@code nextService}). The remaining instance uses the new routes at once, while the removed one forwards
+ * its backlog along the old routes. {@code world.reach("after.a", "key.instanceNumber")} returns the queues that such
+ * an output reaches: input queues ({@code before.*}), the log, or the queue for another device.
  */
 class ScaledDownTest {
 
-    private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    private static final PlanDelays DELAYS = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    /** The routes before the change: the key "alert" goes to "b". */
     private static final Map<String, List<Next>> ALERT = Map.of("alert", List.of(Files.to("b")));
 
     private final World world = World.of(TopologyCompiler.compile(file(2, ALERT), Files.LIMITS));
@@ -59,7 +62,7 @@ class ScaledDownTest {
         world.messages.put("before.a.002", 3);
         Topology desired = TopologyCompiler.compile(file(1, ALERT), Files.LIMITS);
         world.carryOut(
-                TopologyPlan.plan(desired, world.observe(), world.now, PAUSES).actions(),
+                TopologyPlan.plan(desired, world.observe(), world.now, DELAYS).actions(),
                 desired,
                 action -> assertThat(List.of("default.1", "default.2"))
                         .as("after %s", action)
@@ -68,6 +71,7 @@ class ScaledDownTest {
         drainAndAssertConverged(file(1, ALERT));
     }
 
+    /** Returns a file with the given scale and routes for "a". This device is "me", and "far" is another one. */
     private static ServicesFile file(int scale, Map<String, List<Next>> next) {
         return Files.withDevices(
                 Files.file(
@@ -97,7 +101,7 @@ class ScaledDownTest {
         Topology desired = TopologyCompiler.compile(file, Files.LIMITS);
         for (int i = 0; i < 20; i++) {
             world.carryOut(
-                    TopologyPlan.plan(desired, world.observe(), world.now, PAUSES)
+                    TopologyPlan.plan(desired, world.observe(), world.now, DELAYS)
                             .actions(),
                     desired,
                     action -> {});

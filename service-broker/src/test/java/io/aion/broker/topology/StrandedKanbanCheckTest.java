@@ -7,8 +7,14 @@ import io.aion.services.ServicesFile;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the warning about kanban (messages) that a change of services.yml would leave in the queues of removed
+ * instances. {@code before.NAME.00N} is the input queue of instance N, and the suffix {@code .next} marks its temporary
+ * replacement.
+ */
 class StrandedKanbanCheckTest {
 
+    /** The microservice "kept" has two instances, and "new" was renamed from "old". */
     private static final ServicesFile FILE =
             Files.file(Files.onDemand("kept", 2, Map.of()), Files.renamed(Files.onDemand("new", 1, Map.of()), "old"));
 
@@ -27,6 +33,7 @@ class StrandedKanbanCheckTest {
                 .allMatch(fault -> fault.severity() == Fault.Severity.WARNING)
                 .satisfiesExactly(
                         gone -> assertThat(gone.toString()).contains("5 kanban", "aionctl drain gone"),
+                        // 3 + 4 kanban of the removed instances 3 and 4.
                         kept -> assertThat(kept.toString()).contains("7 kanban", "aionctl drain kept"));
     }
 }

@@ -17,11 +17,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how {@code TopologyCompiler} turns services.yml into RabbitMQ exchanges, queues, bindings and policies for
+ * kanban (messages). The names are:
+ *
+ * <ul>
+ *   <li>{@code after.NAME}: the exchange to which a service publishes, with the routing key {@code key.instanceNumber}.
+ *       It feeds {@code kanban.log} and {@code route.NAME}, which leads to the receivers.
+ *   <li>{@code before.NAME.00N}: the input queue of instance N.
+ *   <li>{@code to.NAME.00N}: a queue that forwards a plain AMQP client's output to {@code after.NAME}.
+ *   <li>{@code activate.NAME}: the queue for hints, which are copies of kanban that make AION start the service.
+ *   <li>{@code device.*}: the queues for other devices. A dot within a name is written {@code %2E}.
+ * </ul>
+ */
 class TopologyCompilerTest {
 
     /** The time limit for planning a thousand services. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
+    /** Each service has a name, a number of instances, and its receivers by key. */
     private static final ServicesFile WATCH = Files.file(
             Files.startup("sensor", 1, Map.of("default", List.of(Files.to("watch")))),
             Files.always(
@@ -34,6 +48,7 @@ class TopologyCompilerTest {
                             List.of(Files.to("report"), new Next("report", Pattern.FIRST, "ot.her")))),
             Files.startup("recorder", 1, Map.of()),
             Files.onDemand("report", 1, Map.of()),
+            // The flags: startup, always, multiple, withoutKanban.
             Files.service("run-only", 1, true, true, false, true, Map.of()));
 
     private final Topology topology = TopologyCompiler.compile(WATCH, Files.LIMITS);
@@ -45,7 +60,7 @@ class TopologyCompilerTest {
                 Files.fast(Files.startup("history", 1, Map.of())),
                 Files.onDemand("report", 1, Map.of()));
 
-        Topology cluster = TopologyCompiler.compile(file, Files.LIMITS, Set.of(), true);
+        Topology cluster = TopologyCompiler.compile(file, Files.LIMITS, Set.of(), true); // true: on a cluster
 
         assertThat(cluster.queues().values())
                 .extracting(Queue::kind)
@@ -86,6 +101,7 @@ class TopologyCompilerTest {
     void outputIsRoutedByKeyThenByDefaultThenToUnrouted() {
         assertThat(topology.exchanges().values())
                 .contains(
+                        // Name, type, alternate exchange.
                         new Exchange("after.watch", "topic", ""),
                         new Exchange("route.watch", "topic", "route.watch.default"),
                         new Exchange("route.watch.default", "topic", "unrouted"),
@@ -122,19 +138,19 @@ class TopologyCompilerTest {
         ServicesFile file = Files.file(
                 Files.startup("sensor", 2, Map.of("alert", List.of(Files.to("report")))),
                 Files.onDemand("report", 2, Map.of()));
-        Topology asleep = TopologyCompiler.compile(file, Files.LIMITS);
-        Topology awake = TopologyCompiler.compile(file, Files.LIMITS, Set.of(new Instance("report", 2)), false);
-        Set<Binding> gone = new HashSet<>(asleep.bindings());
-        gone.removeAll(awake.bindings());
+        Topology noneRunning = TopologyCompiler.compile(file, Files.LIMITS);
+        Topology secondRunning = TopologyCompiler.compile(file, Files.LIMITS, Set.of(new Instance("report", 2)), false);
+        Set<Binding> gone = new HashSet<>(noneRunning.bindings());
+        gone.removeAll(secondRunning.bindings());
         assertThat(gone)
                 .containsExactlyInAnyOrder(
                         Binding.queue("route.sensor", "alert.2", "activate.report"),
                         Binding.queue("before.report", "2", "activate.report"));
-        assertThat(asleep.bindings()).containsAll(awake.bindings());
-        assertThat(awake.queues()).isEqualTo(asleep.queues());
+        assertThat(noneRunning.bindings()).containsAll(secondRunning.bindings());
+        assertThat(secondRunning.queues()).isEqualTo(noneRunning.queues());
         assertThat(TopologyCompiler.compile(
                         file, Files.LIMITS, Set.of(new Instance("report", 3), new Instance("x", 1)), false))
-                .isEqualTo(asleep);
+                .isEqualTo(noneRunning);
     }
 
     @Test
@@ -159,7 +175,7 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void anEmptyListLeadsToTheLogAndNowhereElse() {
+    void keyWithAnEmptyReceiverListIsBoundToTheLog() {
         Topology loop = TopologyCompiler.compile(
                 Files.file(Files.always("a", 2, Map.of("default", List.of(Files.to("a")), "done", List.of()))),
                 Files.LIMITS);
@@ -221,6 +237,7 @@ class TopologyCompilerTest {
 
     @Test
     void allLimitsAreSetThroughPolicies() {
+        // The test limits are 1 MB for a queue, and 10 MB and 7 days for the log.
         assertThat(topology.policies().get("aion.to.watch.002"))
                 .isEqualTo(new Policy(
                         "aion.to.watch.002",
@@ -247,6 +264,7 @@ class TopologyCompilerTest {
     /** After a kill, RabbitMQ scans the last segment, and no sender can publish until it has finished. */
     @Test
     void aLargeLogHasNoLargeSegments() {
+        // The log holds 1 GB.
         assertThat(new TopologyLimits(1, 1, 1_000_000_000, Duration.ofDays(7)).logSegmentBytes())
                 .isEqualTo(10_000_000);
     }
@@ -310,6 +328,7 @@ class TopologyCompilerTest {
         return fastest;
     }
 
+    /** Returns each binding as its routing key and its destination. */
     private Set<String> bindingsOf(String exchange) {
         return topology.bindings().stream()
                 .filter(binding -> binding.source().equals(exchange))

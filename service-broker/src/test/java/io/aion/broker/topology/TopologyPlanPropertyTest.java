@@ -23,11 +23,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks from random initial states that topology plans are safe and converge. */
+/**
+ * Checks from random initial states that the plans which bring RabbitMQ in line with services.yml are safe and
+ * converge. {@code World} is a model of RabbitMQ that fails on any unsafe action, and {@code Files.random} generates a
+ * services.yml. Foreign objects are those that AION did not create, and a kanban is a message.
+ */
 @Tag("more")
 class TopologyPlanPropertyTest {
 
-    private static final PlanDelays PAUSES = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
+    /** A removed queue is deleted after 10 s without kanban, and a new queue is bound after 2 s. */
+    private static final PlanDelays DELAYS = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
 
     private static final int RUNS = 150;
     /** Fewer runs for the test that checks every route after every action. */
@@ -73,7 +78,7 @@ class TopologyPlanPropertyTest {
             RandomWorld.fill(world, random);
             for (int i = 0; i < 4; i++) {
                 Topology between = TopologyCompiler.compile(Files.random(random), Files.LIMITS);
-                List<TopologyAction> actions = TopologyPlan.plan(between, world.observe(), world.now, PAUSES)
+                List<TopologyAction> actions = TopologyPlan.plan(between, world.observe(), world.now, DELAYS)
                         .actions();
                 int stop = random.nextInt(actions.size() + 1);
                 world.carryOut(actions.subList(0, stop), between, action -> {});
@@ -90,7 +95,7 @@ class TopologyPlanPropertyTest {
         Seeds.forEach(RUNS, random -> {
             Topology desired = TopologyCompiler.compile(Files.random(random), Files.LIMITS);
             World world = World.of(desired);
-            assertThat(TopologyPlan.plan(desired, world.observe(), world.now, PAUSES))
+            assertThat(TopologyPlan.plan(desired, world.observe(), world.now, DELAYS))
                     .isEqualTo(
                             new Plan(List.of(), List.of(), List.of(), Set.of(), Set.of(), List.of(), Optional.empty()));
         });
@@ -101,9 +106,13 @@ class TopologyPlanPropertyTest {
         default void after(TopologyAction action) {}
     }
 
+    /**
+     * Plans and executes until nothing is left to do, and returns the last plan. Random queues are full in the first
+     * rounds, and simulated instances work between the rounds.
+     */
     private static Plan converge(World world, Topology desired, Random random, Check check) {
         for (int round = 0; round < 400; round++) {
-            Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
+            Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, DELAYS);
             assertAddsBeforeRemoves(plan.actions());
             world.full.clear();
             if (round < 8) {
@@ -118,7 +127,7 @@ class TopologyPlanPropertyTest {
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
             // A new queue is bound only after a delay.
-            boolean waits = plan.replanAt().isPresent() || waits(world, desired) || changesType(world, plan);
+            boolean waits = plan.replanAt().isPresent() || awaitsQueueDeletion(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
                 assertThat(plan.unroutedSenders()).isEmpty();
                 return plan;
@@ -129,7 +138,8 @@ class TopologyPlanPropertyTest {
         throw new AssertionError("no end after 400 rounds");
     }
 
-    private static boolean waits(World world, Topology desired) {
+    /** Returns whether a removed queue has not yet been empty for more than the 10 s before its deletion. */
+    private static boolean awaitsQueueDeletion(World world, Topology desired) {
         return world.queues.values().stream()
                 .filter(queue -> Ownership.owns(queue) && !desired.queues().containsKey(queue.name()))
                 .anyMatch(queue ->
@@ -205,6 +215,7 @@ class TopologyPlanPropertyTest {
         return held;
     }
 
+    /** Returns whether the exchange belongs to a service that has a queue in {@code held}. */
     private static boolean heldService(Set<String> held, String exchange) {
         String service = Ownership.publisherOf(exchange).orElse("");
         return held.stream()
@@ -236,25 +247,27 @@ class TopologyPlanPropertyTest {
                         && InstanceRoutes.publishes(after)
                         && InstanceRoutes.publishes(before)
                         && number <= after.scale();
+                // "KEY to DEVICE" stands for a kanban that names its target device. A device may be called "7".
                 for (String key :
                         List.of("default", "alert", "x.y", "other", "unknown", "alert to 7", "x.y to nobody")) {
-                    String[] named = key.split(" to ", 2);
+                    String[] keyAndDevice = key.split(" to ", 2);
                     expectedRoutes.add(new ExpectedRoute(
                             before.name(),
                             number,
-                            named.length == 1
+                            keyAndDevice.length == 1
                                     ? Names.afterKey(key, number)
-                                    : Names.afterKey(named[0], number, named[1]),
-                            expected(old, before.name(), named, number),
-                            stays ? Optional.of(expected(file, before.name(), named, number)) : Optional.empty(),
+                                    : Names.afterKey(keyAndDevice[0], number, keyAndDevice[1]),
+                            expected(old, before.name(), keyAndDevice, number),
+                            stays ? Optional.of(expected(file, before.name(), keyAndDevice, number)) : Optional.empty(),
                             // A device that the new file adds applies to all instance numbers.
-                            after == null || (number > after.scale() && named.length == 1)));
+                            after == null || (number > after.scale() && keyAndDevice.length == 1)));
                 }
             }
         }
         return expectedRoutes;
     }
 
+    /** Checks that a kanban reaches all old or all new queues, and never a mixture of both. */
     private static void assertDelivered(World world, ExpectedRoute route, TopologyAction action) {
         boolean drains = route.removed()
                 && world.messages.getOrDefault(Names.beforeQueue(route.service(), route.number()), 0) > 0;
@@ -263,27 +276,27 @@ class TopologyPlanPropertyTest {
         }
         Set<String> reached = world.reach(Names.afterExchange(route.service()), route.key());
         Set<String> byNew = route.byNew().orElse(route.byOld());
-        boolean bothWays = reachesOnlyOf(route.byOld(), byNew, reached) && reachesOnlyOf(byNew, route.byOld(), reached);
+        boolean bothWays = reachesQueueOnlyInFirst(route.byOld(), byNew, reached) && reachesQueueOnlyInFirst(byNew, route.byOld(), reached);
         if (bothWays || !(reached.containsAll(route.byOld()) || reached.containsAll(byNew))) {
             throw new AssertionError("after %s: %s reached %s".formatted(action, route, reached));
         }
     }
 
-    private static boolean reachesOnlyOf(Set<String> one, Set<String> other, Set<String> reached) {
+    private static boolean reachesQueueOnlyInFirst(Set<String> one, Set<String> other, Set<String> reached) {
         return reached.stream().anyMatch(queue -> one.contains(queue) && !other.contains(queue));
     }
 
-    /** Returns the expected queues. {@code named} holds the key and, optionally, the device that the kanban names. */
-    private static Set<String> expected(ServicesFile file, String service, String[] named, int number) {
+    /** Returns the expected queues. The device in {@code keyAndDevice} is optional. */
+    private static Set<String> expected(ServicesFile file, String service, String[] keyAndDevice, int number) {
         InstanceRoutes routes = InstanceRoutes.of(file);
-        if (named.length == 2) {
-            String queue = routes.otherDevices().contains(named[1]) ? Names.deviceQueue(named[1]) : Names.UNROUTED;
+        if (keyAndDevice.length == 2) {
+            String queue = routes.otherDevices().contains(keyAndDevice[1]) ? Names.deviceQueue(keyAndDevice[1]) : Names.UNROUTED;
             boolean passesOn = !Objects.requireNonNull(file.microservices().get(service))
                     .nextService()
                     .isEmpty();
             return passesOn ? Set.of(queue, Names.LOG_STREAM) : Set.of(Names.LOG_STREAM);
         }
-        String key = named[0];
+        String key = keyAndDevice[0];
         Set<String> queues = routes.destinations(service, key, number).stream()
                 .map(Destination::queue)
                 .collect(Collectors.toCollection(HashSet::new));

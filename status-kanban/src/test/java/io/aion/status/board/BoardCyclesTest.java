@@ -18,7 +18,13 @@ import java.util.PriorityQueue;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
 
-/** Tests the on-time figures of a source and a receiver with 10 ms cycles, on a simulated clock. */
+/**
+ * Tests how the board (the live status) counts late cycles and names their causes, on a simulated clock in
+ * microseconds. The source "sensor" must send a kanban (message) every 10 ms, and the receiver "control" must handle
+ * each within 10 ms; {@code onTime()} is a percentage. The causes are "program" (sent late), "queue" (slow delivery),
+ * "handler" (slow handling), "standstill" (no activity), "core" (waited for a CPU) and "collector" (garbage
+ * collection).
+ */
 class BoardCyclesTest {
 
     private static final long MS = 1_000;
@@ -32,10 +38,11 @@ class BoardCyclesTest {
     /** The waits of the processes, keyed by the second at whose end they are sampled. */
     private final Map<Integer, ProcessWaits> waits = new HashMap<>();
 
-    private ProcessWaits usual = new ProcessWaits(0, 0, "");
+    /** The sample for all other seconds: the CPU wait, the garbage collection pause, and the competing program. */
+    private ProcessWaits defaultWaits = new ProcessWaits(0, 0, "");
     private int second;
     private int ids;
-    private long handlerFree;
+    private long handlerFreeAt;
 
     BoardCyclesTest() {
         applyCycle("10ms", "99.9%");
@@ -61,23 +68,25 @@ class BoardCyclesTest {
         return id;
     }
 
-    /** Sends a kanban. The handler starts after the hop, or later if it is still busy. */
-    private void deliver(long at, long hop, long work) {
+    /** Sends a kanban. The handler starts after the delivery time, or later if it is still busy. */
+    private void deliver(long at, long deliveryTime, long handlingTime) {
         String id = send(at);
-        long entered = Math.max(START + at + hop, handlerFree);
-        handlerFree = entered + work;
-        log.add(new FinishedKanban("r" + id, id, List.of(id), "control", 1, "", handlerFree, entered, handlerFree));
+        long entered = Math.max(START + at + deliveryTime, handlerFreeAt);
+        handlerFreeAt = entered + handlingTime;
+        log.add(new FinishedKanban("r" + id, id, List.of(id), "control", 1, "", handlerFreeAt, entered, handlerFreeAt));
     }
 
+    /** Sends kanban that no receiver handles. The function gives the send time of the nth. */
     private void sendAll(int count, IntToLongFunction at) {
         for (int n = 0; n < count; n++) {
             send(at.applyAsLong(n));
         }
     }
 
-    private void deliverAll(int count, IntToLongFunction hop, IntToLongFunction work) {
+    /** Sends one kanban per cycle. The functions give the delivery time and the handling time of the nth. */
+    private void deliverAll(int count, IntToLongFunction deliveryTime, IntToLongFunction handlingTime) {
         for (int n = 0; n < count; n++) {
-            deliver(n * CYCLE, hop.applyAsLong(n), work.applyAsLong(n));
+            deliver(n * CYCLE, deliveryTime.applyAsLong(n), handlingTime.applyAsLong(n));
         }
     }
 
@@ -89,7 +98,7 @@ class BoardCyclesTest {
                 FinishedKanban next = log.remove();
                 board.recordFinished(next, next.sentAt() + 100 * MS);
             }
-            ProcessWaits sample = waits.getOrDefault(second, usual);
+            ProcessWaits sample = waits.getOrDefault(second, defaultWaits);
             board.cycles()
                     .tick(
                             now,
@@ -114,6 +123,7 @@ class BoardCyclesTest {
     @Test
     void jitterWithinACycleIsOnTime() {
         for (int n = 0; n < 1_000; n++) {
+            // Each is sent 0 to 8 ms late, and takes 1 ms to deliver and 0.1 ms to handle.
             deliver(n * CYCLE + (n * 7 + 5) % 9 * MS, MS, 100);
         }
         runUntil(13);
@@ -127,6 +137,7 @@ class BoardCyclesTest {
 
     @Test
     void aSourceThatCatchesUpHasStillMissedTheCyclesBetween() {
+        // Kanban 500 is 74 ms late, and the next seven follow 0.1 ms apart. The last of them is on time.
         sendAll(1_000, n -> n >= 500 && n <= 507 ? 5_074 * MS + (n - 500) * 100 : n * CYCLE);
         runUntil(13);
         assertThat(sensor().causes()).containsExactly(new CauseCount("program", 7));
@@ -138,8 +149,8 @@ class BoardCyclesTest {
     }
 
     @Test
-    void aSourceThatIsTooSlowMissesItsShare() {
-        sendAll(800, n -> n * 12_500L);
+    void sourceThatIsTooSlowMissesAProportionalShareOfCycles() {
+        sendAll(800, n -> n * 12_500L); // every 12.5 ms, so it meets 4 of 5 cycles
         runUntil(13);
         assertThat(sensor().onTime()).isBetween(79.5, 80.5);
     }
@@ -152,6 +163,7 @@ class BoardCyclesTest {
         assertThat(sensor().late()).isBetween(1_000L, 2_000L);
         assertThat(control().onTime()).isEqualTo(100);
 
+        // The source resumes after 20 s, which are 2,000 cycles.
         sendAll(100, n -> 21_005 * MS + n * CYCLE);
         runUntil(25);
         assertThat(sensor().late()).as("each of 20 s once").isEqualTo(2_000);
@@ -161,7 +173,7 @@ class BoardCyclesTest {
 
     @Test
     void aSourceThatNeverSendsHasTimeToStart() {
-        runUntil(30);
+        runUntil(30); // A source gets 30 s to start.
         assertThat(sensor().onTime()).isNull();
         runUntil(45);
         assertThat(sensor().onTime()).isZero();
@@ -189,6 +201,7 @@ class BoardCyclesTest {
 
     @Test
     void kanbanBehindALateOneShareItsCause() {
+        // Handling one kanban for 52 ms makes 5 cycles late, and delivering one in 35 ms makes 3 late.
         deliverAll(1_000, n -> n == 800 ? 35 * MS : MS, n -> n == 600 ? 52 * MS : MS);
         runUntil(13);
         assertThat(control().causes()).containsExactly(new CauseCount("handler", 5), new CauseCount("queue", 3));
@@ -198,7 +211,7 @@ class BoardCyclesTest {
 
     @Test
     void aHandlerThatIsTooSlowStaysTheCauseAsItsBacklogGrows() {
-        usual = new ProcessWaits(50 * MS, 0, "camera");
+        defaultWaits = new ProcessWaits(50 * MS, 0, "camera");
         deliverAll(6_000, _ -> MS, _ -> 30 * MS);
         runUntil(60);
         assertThat(control().onTime()).isZero();
@@ -216,7 +229,7 @@ class BoardCyclesTest {
     }
 
     @Test
-    void aProgramThatNamesNoParentsIsNotMeasured() {
+    void receiverThatNeverReportsAHandledKanbanIsNotMeasured() {
         sendAll(100, n -> n * CYCLE);
         runUntil(20);
         assertThat(control().onTime()).isNull();
@@ -224,11 +237,12 @@ class BoardCyclesTest {
 
     @Test
     void onlyWaitsThatCoverTheDelayReplaceItsCause() {
-        usual = new ProcessWaits(60 * MS, 0, "");
+        defaultWaits = new ProcessWaits(60 * MS, 0, "");
         waits.put(1, new ProcessWaits(900 * MS, 900 * MS, "")); // the start
         waits.put(12, new ProcessWaits(70 * MS, 5 * MS, "camera"));
         waits.put(6, new ProcessWaits(115 * MS, 0, "camera"));
         waits.put(9, new ProcessWaits(60 * MS, 50 * MS, ""));
+        // Handling is slow at 5.5 s (with a CPU wait), 8.5 s (with a collection) and 11.5 s (with only short waits).
         deliverAll(1_400, _ -> MS, n -> n > 500 && n % 300 == 250 ? 52 * MS : MS);
         runUntil(17);
         assertThat(control().causes())
@@ -252,6 +266,7 @@ class BoardCyclesTest {
     @Test
     void lateCyclesLeaveTheWindowAfterAnHour() {
         applyCycle("1s", "100%");
+        // One cycle is late, at second 10. The window consists of 60 steps of one minute.
         sendAll(3_700, n -> n * SECOND + (n >= 10 ? 1_500 * MS : 0));
         runUntil(125);
         assertThat(sensor().lateByStep()).hasSize(60).endsWith(1L, 0L, 0L);

@@ -32,7 +32,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Tests the download endpoint over HTTP, with files and links that the test creates. */
+/**
+ * Tests the endpoint that serves files from AION's folder {@code Data}, over HTTP. A request needs a signed, expiring
+ * URL, which {@code DataLinks} creates from the API token.
+ */
 class DataControllerTest {
 
     private static final byte[] PNG = HexFormat.of().parseHex("89504e470d0a1a0a0000000d49484452");
@@ -51,7 +54,7 @@ class DataControllerTest {
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @Import(CommonConfiguration.class)
-    static class Alone {
+    static class ControllerOnlyApplication {
         @Bean
         DataController controller(AionHome home, ApiToken token, Clock clock) {
             return new DataController(home, token, false, clock);
@@ -60,7 +63,7 @@ class DataControllerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        service = ServiceProgram.of(Alone.class, "service-broker")
+        service = ServiceProgram.of(ControllerOnlyApplication.class, "service-broker")
                 .run(
                         "--server.port=0",
                         "--management.server.port=0",
@@ -124,6 +127,7 @@ class DataControllerTest {
         assertThat(getRange("lines=1")).isEqualTo("200  0123456789");
     }
 
+    /** Requests a range of a.MP4, and returns the status, the Content-Range and the body, separated by spaces. */
     private static String getRange(String range) throws Exception {
         HttpResponse<byte[]> answer =
                 send(request(links.urlFor("camera_1/a.MP4")).header("Range", range));
@@ -167,12 +171,12 @@ class DataControllerTest {
     void onlyAValidSignedLinkGivesAccess() throws Exception {
         Files.writeString(data.resolve("camera_1/other"), "other");
         String path = "camera_1/other";
-        DataLinks foreign = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
-        DataLinks old =
+        DataLinks signedWithAnotherToken = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
+        DataLinks expiredLinks =
                 new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         assertThat(send(request(links.urlFor(path))).statusCode()).isEqualTo(200);
-        assertThat(send(request(foreign.urlFor(path))).statusCode()).isEqualTo(404);
-        assertThat(send(request(old.urlFor(path))).statusCode()).isEqualTo(404);
+        assertThat(send(request(signedWithAnotherToken.urlFor(path))).statusCode()).isEqualTo(404);
+        assertThat(send(request(expiredLinks.urlFor(path))).statusCode()).isEqualTo(404);
         assertThat(send(request(links.urlFor("camera_1/large").replace("large", "other")))
                         .statusCode())
                 .isEqualTo(404);

@@ -35,56 +35,63 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the port for the original AION's aionctl and workers, with a real socket and real files. */
+/**
+ * Tests the gRPC port through which the command-line tool and the worker devices of the original AION (aion-core) use
+ * this AION as their master. {@code message(...)} builds a protobuf message from pairs of field number and value, and
+ * {@code entry} builds a map entry. {@code client.answer} returns the response's code (1 for OK, 2 for failed) and its
+ * text.
+ */
 class OriginalToolsTest {
 
-    /** Every field of a microservice but interval and withoutKanban, in the order of their numbers. */
+    /** A microservice with every field but interval and withoutKanban, in field order. A flag is set with 1. */
     private static final ByteString CAMERA = message(
-            1,
+            1, // command
             "python3",
             1,
             "main.py",
-            2,
+            2, // nextService: the receivers by key, each with name (1), pattern (2) and device (3)
             entry("default", message(1, message(1, "store", 2, "0"))),
-            3,
+            3, // scale
             2,
-            4,
+            4, // env
             entry("EMPTY", ""),
             4,
             entry("MODE", "010"),
             4,
             entry("TEXT", "a: b\n# ü"),
-            5,
+            5, // position
             "UI",
-            6,
+            6, // always
             1,
-            7,
+            7, // multiple
             1,
-            8,
+            8, // startup
             1,
-            10,
+            10, // ports: name, protocol, port, nodePort
             message(1, "web", 2, "UDP", 3, 8080, 4, 30_080),
-            11,
+            11, // directoryPath
             "eye",
-            12,
+            12, // serviceAccount
             "reader",
-            13,
+            13, // network
             "NodePort",
-            14,
+            14, // tag
             "1.10",
-            15,
+            15, // volumeMountPathList
             "/a:/b:Bidirectional",
-            16,
+            16, // privileged
             1,
-            18,
+            18, // targetNode
             "edge",
-            19,
+            19, // resources: requests (1) and limits (2), each with memory (1) and cpu (2)
             message(1, message(1, "64Mi"), 2, message(1, "1Gi", 2, "2")));
 
+    /** A whole services.yml: microservices (1), devices (2), deviceName (3) and debug (4). */
     private static final ByteString SETTING = message(
             1, entry("store", message(18, "edge")),
             1, entry("camera", CAMERA),
-            1, entry("clock", message(9, 60_000, 17, 1)),
+            1, entry("clock", message(9, 60_000, 17, 1)), // interval, withoutKanban
+            // addr, sshPort, username, password, aionHome
             2, entry("edge", message(1, "10.0.0.2", 2, 2222, 3, "aion", 4, "hunter2", 5, "/aion")),
             3, "office",
             4, "yes");
@@ -144,7 +151,7 @@ class OriginalToolsTest {
     void applyCreatesARevisionWithoutDevicePasswords() throws IOException {
         assertThat(client.answer("Apply", SETTING)).startsWith("1 Success");
 
-        assertThat(text()).startsWith("""
+        assertThat(currentServicesYml()).startsWith("""
                 deviceName: office
                 debug: true
                 devices:
@@ -168,7 +175,7 @@ class OriginalToolsTest {
     @Test
     void invalidSettingChangesNothingAndReportsTheKeyPathOfEachError() {
         client.answer("Apply", SETTING);
-        String before = text();
+        String before = currentServicesYml();
 
         assertThat(client.answer("Apply", message(1, entry("a", message(3, 1000)), 1, entry("b", message(13, "Host")))))
                 .startsWith("2 Failed")
@@ -178,7 +185,7 @@ class OriginalToolsTest {
                 .contains("is it a services.yml?");
         assertThatThrownBy(() -> client.call("Apply", ByteString.copyFromUtf8("\n\u007fcut")))
                 .hasMessageContaining("INVALID_ARGUMENT");
-        assertThat(text()).isEqualTo(before);
+        assertThat(currentServicesYml()).isEqualTo(before);
         assertThat(client.answer("Apply", message(1, entry("other", message()))))
                 .contains("1 Success", "ENDS EVERY MICROSERVICE");
     }
@@ -199,7 +206,7 @@ class OriginalToolsTest {
                 .contains("microservices.a.nextService.default: error: ");
         assertThat(client.answer("Delete", message(1, entry("a", message()), 1, entry("b", message()))))
                 .startsWith("1 ");
-        assertThat(text()).isEqualTo("microservices:\n  c:\n    order: strict\n    env:\n      MODE: '010'\n");
+        assertThat(currentServicesYml()).isEqualTo("microservices:\n  c:\n    order: strict\n    env:\n      MODE: '010'\n");
     }
 
     @Test
@@ -207,13 +214,14 @@ class OriginalToolsTest {
         client.answer("Apply", SETTING);
         Joined edge = client.join("edge", "10.0.0.2");
 
-        ByteString part = edge.next();
-        assertThat(map(part, 1)).containsOnlyKeys("camera", "store").containsEntry("camera", CAMERA);
-        assertThat(bytes(part, 3).toStringUtf8()).isEqualTo("edge");
+        ByteString workerSetting = edge.next();
+        assertThat(map(workerSetting, 1)).containsOnlyKeys("camera", "store").containsEntry("camera", CAMERA);
+        assertThat(bytes(workerSetting, 3).toStringUtf8()).isEqualTo("edge");
         // If the worker found its own name among the devices, it would send its kanban to itself.
-        assertThat(map(part, 2)).doesNotContainKey("edge");
-        assertThat(states()).containsExactly("edge current");
+        assertThat(map(workerSetting, 2)).doesNotContainKey("edge");
+        assertThat(workerStates()).containsExactly("edge current");
 
+        // The worker reports its name, its address, and whether each microservice is running.
         edge.reports.onNext(message(1, "edge", 2, "10.0.0.2", 3, entry("camera", 1), 3, entry("store", 0)));
         await().until(() -> client.status()
                 .equals(Map.of(
@@ -222,7 +230,7 @@ class OriginalToolsTest {
                         "edge/10.0.0.2",
                         "{\"camera\":true,\"store\":false}")));
 
-        apply(text().replace("60000", "70000").replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
+        apply(currentServicesYml().replace("60000", "70000").replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
         workers.deliverParts();
         apply("microservices: {report: {targetNode: edge}}");
         assertThat(map(edge.next(), 1)).containsOnlyKeys("report");
@@ -236,9 +244,9 @@ class OriginalToolsTest {
         open();
 
         assertThat(file.current().microservices()).isEmpty();
-        assertThat(states()).containsExactly("edge away");
+        assertThat(workerStates()).containsExactly("edge away");
         apply("microservices: {a: {}}");
-        await().until(() -> states().isEmpty());
+        await().until(() -> workerStates().isEmpty());
     }
 
     @Test
@@ -274,9 +282,9 @@ class OriginalToolsTest {
                           a: {targetNode: edge, nextService: {default: [{name: b}]}}
                           b: {}
                         """).faults()).extracting(Fault::message).isEmpty();
-        ByteString part = edge.next();
-        assertThat(map(part, 2)).containsExactly(Map.entry("master", message(1, "10.0.0.1")));
-        assertThat(map(map(part, 1).values().iterator().next(), 2))
+        ByteString workerSetting = edge.next();
+        assertThat(map(workerSetting, 2)).containsExactly(Map.entry("master", message(1, "10.0.0.1")));
+        assertThat(map(map(workerSetting, 1).values().iterator().next(), 2))
                 .containsEntry("default", message(1, message(1, "b", 2, "n", 3, "master")));
     }
 
@@ -291,7 +299,7 @@ class OriginalToolsTest {
         // Simulates a restart of the worker that the master has not noticed.
         client.join("edge", "10.0.0.2").next();
         assertThat(first.whyEnded()).contains("has opened a new connection");
-        assertThat(states()).containsExactly("edge unused");
+        assertThat(workerStates()).containsExactly("edge unused");
     }
 
     @Test
@@ -308,11 +316,11 @@ class OriginalToolsTest {
         return file.apply(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String text() {
+    private String currentServicesYml() {
         return new String(file.validText(), StandardCharsets.UTF_8);
     }
 
-    private List<String> states() {
+    private List<String> workerStates() {
         return workers.status().stream()
                 .map(worker -> worker.name() + " " + worker.state())
                 .toList();
