@@ -1,4 +1,7 @@
-"""Tests that the model finds each kind of fault in an otherwise valid history."""
+"""Tests that the endurance test's checker (model.py) finds each kind of fault in an otherwise valid history.
+
+A history records the numbered readings that a run sent into a pipeline, and everything that came out. "Parked" means dead-lettered.
+"""
 
 import unittest
 
@@ -6,30 +9,33 @@ from model import History, Reading, health, violations
 
 
 def window(start, end, numbers, seconds):
+    """Returns the row of a short window from second `start` to `end`, with its readings' numbers and the machine's running time."""
     span = {"start": f"2026-03-02T08:00:0{start}.000Z", "end": f"2026-03-02T08:00:0{end}.000Z"}
     return {"window": span, "machine": "c", "n": {"list": numbers}, "state": {"seconds": {"run": seconds}}}
 
 
 def valid_history():
+    """Returns a history in which the confirmed reading 0 reached every output, and the unconfirmed reading 1 reached none."""
     return History(
+        # The positional fields are the number, the machine and the phase. Odd phases are hot.
         readings=[Reading(0, "c", 1, order=7, command=True, confirmed=True), Reading(1, "c", 1)],
         rows=[
-            window(0, 2, [0], 2),
-            {"window": {}, "n": {"list": [{"list": [0]}]}},
-            {"joined": True, "n": 0, "machine": "c", "order": 7},
-            {"tally": 1, "n": 0},
-            {"alarm": {"state": "raised", "text": "hot", "since": "then"}, "machine": "c", "phase": 1, "n": 0},
-            {"booked": True, "tally": 1, "n": 0},
-            {"edit": 1, "sink": 2, "tally": 1, "n": 0},
+            window(0, 2, [0], 2),  # 0: short window
+            {"window": {}, "n": {"list": [{"list": [0]}]}},  # 1: long window
+            {"joined": True, "n": 0, "machine": "c", "order": 7},  # 2: joined with its order
+            {"tally": 1, "n": 0},  # 3: the handler's count
+            {"alarm": {"state": "raised", "text": "hot", "since": "then"}, "machine": "c", "phase": 1, "n": 0},  # 4: alarm
+            {"booked": True, "tally": 1, "n": 0},  # 5: ledger
+            {"edit": 1, "sink": 2, "tally": 1, "n": 0},  # 6: probe, with the edits of its settings and its route
         ],
-        lookups=[1, 3, 1, 3],
-        copies=[0],
-        metered=[(5, 0)],
+        lookups=[1, 3, 1, 3],  # the count in each request; repeats are allowed
+        copies=[0],  # readings on the second device
+        metered=[(5, 0)],  # (number, time) of a meter reading
         meter_rows=[5],
         meter_sums=[5],
-        subjects=["c raised then"],
-        writes=[(0, 1)],
-        health=[(0, 5, True), (100, 5, False)],
+        subjects=["c raised then"],  # mail subjects
+        writes=[(0, 1)],  # (number, time) of a PLC write
+        health=[(0, 5, True), (100, 5, False)],  # (time, row count, healthy) of each poll
         alarms=[{"text": text, "by": {"machine": machine}, "seen": None, "shelved": None} for text in ("hot", "spare") for machine in "cd"],
     )
 
@@ -39,6 +45,7 @@ class Model(unittest.TestCase):
         self.assertEqual(violations(valid_history()), [])
 
     def test_model_finds_each_fault(self):
+        # Each key is a part of the message that the fault must cause.
         for expected, inject_fault in {
             "missing in the second device": lambda history: history.copies.clear(),
             "twice in the short windows": lambda history: history.rows.append(window(2, 4, [0], 2)),
@@ -75,6 +82,7 @@ class Model(unittest.TestCase):
         readings = [Reading(n, "a", n, confirmed=True, sent=7 * n + 1, answered=7 * n + 1) for n in range(20)]
         alarm = {"alarm": {"text": "hot"}}
         for row, expected in ((alarm, "windows stood"), (window(0, 2, [], 2), "was blind")):
+            # Polls 10 s apart report good health while only one kind of row arrives. The model allows that for 90 s.
             polls = [(10 * count, count, True) for count in range(14)]
             [found] = health(History(readings=readings, rows=[row] * 14, health=polls))
             self.assertIn(expected, found)

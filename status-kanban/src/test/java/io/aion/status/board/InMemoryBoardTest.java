@@ -10,10 +10,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * An in-memory kanban can be missing from its queue (lost) or from the log (unlogged). The board distinguishes the two.
+ * Tests that the board (the live status) distinguishes a kanban (message) for an {@code inMemory} receiver that was
+ * logged but never handled (lost) from one that was handled but never logged (unlogged). The fixture's
+ * {@code send(service, time)} logs an output and returns its ID, {@code handle(service, id, start, end)} logs that the
+ * kanban was handled, and {@code depths(0)} reports empty queues.
  */
 class InMemoryBoardTest extends BoardFixture {
 
+    /** A time after the grace period of 15 s, in which a kanban may still be in transit. */
     private static final long LATER = START + 16 * SECOND;
 
     @BeforeEach
@@ -45,6 +49,7 @@ class InMemoryBoardTest extends BoardFixture {
     @Test
     void lateBatchAndManualSendAreNeitherLostNorUnlogged() {
         handle("b", "late", START, START);
+        // The log gets the sender's entry after the receiver's.
         board.recordFinished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
         board.recordDirectSend("b", "by hand");
         handle("b", "by hand", START, START);
@@ -53,6 +58,7 @@ class InMemoryBoardTest extends BoardFixture {
 
     @Test
     void backlogLongerThanTheBoardsMemoryIsNeitherLostNorUnlogged() {
+        // The fixture's board remembers at most 100 expected kanban for each instance.
         Stream.generate(() -> send("a", START)).limit(300).toList().forEach(id -> handle("b", id, START, START));
         assertThat(lostAndUnlogged()).containsExactly(0L, 0L);
     }

@@ -12,11 +12,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which kanban the board (the live status) counts as lost: those that were sent, but are neither handled, queued
- * nor dead-lettered after a grace period of 15 s.
+ * Tests which kanban (messages) from service a to service b the board (the live status) counts as lost: those that are
+ * neither handled, queued nor dead-lettered after a grace period of 15 s. In the fixture, {@code send(service, time)}
+ * logs an output and returns its ID, {@code handle(service, id, start, end)} logs that it was handled, and
+ * {@code depths(deadLetters, time)} reports the queue lengths in {@code waiting}. Most tests first let b handle one
+ * kanban, because the board counts losses only for a receiver that reports its inputs ("parents").
  */
 class LostTest extends BoardFixture {
 
+    /** A named queue is one that a microservice chooses itself, outside the routes of services.yml. */
     @Test
     void aFullNamedQueueMakesTheLossUnknownAlsoWhileRabbitMqIsDown() {
         String since = "2026-03-02T08:00:00Z";
@@ -28,6 +32,8 @@ class LostTest extends BoardFixture {
 
     @Test
     void kanbanSentToANamedQueueIsCountedAndNotLost() {
+        // Arguments: ID, flow, parents, service, instance, key, target device, whether the key is a named queue, and
+        // the times of sending, handler start and handler end.
         board.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "my.queue", "", true, START, 0, 0), START);
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isZero();
@@ -50,8 +56,9 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void theKanbanOfABatchWaitUntilItLeavesTheQueue() {
+    void batchedKanbanCountAsWaitingUntilTheirBatchLeavesTheQueue() {
         handle("b", send("a", START), START, START);
+        // 30 readings travel in three batches of ten, and b handles the first batch.
         for (int n = 0; n < 30; n++) {
             FinishedKanban reading = new FinishedKanban("r" + n, "r" + n, List.of(), "a", 1, "default", START, 0, 0);
             board.recordFinished(reading, START);
@@ -63,6 +70,7 @@ class LostTest extends BoardFixture {
         send("a", START);
         long later = START + 16 * SECOND;
 
+        // Three messages wait: two batches and one single kanban, which are 21 kanban.
         waiting.put(B, 3L);
         depths(0, later);
         assertThat(board.snapshot(later).totals().waiting()).isEqualTo(21);
@@ -75,7 +83,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void aProgramThatReplacesAReportingOneMustReportBeforeItLosesAnything() {
+    void replacedProgramHasNoLossesUntilItReportsAnInput() {
         String file = "microservices:\n  a: {nextService: {default: [{name: b}]}}\n  b: %s\n";
         board.updateRoutes(
                 parse(file.formatted("{readyMade: {sql: {url: 'sqlite:b.db', table: b}}}")), START - 60 * SECOND);
@@ -116,6 +124,7 @@ class LostTest extends BoardFixture {
         send("a", START);
         depths(0);
         long back = START - 3_600 * SECOND;
+        // 50 kanban in 5 s.
         for (int i = 0; i < 50; i++) {
             send("a", back + i * SECOND / 10);
         }
@@ -170,22 +179,22 @@ class LostTest extends BoardFixture {
         depths(0);
         assertThat(lost(START + 16 * SECOND)).isEqualTo(1);
         board.markDepthsUnknown();
-        String k = send("a", START + 20 * SECOND);
+        String pendingId = send("a", START + 20 * SECOND);
         assertThat(lost(START + 60 * SECOND)).as("as before").isEqualTo(1);
         long back = START + 70 * SECOND;
         depths(0, back);
         assertThat(lost(back + SECOND)).as("the log has to catch up").isEqualTo(1);
-        handle("b", k, back, back);
+        handle("b", pendingId, back, back);
         assertThat(lost(back + 16 * SECOND)).isEqualTo(1);
     }
 
     @Test
     void resentDeadLettersDoNotHideALoss() {
         handle("b", send("a", START), START, START);
-        String k = send("a", START);
+        String pendingId = send("a", START);
         depths(1);
         assertThat(lost(START + 16 * SECOND)).isZero();
-        handle("b", k, START + 20 * SECOND, START + 20 * SECOND);
+        handle("b", pendingId, START + 20 * SECOND, START + 20 * SECOND);
         depths(0, START + 21 * SECOND);
         send("a", START + 30 * SECOND);
         assertThat(lost(START + 46 * SECOND)).isEqualTo(1);
@@ -231,6 +240,8 @@ class LostTest extends BoardFixture {
     void kanbanDeliveredSinceTheLastDepthReportIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
+        // The queue's own depth is 0, but the management API still counts 1. The 3 dead letters are as old as the
+        // fixture.
         board.updateDepths(
                 new ReportedDepths(
                         Map.of(B, 0L),
@@ -266,9 +277,9 @@ class LostTest extends BoardFixture {
     @Test
     void kanbanHandledWithoutAnOutputIsNotLost() {
         handle("b", send("a", START), START, START);
-        String k = send("a", START);
+        String pendingId = send("a", START);
         depths(0);
-        board.recordHandled(B, k, k, START + 3);
+        board.recordHandled(B, pendingId, pendingId, START + 3);
         assertThat(lost(START + 16 * SECOND)).isZero();
         assertThat(line(board.snapshot(START + SECOND), "b").in()).isEqualTo(2);
     }
@@ -290,7 +301,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void anAnswerThatOvertakesItsParentInTheLogIsNotLost() {
+    void kanbanLoggedAfterTheOutputThatItCausedIsNotLost() {
         handle("b", "late", START, START);
         board.recordFinished(new FinishedKanban("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
         depths(0);
@@ -350,7 +361,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void aBacklogThatLeavesItsQueueBeforeTheLogSaysSoIsNotLost() {
+    void backlogIsNotLostWhileTheLogLagsBehindItsQueue() {
         handle("b", send("a", START), START, START);
         String first = send("a", START);
         String second = send("a", START);
@@ -372,8 +383,8 @@ class LostTest extends BoardFixture {
         handle("c", "some", START, START);
         ServicesFile wider = Chains.file(Chains.service("a", "b", "c"), Chains.service("b"), Chains.service("c"));
         board.updateRoutes(wider, START);
-        String k = send("a", START + 1);
-        handle("b", k, START + 1, START + 1);
+        String pendingId = send("a", START + 1);
+        handle("b", pendingId, START + 1, START + 1);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
         board.recordFinished(

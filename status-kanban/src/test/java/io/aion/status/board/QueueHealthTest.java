@@ -7,7 +7,11 @@ import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the board detects growing and stuck queues while no user is watching it. */
+/**
+ * Tests how the board (the live status) detects growing and stuck queues of kanban (messages). The fixture's
+ * {@code waiting} holds the queue lengths, {@code left} counts the kanban that have left each queue, and {@code B} is
+ * instance 1 of service b. An outage is a microservice's own report that its remote system is unreachable.
+ */
 class QueueHealthTest extends BoardFixture {
 
     private long now = START;
@@ -31,6 +35,7 @@ class QueueHealthTest extends BoardFixture {
 
         grow(245, 10);
         assertThat(lineOfB().growingSince()).isEqualTo(IsoTimes.formatMicros(START + 5 * SECOND));
+        // 10 kanban in 5 s are 2 per second.
         assertThat(lineOfB().growth()).isEqualTo(2);
     }
 
@@ -67,6 +72,7 @@ class QueueHealthTest extends BoardFixture {
         assertThat(board.stuckQueues(now)).isEmpty();
 
         advance(5);
+        // Fields: service, instance, idle ms, limit ms, waiting, unacknowledged, kanban ID, flow ID, outage.
         assertThat(board.stuckQueues(now))
                 .containsExactly(new StuckQueue("b", 1, 60_000, 60_000, 1, 1, "first", "first", ""));
     }
@@ -144,6 +150,7 @@ class QueueHealthTest extends BoardFixture {
 
     @Test
     void aSlowHandlerMayTakeThreeTimesAsLongAsBefore() {
+        // The first kanban took 300 s, so the limit is 900 s.
         handle("b", send("a", START), START - 300 * SECOND, START);
         handle("b", send("a", START), START, START + 1);
         waiting.put(B, 4L);
@@ -185,6 +192,7 @@ class QueueHealthTest extends BoardFixture {
         return line(board.snapshot(now), "b");
     }
 
+    /** Reports an outage of b every 5 s. An empty reason ends the outage. */
     private void reportOutage(String reason, int times) {
         for (int time = 0; time < times; time++) {
             board.recordProgress(new ProgressReport(B, Progress.OUTAGE, Progress.OUTAGE, 0, reason, now));
@@ -196,6 +204,7 @@ class QueueHealthTest extends BoardFixture {
         grow(seconds, 0);
     }
 
+    /** Advances the time, and reports the depths every 5 s. The queue of b grows before each report. */
     private void grow(int seconds, long growthPerReport) {
         for (int second = 0; second < seconds; second += 5) {
             now += 5 * SECOND;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** Tests Redis URLs that name a CA certificate ({@code cacertfile}) although their scheme has no TLS. */
 class RedisAddressTest {
 
     @Test

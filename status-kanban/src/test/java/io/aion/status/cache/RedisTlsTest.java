@@ -25,7 +25,10 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** Connects to a Redis whose certificate is for 127.0.0.1, and to its Sentinel. */
+/**
+ * Tests certificate and host name checks on TLS connections to a real Redis and its Sentinel. The server's self-signed
+ * certificate "company" is valid for 127.0.0.1, but not for localhost.
+ */
 @OnServers
 class RedisTlsTest {
 

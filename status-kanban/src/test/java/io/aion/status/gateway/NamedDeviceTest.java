@@ -14,7 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the routing of a kanban whose sender sets {@code nextDeviceName}. */
+/**
+ * Tests how the gRPC gateway routes a kanban (message) whose sender sets {@code nextDeviceName}. The gateway runs on
+ * the device "here". {@code wires.tap} declares a RabbitMQ queue that gets the outputs of a service with a matching
+ * routing key, and {@code wires.take} empties it.
+ */
 @OnRabbitMq
 class NamedDeviceTest {
 
@@ -31,9 +35,9 @@ class NamedDeviceTest {
 
     private final Wires wires = new Wires("a", "b");
     private final Gateway gateway = new Gateway(wires, Gateway.RULES, DEVICES + SERVICES);
-    private final String local = wires.tap("a", Names.afterKey("alert", 1));
-    private final String remote = wires.tap("a", Names.deviceBindingKey("edge.2"));
-    private final String all = wires.tap("a", "#");
+    private final String localQueue = wires.tap("a", Names.afterKey("alert", 1));
+    private final String remoteQueue = wires.tap("a", Names.deviceBindingKey("edge.2"));
+    private final String allOutputsQueue = wires.tap("a", "#");
 
     NamedDeviceTest() throws Exception {}
 
@@ -46,13 +50,13 @@ class NamedDeviceTest {
     @Test
     void kanbanForAConfiguredDeviceIsRoutedToThatDevice() throws Exception {
         send("edge.2");
-        List<Wires.Taken> forwarded = wires.take(remote);
+        List<Wires.Taken> forwarded = wires.take(remoteQueue);
         assertThat(forwarded).hasSize(1);
         assertThat(forwarded.getFirst().kanban().nextDeviceName()).isEqualTo("edge.2");
         assertThat(forwarded.getFirst().kanban().connectionKey()).isEqualTo("alert");
         assertThat(forwarded.getFirst().trail().service()).isEqualTo("a");
         assertThat(forwarded.getFirst().trail().number()).isEqualTo(1);
-        assertThat(wires.take(local)).isEmpty();
+        assertThat(wires.take(localQueue)).isEmpty();
     }
 
     @Test
@@ -60,26 +64,27 @@ class NamedDeviceTest {
         send("");
         send("here");
         send("nowhere");
-        assertThat(wires.take(local))
+        assertThat(wires.take(localQueue))
                 .extracting(taken -> taken.kanban().nextDeviceName())
                 .containsExactly("", "here", "nowhere");
-        assertThat(wires.take(all)).hasSize(3);
+        assertThat(wires.take(allOutputsQueue)).hasSize(3);
     }
 
     @Test
     void deviceJustAddedToTheFileIsRecognized() throws Exception {
         send("new");
-        assertThat(wires.take(local)).hasSize(1);
+        assertThat(wires.take(localQueue)).hasSize(1);
         FileTime before = Files.getLastModifiedTime(gateway.file());
         Files.writeString(gateway.file(), DEVICES + "  new: {addr: 192.0.2.3}\n" + SERVICES);
         Files.setLastModifiedTime(gateway.file(), FileTime.fromMillis(before.toMillis() + 2_000));
         send("new");
-        assertThat(wires.take(local)).isEmpty();
-        assertThat(wires.take(all)).hasSize(2);
+        assertThat(wires.take(localQueue)).isEmpty();
+        assertThat(wires.take(allOutputsQueue)).hasSize(2);
     }
 
     @Test
     void aRoutingKeyThatWouldBeTooLongIsRefused() {
+        // The instance number and the device name extend this beyond AMQP's 255 bytes.
         String key = "k".repeat(240);
         assertThatExceptionOfType(StatusRuntimeException.class)
                 .isThrownBy(() -> gateway.microservice("a")

@@ -20,7 +20,12 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests which kanban a receive stream gets, and which are redelivered when it ends. */
+/**
+ * Tests which kanban a receive stream of the gRPC gateway gets, and which are redelivered when it ends. Kanban
+ * (messages) are numbered: {@code wires.put(service, from, to)} queues the numbers {@code from} to {@code to - 1}, and
+ * a client's {@code nextN()} returns the next number that it receives. The API has no acknowledgements, so
+ * {@code answer(n)}, which sends an output, marks the oldest delivered kanban as handled.
+ */
 @OnRabbitMq
 class ReceiveTest {
 
@@ -59,6 +64,7 @@ class ReceiveTest {
             wires.put("b", 200, 201);
             assertThat(next.nextN()).as("nothing of before is left").isEqualTo(200);
         }
+        // No kanban was counted as handled without an answer.
         assertThat(gateway.silently).isEmpty();
     }
 
@@ -90,7 +96,7 @@ class ReceiveTest {
     }
 
     @Test
-    void theSecondReceiverOfANumberStandsByAndTakesOverInOrder() throws Exception {
+    void secondReceiverOfAnInstanceStandsByAndTakesOverInOrder() throws Exception {
         Microservice first = gateway.microservice("b").receive();
         wires.put("b", 0, 10);
         for (int n = 0; n < 10; n++) {
@@ -132,6 +138,7 @@ class ReceiveTest {
         }
     }
 
+    /** The gateway generates the start kanban. Its time is in Japan's zone. */
     @Test
     void microserviceThatStartsWithoutKanbanGetsAStartKanban() throws Exception {
         OffsetDateTime before = OffsetDateTime.now(ZoneOffset.ofHours(9)).minusSeconds(1);
@@ -157,6 +164,7 @@ class ReceiveTest {
                 .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                 .build();
         wires.put("b", 0, 1);
+        // Six invalid bodies: truncated, nested too deeply (twice), of a wrong type, and too large (twice).
         wires.raw("b", json, "{\"metadata\": {\"n\": ".getBytes(StandardCharsets.UTF_8));
         wires.raw(
                 "b",
@@ -187,6 +195,7 @@ class ReceiveTest {
     @Test
     void kanbanThatAlwaysCrashesItsMicroserviceIsDeadLettered() throws Exception {
         wires.put("b", 0, 3);
+        // The gateway allows five deliveries. Closing the client cuts its connection, as a crash does.
         for (int attempt = 0; attempt < 5; attempt++) {
             try (Microservice dying = gateway.microservice("b").receive()) {
                 assertThat(dying.nextN()).isZero();

@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which instance gets credited with an output that names instance 1, as the original AION's clients do by
- * default.
+ * Tests which instance of a microservice the gRPC gateway credits with an output that names instance 1, as the original
+ * AION's clients do by default. {@code resolveSender(named, address)} decides by the receive streams that are open from
+ * the sender's IP address.
  */
 class ReceiversTest {
 
@@ -21,44 +22,45 @@ class ReceiversTest {
 
     @Test
     void defaultNumberResolvesToTheInstanceOfTheSendingPod() throws Exception {
-        add(ONE, 1);
-        add(TWO, 2);
-        assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(TWO);
-        assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
-        assertThat(receivers.resolveSender(TWO, pod(1)))
+        openStream(ONE, 1);
+        openStream(TWO, 2);
+        assertThat(receivers.resolveSender(ONE, podAddress(2))).isEqualTo(TWO);
+        assertThat(receivers.resolveSender(ONE, podAddress(1))).isEqualTo(ONE);
+        assertThat(receivers.resolveSender(TWO, podAddress(1)))
                 .as("told by the client")
                 .isEqualTo(TWO);
     }
 
     @Test
     void namedInstanceIsKeptIfTheAddressIsAmbiguousOrUnknown() throws Exception {
-        add(ONE, 1);
-        add(TWO, 1);
-        assertThat(receivers.resolveSender(ONE, pod(1))).isEqualTo(ONE);
-        add(TWO, 2);
-        add(new Instance("a", 3), 2);
-        assertThat(receivers.resolveSender(ONE, pod(2))).as("two instances").isEqualTo(ONE);
-        assertThat(receivers.resolveSender(ONE, pod(3)))
+        openStream(ONE, 1);
+        openStream(TWO, 1);
+        assertThat(receivers.resolveSender(ONE, podAddress(1))).isEqualTo(ONE);
+        openStream(TWO, 2);
+        openStream(new Instance("a", 3), 2);
+        assertThat(receivers.resolveSender(ONE, podAddress(2))).as("two instances").isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, podAddress(3)))
                 .as("nobody receives there")
                 .isEqualTo(ONE);
     }
 
     @Test
     void namedInstanceIsKeptWhileItHasNoReceiveStream() throws Exception {
-        Receiver one = add(ONE, 1);
-        add(TWO, 2);
-        add(TWO, 2);
+        Receiver one = openStream(ONE, 1);
+        openStream(TWO, 2);
+        openStream(TWO, 2);
         receivers.remove(one);
-        assertThat(receivers.resolveSender(ONE, pod(2))).isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, podAddress(2))).isEqualTo(ONE);
     }
 
-    private Receiver add(Instance instance, int pod) throws Exception {
-        Receiver receiver = new Receiver(instance, pod(pod), new CompletableFuture<>());
+    /** Registers a receive stream of the instance from the pod with this number. */
+    private Receiver openStream(Instance instance, int pod) throws Exception {
+        Receiver receiver = new Receiver(instance, podAddress(pod), new CompletableFuture<>());
         receivers.add(receiver);
         return receiver;
     }
 
-    private static InetAddress pod(int number) throws Exception {
+    private static InetAddress podAddress(int number) throws Exception {
         return InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) number});
     }
 }

@@ -19,13 +19,17 @@ import io.grpc.stub.ClientCalls;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the gateway explains why it rejects a call, and accepts the next valid one. */
+/**
+ * Tests that the gRPC gateway explains why it rejects a call, and accepts the next valid one. Service a has two
+ * instances. A client's {@code answer} sends a kanban (message), and {@code statusOf} returns the gRPC status of a
+ * call.
+ */
 class RefusedCallTest extends TwoServices {
 
     RefusedCallTest() throws Exception {}
 
     @Test
-    void aNumberThatTheServiceDoesNotHaveIsRefused() {
+    void instanceNumberAboveTheScaleIsRefused() {
         StatusKanban third =
                 Microservice.kanban(1).toBuilder().setProcessNumber(3).build();
         Status status = statusOf(() -> gateway.microservice("a").answer(third));
@@ -53,6 +57,7 @@ class RefusedCallTest extends TwoServices {
                                 .setConnectionKey("k".repeat(300))
                                 .build()),
                 "255 bytes");
+        // The key "service-broker" is reserved for the kanban with which a microservice terminates.
         assertInvalid(
                 () -> gateway.microservice("a")
                         .answer(Microservice.kanban(1).toBuilder()
@@ -73,6 +78,7 @@ class RefusedCallTest extends TwoServices {
     void oversizedOrDeeplyNestedKanbanIsRejectedAndTheNextIsAccepted() {
         try (Microservice a = gateway.microservice("a")) {
             a.answer(1);
+            // The gateway's limit is 4 MiB.
             Status large = statusOf(() -> a.answer(Microservice.kanban(1).toBuilder()
                     .setDataPath("x".repeat(4_300_000))
                     .build()));

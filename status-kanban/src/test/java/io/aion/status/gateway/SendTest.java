@@ -27,7 +27,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests where a sent kanban goes, and which response its sender gets. */
+/**
+ * Tests where the gRPC gateway publishes a kanban (message), and which response its sender gets. A client's
+ * {@code answer(n)} sends a kanban with the number n, {@code wires.tap} declares a RabbitMQ queue for all outputs of a
+ * service, and {@code wires.take} empties it. A kanban's trail holds its ID, flow (trace) ID, parents, sender and
+ * times.
+ */
 class SendTest extends TwoServices {
 
     SendTest() throws Exception {}
@@ -65,6 +70,7 @@ class SendTest extends TwoServices {
             two.answer(7);
             one.answer(8);
         }
+        // The trail has the real instance number. The body keeps the 1 that both clients sent.
         assertThat(wires.take(tap))
                 .extracting(
                         taken -> taken.trail().number(), taken -> taken.kanban().processNumber())
@@ -74,6 +80,7 @@ class SendTest extends TwoServices {
     @Test
     void outputHasTheAnsweredKanbanAsItsParent() throws Exception {
         String tap = wires.tap("b", Map.of());
+        // Queues two inputs for b, which sends three outputs.
         List<String> ids = wires.put("b", 0, 2);
         try (Microservice b = gateway.microservice("b").receive()) {
             b.next();
@@ -99,6 +106,7 @@ class SendTest extends TwoServices {
         try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
                 Microservice a = gateway.microservice("a")) {
             for (int caller = 0; caller < 8; caller++) {
+                // The thousands digit of a number identifies its caller.
                 int first = caller * 1000;
                 callers.add(pool.submit(() -> {
                     for (int n = 0; n < 100; n++) {
@@ -130,6 +138,7 @@ class SendTest extends TwoServices {
 
     @Test
     void aServiceThatWasJustRemovedStillReachesItsExchange() throws Exception {
+        // RabbitMQ has the exchange of "gone", but services.yml does not list it.
         try (Wires more = new Wires("gone");
                 Gateway other = new Gateway(more, Gateway.RULES, YML)) {
             String tap = more.tap("gone", Map.of());

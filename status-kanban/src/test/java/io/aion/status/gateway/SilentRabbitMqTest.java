@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests the gateway when RabbitMQ hangs or is very busy. */
+/**
+ * Tests how the gRPC gateway closes its RabbitMQ readers and senders when RabbitMQ stops responding. {@code Hose} is a
+ * TCP proxy that can be frozen, and {@code Wires} is a RabbitMQ virtual host with the queues of a service.
+ */
 @OnRabbitMq
 class SilentRabbitMqTest {
 
@@ -35,9 +38,9 @@ class SilentRabbitMqTest {
         try (Wires wires = new Wires("a")) {
             String url = wires.host().amqp();
             int port = URI.create(url).getPort();
-            try (Hose hose = new Hose(port);
+            try (Hose proxy = new Hose(port);
                     BrokerConnection connection = BrokerConnection.openDirect(
-                            new BrokerAddress(url.replace(":" + port, ":" + hose.port())), "test")) {
+                            new BrokerAddress(url.replace(":" + port, ":" + proxy.port())), "test")) {
                 KanbanReader reader = KanbanReader.open(
                         connection,
                         null,
@@ -46,7 +49,7 @@ class SilentRabbitMqTest {
                         _ -> {},
                         Clock.systemUTC());
                 await().until(reader::isReading);
-                hose.freezeAnswers();
+                proxy.freezeAnswers();
                 ReceiveStream.closeAndRequeue(reader);
                 assertThat(connection.isOpen()).isTrue();
             }
@@ -62,9 +65,9 @@ class SilentRabbitMqTest {
         try (Wires wires = new Wires("a")) {
             String url = wires.host().amqp();
             int port = URI.create(url).getPort();
-            try (Hose hose = new Hose(port);
+            try (Hose proxy = new Hose(port);
                     BrokerConnection connection = BrokerConnection.open(
-                            new BrokerAddress(url.replace(":" + port, ":" + hose.port())), "test")) {
+                            new BrokerAddress(url.replace(":" + port, ":" + proxy.port())), "test")) {
                 List<KanbanSender> senders = new ArrayList<>();
                 for (int i = 0; i < 4; i++) {
                     KanbanSender sender = KanbanSender.open(connection, SenderSettings.DEFAULT, clock);
@@ -75,7 +78,7 @@ class SilentRabbitMqTest {
                                     Trail.first(KanbanId.newFlowId(clock), "a", 1, 0))
                             .get(60, TimeUnit.SECONDS);
                 }
-                hose.freeze();
+                proxy.freeze();
                 long begun = System.nanoTime();
                 senders.forEach(KanbanSender::close);
                 connection.close();

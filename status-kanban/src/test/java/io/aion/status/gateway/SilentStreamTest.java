@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that an idle stream stays open and then delivers. It idles for 25 s, or for 20 minutes with {@code
- * -Daion.long=true}. Clients ping as those of the original AION do, and the server uses its production timeouts.
+ * Tests that an idle receive stream of the gRPC gateway stays open and then delivers a kanban (message). It idles for
+ * 25 s, or for 20 minutes with {@code -Daion.long=true}. Clients ping as those of the original AION (this project's
+ * predecessor) do, and the server uses its production timeouts.
  */
 @OnRabbitMq
 @Tag("more")
@@ -66,6 +67,7 @@ class SilentStreamTest {
                     .atMost(SILENCE.plus(SOON))
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> b.failure() == null && c.failure() == null);
+            // Queues one kanban for each client, numbered 7 and 8. The end of the range is exclusive.
             wires.put("b", 7, 8);
             wires.put("c", 8, 9);
             assertThat(b.nextN()).isEqualTo(7);

@@ -16,7 +16,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.Iterator;
 import org.junit.jupiter.api.Test;
 
-/** Tests the gRPC calls for static kanban that microservices of the original AION use. */
+/**
+ * Tests the gRPC calls for static kanban, which are messages retained in Redis under a topic.
+ * {@code Microservice.kanban(n)} creates a kanban with the number n, and {@code Microservice.n} reads that number.
+ */
 @OnRabbitMq
 class StaticCallsTest {
 
@@ -27,17 +30,18 @@ class StaticCallsTest {
     void staticKanbanCanBeStoredSubscribedToAndDeleted() throws Exception {
         try (Wires wires = new Wires();
                 Gateway gateway = new Gateway(wires, Gateway.RULES, YML)) {
-            assertThat(keep(gateway, 1)).isEqualTo(ResponseStatus.SUCCESS);
-            Iterator<StaticKanban> before = gateway.calls().receiveStaticKanban(TOPIC);
-            StaticKanban first = before.next();
+            assertThat(storeKanban(gateway, 1)).isEqualTo(ResponseStatus.SUCCESS);
+            Iterator<StaticKanban> earlySubscription = gateway.calls().receiveStaticKanban(TOPIC);
+            StaticKanban first = earlySubscription.next();
+            // The ID is that of a Redis stream entry.
             assertThat(first.getId()).matches("\\d+-\\d+");
             assertThat(first.getStatusKanban()).isEqualTo(Microservice.kanban(1));
-            keep(gateway, 2);
-            assertThat(Microservice.n(before.next().getStatusKanban())).isEqualTo(2);
+            storeKanban(gateway, 2);
+            assertThat(Microservice.n(earlySubscription.next().getStatusKanban())).isEqualTo(2);
             delete(gateway, first.getId());
             assertThat(delete(gateway, "1-1")).as("not there").isEqualTo(ResponseStatus.SUCCESS);
-            Iterator<StaticKanban> after = gateway.calls().receiveStaticKanban(TOPIC);
-            assertThat(Microservice.n(after.next().getStatusKanban())).isEqualTo(2);
+            Iterator<StaticKanban> lateSubscription = gateway.calls().receiveStaticKanban(TOPIC);
+            assertThat(Microservice.n(lateSubscription.next().getStatusKanban())).isEqualTo(2);
             assertThatThrownBy(() -> gateway.calls()
                             .sendStaticKanban(
                                     StaticRequest.newBuilder().setTopic(TOPIC).build()))
@@ -51,11 +55,12 @@ class StaticCallsTest {
 
     @Test
     void exceedingALimitReturnsResourceExhausted() throws Exception {
+        // The limits are 1 topic, 1 entry per topic and 1,000 bytes.
         try (Wires wires = new Wires();
                 Gateway gateway =
                         new Gateway(wires, YML, TestRedis.get().url(), new StaticStore.StorageLimits(1, 1, 1_000))) {
-            keep(gateway, 1);
-            assertThatThrownBy(() -> keep(gateway, 2))
+            storeKanban(gateway, 1);
+            assertThatThrownBy(() -> storeKanban(gateway, 2))
                     .isInstanceOfSatisfying(
                             StatusRuntimeException.class,
                             e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
@@ -67,7 +72,7 @@ class StaticCallsTest {
         try (Wires wires = new Wires("b");
                 Gateway gateway =
                         new Gateway(wires, YML, "redis://127.0.0.1:1", new StaticStore.StorageLimits(1, 1, 1_000))) {
-            assertThatThrownBy(() -> keep(gateway, 1))
+            assertThatThrownBy(() -> storeKanban(gateway, 1))
                     .isInstanceOfSatisfying(
                             StatusRuntimeException.class,
                             e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.UNAVAILABLE));
@@ -77,7 +82,7 @@ class StaticCallsTest {
         }
     }
 
-    private static ResponseStatus keep(Gateway gateway, int n) {
+    private static ResponseStatus storeKanban(Gateway gateway, int n) {
         return gateway.calls()
                 .sendStaticKanban(StaticRequest.newBuilder()
                         .setTopic(TOPIC)

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The gateway distinguishes a stream that its client closed from one that broke. Only a broken stream leads to a
- * restart.
+ * Tests that the gRPC gateway distinguishes a receive stream that its client closed from one that broke. Only a broken
+ * stream leads to a restart. {@code Hose} is a TCP proxy that can be frozen.
  */
 @OnRabbitMq
 class StreamEndTest {
 
+    /** Each value that the stream listener got: whether the instance then had an open stream. */
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
     private Wires wires;
     private Gateway gateway;
@@ -64,7 +65,7 @@ class StreamEndTest {
     }
 
     @Test
-    void aSilentConnectionIsNotReportedAsClosed() throws IOException {
+    void frozenConnectionIsNotReportedAsClosed() throws IOException {
         try (Hose relay = new Hose(gateway.port())) {
             new Microservice(gateway.channel(relay.port()), "b").receive();
             awaitReports(true);

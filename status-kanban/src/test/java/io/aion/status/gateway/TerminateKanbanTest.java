@@ -11,7 +11,12 @@ import io.aion.topology.Names;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests the terminate kanban, with which a microservice announces that it is stopping. */
+/**
+ * Tests how the gRPC gateway handles the terminate kanban, a message with which the original AION's clients announce
+ * that they are stopping. Kanban (messages) are numbered: {@code wires.put(service, from, to)} queues the numbers
+ * {@code from} to {@code to - 1}, and a client's {@code nextN()} returns the next number that it receives. The API has
+ * no acknowledgements, so {@code answer(n)}, which sends an output, marks the oldest delivered kanban as handled.
+ */
 class TerminateKanbanTest extends TwoServices {
 
     TerminateKanbanTest() throws Exception {}
@@ -51,6 +56,7 @@ class TerminateKanbanTest extends TwoServices {
     @Test
     void pythonClientsFailureEndsTheStreamAndRedeliversUntilTheKanbanIsDeadLettered() throws Exception {
         wires.put("b", 0, 1);
+        // The gateway allows five deliveries.
         for (int attempt = 1; attempt <= 5; attempt++) {
             try (Microservice b = gateway.microservice("b").receive()) {
                 assertThat(b.nextN()).as("attempt " + attempt).isZero();
@@ -86,6 +92,9 @@ class TerminateKanbanTest extends TwoServices {
                 .build();
     }
 
+    /**
+     * Returns a terminate kanban. The Go client sends the instance number as a string, the Python client as a number.
+     */
     private static StatusKanban terminate(Value number) {
         return StatusKanban.newBuilder()
                 .setConnectionKey("service-broker")

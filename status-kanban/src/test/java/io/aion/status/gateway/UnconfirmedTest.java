@@ -17,7 +17,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a send returns UNAVAILABLE if RabbitMQ does not confirm it in time. */
+/**
+ * Tests that the gRPC gateway returns UNAVAILABLE if RabbitMQ does not confirm a sent kanban (message) within 800 ms
+ * ({@code Gateway.SHORT}). A client's {@code answer(n)} sends a kanban with the number n. {@code wires.tap} declares a
+ * queue for all outputs of a service, which the tests limit so that it rejects publishes.
+ */
 @OnRabbitMq
 class UnconfirmedTest {
 
@@ -47,16 +51,17 @@ class UnconfirmedTest {
         try (Microservice b = gateway.microservice("b").receive()) {
             b.next();
             // A quorum queue notices late that it is full, so it accepts a few kanban first.
-            List<Integer> refused = new ArrayList<>();
+            List<Integer> attempted = new ArrayList<>();
             await().atMost(SOON).untilAsserted(() -> {
-                int n = refused.size() + 1;
-                refused.add(n);
+                int n = attempted.size() + 1;
+                attempted.add(n);
                 long begun = System.nanoTime();
                 assertThat(statusOf(() -> b.answer(n)).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
                 assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofMillis(1_000));
                 assertThat(wires.ready(tap)).as("full, not only slow").isGreaterThan(1);
             });
-            int n = refused.getLast();
+            // Retry the refused kanban while the queue is emptied. All its copies must have the same ID.
+            int n = attempted.getLast();
             assertThat(statusOf(() -> b.answer(n)).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
             List<Wires.Taken> taken = new ArrayList<>();
             await().atMost(SOON).until(() -> {

@@ -22,7 +22,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that unknown protobuf fields of a newer client pass from one gRPC microservice to the next. */
+/**
+ * Tests that unknown protobuf fields of a newer client pass from one gRPC microservice to the next. Through RabbitMQ,
+ * they travel in a header of the kanban (message). A client's {@code answer} sends a kanban, and {@code next} receives
+ * one.
+ */
 @OnRabbitMq
 class UnknownFieldsTest {
 
@@ -46,6 +50,7 @@ class UnknownFieldsTest {
 
     @Test
     void unknownFieldsAreForwardedUnchanged() throws Exception {
+        // 536,870,911 is the highest field number that protobuf allows.
         UnknownFieldSet fields = UnknownFieldSet.newBuilder()
                 .addField(10, Field.newBuilder().addVarint(-1).build())
                 .addField(
@@ -82,7 +87,7 @@ class UnknownFieldsTest {
     @Test
     void unknownFieldsHeaderCannotOverrideTheBodyAndIsIgnoredIfInvalid() throws Exception {
         try (Microservice b = gateway.microservice("b").receive()) {
-            put(
+            putWithHeader(
                     1,
                     StatusKanban.newBuilder()
                             .setDataPath("/elsewhere")
@@ -92,9 +97,9 @@ class UnknownFieldsTest {
             StatusKanban first = b.next();
             assertThat(first.getDataPath()).isEmpty();
             assertThat(first.getProcessNumber()).isEqualTo(1);
-            put(2, new byte[] {(byte) 0xff, 1, 2});
+            putWithHeader(2, new byte[] {(byte) 0xff, 1, 2});
             assertThat(b.nextN()).isEqualTo(2);
-            put(3, "a text");
+            putWithHeader(3, "a text");
             assertThat(b.nextN()).isEqualTo(3);
         }
     }
@@ -111,7 +116,8 @@ class UnknownFieldsTest {
                 .build();
     }
 
-    private void put(int n, Object header) throws Exception {
+    /** Queues the kanban with the number n for b, with this value in the header for unknown fields. */
+    private void putWithHeader(int n, Object header) throws Exception {
         Trail trail = Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "test", 1, 1);
         AMQP.BasicProperties properties = TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE);
         Map<String, Object> headers = new HashMap<>(properties.getHeaders());

@@ -20,7 +20,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the delivery window for a microservice that is slow, sends no answers ("silent"), or has stopped reading. */
+/**
+ * Tests the gRPC gateway's delivery window (64 unhandled kanban or 16 MB) for a microservice that is slow, sends no
+ * answers ("silent"), or has stopped reading. Kanban (messages) are numbered, and {@code wires.put(service, from, to)}
+ * queues the numbers {@code from} to {@code to - 1}. A client's {@code answer} marks its oldest kanban as handled, and
+ * {@code gateway.silently} lists those that counted as handled without an answer.
+ */
 @OnRabbitMq
 class WindowTest {
 
@@ -29,7 +34,7 @@ class WindowTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     private final Wires wires = new Wires("b");
-    private final Set<Integer> all = new HashSet<>();
+    private final Set<Integer> receivedNumbers = new HashSet<>();
     private Gateway gateway = new Gateway(wires, Gateway.RULES, YML);
 
     WindowTest() throws Exception {}
@@ -56,7 +61,7 @@ class WindowTest {
 
     @Test
     void aSilentMicroserviceDoesNotStall() throws Exception {
-        restart(rules(Duration.ofMillis(500), Duration.ofMinutes(5)));
+        restart(limits(Duration.ofMillis(500), Duration.ofMinutes(5)));
         wires.put("b", 0, 500);
         try (Microservice silent = gateway.microservice("b").receive()) {
             await().atMost(SOON).until(() -> silent.received.size() == 500);
@@ -69,6 +74,7 @@ class WindowTest {
 
     @Test
     void reconnectingSilentMicroserviceGetsNewKanbanPromptly() throws Exception {
+        // A full window waits 2 s for an answer, and an unanswered kanban counts as handled after 30 s.
         restart(new DeliveryLimits(
                 64, 16_000_000, Duration.ofSeconds(2), Duration.ofSeconds(30), 64, Duration.ofSeconds(10)));
         int sent = 0;
@@ -82,16 +88,17 @@ class WindowTest {
                 assertThat(silent.received.stream().map(Microservice::n))
                         .isSorted()
                         .doesNotHaveDuplicates();
-                all.addAll(silent.received.stream().map(Microservice::n).toList());
+                receivedNumbers.addAll(silent.received.stream().map(Microservice::n).toList());
             }
         }
-        assertThat(all).as("none is lost").hasSize(sent);
+        assertThat(receivedNumbers).as("none is lost").hasSize(sent);
     }
 
     @Test
     void onlyTheKanbanThatCrashesASilentMicroserviceIsDeadLettered() throws Exception {
-        restart(rules(Duration.ofSeconds(2), Duration.ofSeconds(4)));
+        restart(limits(Duration.ofSeconds(2), Duration.ofSeconds(4)));
         wires.put("b", 0, 6);
+        // The client disconnects whenever it receives kanban 3.
         while (wires.ready(Names.DEAD) == 0) {
             try (Microservice dying = gateway.microservice("b").receive()) {
                 await().atMost(SOON)
@@ -108,7 +115,7 @@ class WindowTest {
 
     @Test
     void unansweredKanbanCountsAsHandledAfterTheTimeout() throws Exception {
-        restart(rules(Duration.ofMillis(500), Duration.ofSeconds(2)));
+        restart(limits(Duration.ofMillis(500), Duration.ofSeconds(2)));
         List<String> ids = wires.put("b", 0, 3);
         try (Microservice silent = gateway.microservice("b").receive()) {
             await().atMost(SOON).until(() -> gateway.silently.size() == 3);
@@ -119,7 +126,7 @@ class WindowTest {
 
     @Test
     void settingTheClockBackDoesNotDelayDelivery() throws Exception {
-        restart(rules(Duration.ofMillis(500), Duration.ofSeconds(2)));
+        restart(limits(Duration.ofMillis(500), Duration.ofSeconds(2)));
         wires.put("b", 0, 100);
         try (Microservice silent = gateway.microservice("b").receive()) {
             silent.next();
@@ -130,7 +137,7 @@ class WindowTest {
 
     @Test
     void receiverThatStopsReadingGetsOnlyWhatItsTransportBuffers() throws Exception {
-        restart(rules(Duration.ZERO, Duration.ofSeconds(1)));
+        restart(limits(Duration.ZERO, Duration.ofSeconds(1)));
         String text = "x".repeat(200_000);
         for (int n = 0; n < 40; n++) {
             wires.put(
@@ -139,6 +146,7 @@ class WindowTest {
                     Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "a", 1, 1));
         }
         int before;
+        // This client reads one kanban, and then stays connected without reading.
         try (Microservice stuck = gateway.microservice("b").receive(InitializeType.START_SERVICE, 1)) {
             stuck.next();
             await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> gateway.silently.size() < 30);
@@ -151,6 +159,7 @@ class WindowTest {
 
     @Test
     void windowIsAlsoLimitedByBytes() throws Exception {
+        // Five kanban of 3 MB fit into the window.
         String text = "x".repeat(3_000_000);
         for (int n = 0; n < 8; n++) {
             wires.put(
@@ -166,12 +175,16 @@ class WindowTest {
         }
     }
 
-    private static DeliveryLimits rules(Duration patience, Duration handledAfter) {
-        return new DeliveryLimits(64, 16_000_000, patience, handledAfter, 64, Duration.ofSeconds(10));
+    /**
+     * Returns limits with these timeouts: how long a full window waits for an answer, and when an unanswered kanban
+     * counts as handled.
+     */
+    private static DeliveryLimits limits(Duration outputTimeout, Duration handledAfter) {
+        return new DeliveryLimits(64, 16_000_000, outputTimeout, handledAfter, 64, Duration.ofSeconds(10));
     }
 
-    private void restart(DeliveryLimits rules) throws Exception {
+    private void restart(DeliveryLimits newLimits) throws Exception {
         gateway.close();
-        gateway = new Gateway(wires, rules, YML);
+        gateway = new Gateway(wires, newLimits, YML);
     }
 }

@@ -23,11 +23,16 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Tests the board's history of the last day on a real Redis. */
+/**
+ * Tests the 24-hour history of the board (the live status) on a real Redis. The history has 288 periods of five
+ * minutes, each with the rates and the longest queue of every microservice. A cycle is the interval at which a
+ * microservice must send a kanban (message).
+ */
 @OnServers
 class BoardHistoryTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    /** The index of the current period, which is the last. {@code NOW - 12} is an hour earlier. */
     private static final int NOW = HistoryPeriod.PERIODS_PER_DAY - 1;
 
     private final String namespace = UUID.randomUUID().toString();
@@ -35,9 +40,9 @@ class BoardHistoryTest {
 
     @Test
     void keepsRatesAndTheLongestQueueOverARestart() {
-        run(NOON, 30, 7);
-        run(NOON.plusSeconds(60), 10, 2);
-        LastDay day = read(NOON.plusSeconds(3_600));
+        simulateRun(NOON, 30, 7);
+        simulateRun(NOON.plusSeconds(60), 10, 2);
+        LastDay day = readLastDay(NOON.plusSeconds(3_600));
         assertThat(day.from()).isEqualTo("2026-02-28T13:05:00Z");
         assertThat(day.watched()).hasSize(288).containsOnlyOnce(true);
         assertThat(day.watched().get(NOW - 12)).isTrue();
@@ -49,20 +54,21 @@ class BoardHistoryTest {
     @Test
     void nextDayOverwritesTheSamePeriodOfThePreviousDay() {
         Instant tomorrow = NOON.plus(Duration.ofDays(1));
-        run(NOON, 30, 7);
-        assertThat(read(tomorrow).services()).isEmpty();
-        run(tomorrow, 10, 0);
+        simulateRun(NOON, 30, 7);
+        assertThat(readLastDay(tomorrow).services()).isEmpty();
+        simulateRun(tomorrow, 10, 0);
         assertThat(redis.opsForHash().size("aion:history:" + namespace)).isEqualTo(1);
-        assertThat(read(tomorrow).services().getFirst().handled().get(NOW)).isEqualTo(1.0);
-        assertThat(read(NOON).services()).as("the clock was set back").isEmpty();
+        assertThat(readLastDay(tomorrow).services().getFirst().handled().get(NOW)).isEqualTo(1.0);
+        assertThat(readLastDay(NOON).services()).as("the clock was set back").isEmpty();
     }
 
     @Test
     void keepsTheBestResultOfACycleThatWasMeasuredForAMinute() {
-        sendEachSecond(30, 1_000_000);
+        sendAtInterval(30, 1_000_000);
         assertThat(new BestCycleStore(redis, namespace).all()).isEmpty();
-        sendEachSecond(101, 1_250_000);
-        sendEachSecond(101, 2_000_000);
+        // Sending every 1.25 s meets about 80 % of the cycles. Every 2 s is worse, and is not kept.
+        sendAtInterval(101, 1_250_000);
+        sendAtInterval(101, 2_000_000);
         assertThat(new BestCycleStore(redis, namespace).all()).singleElement().satisfies(kept -> {
             assertThat(kept.cycleMs()).isEqualTo(1_000);
             assertThat(kept.onTime()).isBetween(79.0, 82.0);
@@ -70,7 +76,7 @@ class BoardHistoryTest {
     }
 
     /** Simulates a run of AION in which a source with a cycle of 1 s sends every {@code micros} microseconds. */
-    private void sendEachSecond(int count, long micros) {
+    private void sendAtInterval(int count, long micros) {
         Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(
                 ServicesParser.parse("microservices: {a: {cycle: 1s}}".getBytes(StandardCharsets.UTF_8), "services.yml")
@@ -87,8 +93,11 @@ class BoardHistoryTest {
         }
     }
 
-    /** Simulates a run of AION in which the reader handles {@code handled} kanban in 10 s. */
-    private void run(Instant at, int handled, long waitingAtEach) {
+    /**
+     * Simulates a run of AION in which the reader handles {@code handled} kanban in 10 s, while {@code waitingAtEach}
+     * wait at each of its two instances.
+     */
+    private void simulateRun(Instant at, int handled, long waitingAtEach) {
         Board board = new Board(Board.MemoryLimits.DEFAULT);
         board.updateRoutes(
                 ServicesParser.parse(
@@ -114,7 +123,7 @@ class BoardHistoryTest {
         board.recordFinished(new FinishedKanban(id, id, List.of("parent of " + id), "reader", 1, "", 1, 1, 1), 1);
     }
 
-    private LastDay read(Instant at) {
+    private LastDay readLastDay(Instant at) {
         try (BoardHistory history = history(new Board(Board.MemoryLimits.DEFAULT), at)) {
             return history.lastDay(name -> true);
         }

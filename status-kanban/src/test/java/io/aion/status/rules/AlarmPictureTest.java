@@ -18,16 +18,22 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests how rules behind a camera save the picture of an alarm and free the frames. */
+/**
+ * Tests how rules (built-in processing steps) behind a camera save the picture of an alarm, and delete each frame's
+ * file once all its readers are done. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message)
+ * with a timestamp in ms, and {@code take} waits for that many messages in a queue from {@code wires.tap}, which
+ * collects a rule's outputs by routing key.
+ */
 @OnRabbitMq
 class AlarmPictureTest extends HostedRules {
 
     @Test
-    void onlyTheFrameThatDecidedIsSavedAndBelongsToThePersonalDataOfItsCamera() throws Exception {
+    void onlyTheFrameThatRaisedTheAlarmIsSavedAndGoesToItsCamerasFolder() throws Exception {
         try (Wires wires = new Wires("zone");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("zone", "raised.1");
             String cleared = wires.tap("zone", "cleared.1");
+            // A person is in the frames 1 and 2. The alarm is due at 2.5 s, when frame 2 is the latest.
             for (int second = 0; second < 5; second++) {
                 put(wires, "zone", second * 1_000L, frame(second, second == 1 || second == 2, 1));
             }
@@ -43,6 +49,7 @@ class AlarmPictureTest extends HostedRules {
             assertThat(take(wires, cleared, 1).getFirst().kanban().fileList()).isEqualTo(alarm.fileList());
             await().atMost(SOON).ignoreExceptions().until(this::files, List.of(picture)::equals);
 
+            // An outage that the camera reports becomes a health alert of the alarm rule.
             StuckQueue frozen = new StuckQueue("gate", 1, 0, 0, 0, 0, "", "", "it is frozen");
             assertThat(host.host.troubles(List.of(frozen)).all())
                     .extracting(RuleTrouble::service)
@@ -52,15 +59,15 @@ class AlarmPictureTest extends HostedRules {
 
     @Test
     void eachBranchBehindAComputeGetsTheFrameAndTheLastOneFreesIt() throws Exception {
-        fork(1);
+        checkForkedFrame(1);
     }
 
     @Test
     void aForkLeavesTheFrameToTheOtherReaderOfTheCamera() throws Exception {
-        fork(2);
+        checkForkedFrame(2);
     }
 
-    private void fork(int readers) throws Exception {
+    private void checkForkedFrame(int readers) throws Exception {
         try (Wires wires = new Wires("fork", "zone", "end", "beside");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("zone", "raised.1");
@@ -107,6 +114,7 @@ class AlarmPictureTest extends HostedRules {
         }
     }
 
+    /** Writes a frame's file, and returns the metadata that refers to it. {@code readers} services must release it. */
     private Map<String, ?> frame(int number, boolean person, int readers) throws IOException {
         String key = KanbanId.newFlowId(at(number));
         Files.write(Files.createDirectories(home.resolve("Data/gate_1/payload")).resolve(key), jpeg(number));

@@ -15,6 +15,12 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that a window rule, which sums kanban (messages) over 10 s, stays open while RabbitMQ's memory alarm blocks a
+ * sender. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and
+ * {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's outputs by
+ * routing key.
+ */
 @OnRabbitMq
 @Tag("more")
 class BlockedRabbitMqTest extends HostedRules {
@@ -32,6 +38,7 @@ class BlockedRabbitMqTest extends HostedRules {
                             !host.redis.opsForHash().entries(host.key("sum")).isEmpty());
 
             FutureTask<Trail> heldSend = new FutureTask<>(() -> put(wires, "sum", 1, Map.of("n", 20)));
+            // Sets the first limit, which raises the alarm, and sets the second one at the end of the block.
             try (var _ = broker.changed(memoryLimit("0.000001"), memoryLimit("{absolute, \"400MB\"}"))) {
                 Thread.startVirtualThread(heldSend);
                 // The window's time passes meanwhile.
@@ -46,6 +53,7 @@ class BlockedRabbitMqTest extends HostedRules {
         }
     }
 
+    /** Returns the Erlang expression that sets RabbitMQ's memory high watermark. */
     private static String memoryLimit(String limit) {
         return "ok = vm_memory_monitor:set_vm_memory_high_watermark(" + limit + ")";
     }

@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the file lock that lets only one status-kanban process on a machine run the rules (built-in processing steps).
+ */
 class FileLockOwnershipTest {
 
     private static final String OWNS = "owns the rules";
@@ -30,7 +33,7 @@ class FileLockOwnershipTest {
     }
 
     @Test
-    void aSecondProcessWaitsSaysWhyAndTakesOverAfterAKill() throws Exception {
+    void secondProcessWaitsWithAReasonAndTakesOverAfterAKill() throws Exception {
         Process first = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
@@ -56,6 +59,7 @@ class FileLockOwnershipTest {
 
     @Test
     void theRulesRunEvenIfTheLockCannotBeCreated() throws IOException {
+        // A regular file takes the place of the lock's directory.
         Files.createFile(home.resolve("audit"));
         try (FileLockOwnership ownership = new FileLockOwnership(new AionHome(home))) {
             ownership.whenOwner(starts::incrementAndGet);

@@ -12,24 +12,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests rule ownership with a fake election. The service broker's tests cover the election, and {@code
- * scripts/system-test failover} covers both together.
+ * Tests that only the elected leader among several pods runs the rules (built-in processing steps), with a fake
+ * election. A term is one uninterrupted period of leadership, and "halt" records that the process would be halted. The
+ * service broker's tests cover the election, and {@code scripts/system-test failover} covers both together.
  */
 class LeaseOwnershipTest {
 
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final Terms terms = new Terms();
+    private final Terms election = new Terms();
 
     @Test
     void aStandbyIsReadyAndStartsTheRulesWithItsTerm() {
-        try (RuleOwnership ownership = new LeaseOwnership(terms, () -> events.add("halt"))) {
+        try (RuleOwnership ownership = new LeaseOwnership(election, () -> events.add("halt"))) {
             ownership.whenOwner(() -> events.add("start"));
-            await().until(() -> terms.reads.get() > 2);
+            await().until(() -> election.reads.get() > 2);
             assertThat(events).isEmpty();
             assertThat(ownership.mayRun()).isFalse();
             assertThat(ownership.notReadyReason()).isEmpty();
 
-            terms.current = 1;
+            election.current = 1;
             await().until(() -> events.contains("start"));
             assertThat(ownership.mayRun()).isTrue();
 
@@ -41,12 +42,12 @@ class LeaseOwnershipTest {
     /** Another pod may have run the rules between the two terms. */
     @Test
     void theRulesNeverRunInASecondTerm() {
-        terms.current = 1;
-        try (RuleOwnership ownership = new LeaseOwnership(terms, () -> events.add("halt"))) {
+        election.current = 1;
+        try (RuleOwnership ownership = new LeaseOwnership(election, () -> events.add("halt"))) {
             ownership.whenOwner(() -> events.add("start"));
             await().until(() -> events.contains("start"));
 
-            terms.current = 2;
+            election.current = 2;
             assertThat(ownership.mayRun()).isFalse();
             await().until(() -> events.contains("halt"));
             assertThat(events).containsOnlyOnce("start");

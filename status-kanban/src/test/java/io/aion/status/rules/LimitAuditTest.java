@@ -15,11 +15,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests that changes to a CSV file of alarm limits are recorded in the audit log. */
 class LimitAuditTest {
 
     @Test
     void recordsEachChangeOnceAlsoAcrossRestarts(@TempDir Path folder) throws IOException {
         AionHome home = new AionHome(folder);
+        // Four versions, each read by a new LimitAudit as after a restart: the first, the same again, a truncated one
+        // that is ignored, and one that changes a limit and removes the row of the machine 炉.
         for (String rows : List.of(",heat,80\n炉,bar,8", ",heat,80\n炉,bar,8", ",heat,\"8", ",heat,800")) {
             byte[] list = ("machine,tag,high\n" + rows + "\n").getBytes(StandardCharsets.UTF_8);
             new LimitAudit(home, Clock.systemUTC())

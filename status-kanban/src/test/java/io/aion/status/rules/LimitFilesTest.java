@@ -15,23 +15,29 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests an alarm rule, named "beyond", that reads its limits from a CSV file while the file is edited.
+ * {@code host.follow} applies a services.yml, and {@code put} queues a reading with a timestamp in ms after 08:00.
+ * {@code awaitAlarms} and {@code awaitTrouble} wait for exactly the given alarms and health alerts.
+ */
 @OnRabbitMq
 class LimitFilesTest extends HostedRules {
 
     private static final String FILE = "  beyond: {readyMade: {alarm: {limits: limits.csv}}}\n";
+    // The text and start time of the alarms of machine p.
     private static final String HEAT = "p, heat is above 80 2025-03-02T08:00:00.000Z";
     private static final String BAR = "p, bar is above 5 2025-03-02T08:00:01.000Z";
 
     @Test
     void savedFileTakesEffectAndAnInvalidOneClearsNoAlarmEvenAfterARestart() throws Exception {
         try (Wires wires = new Wires("beyond")) {
-            save("heat,80\nbar,5");
+            saveLimits("heat,80\nbar,5");
             try (Running host = new Running(wires, TestRedis.get())) {
                 host.follow(FILE);
                 put(wires, "beyond", 0, Map.of("machine", Map.of("name", "p"), "heat", 90));
                 host.awaitAlarms("beyond", HEAT);
 
-                save("heat,eighty");
+                saveLimits("heat,eighty");
                 host.awaitTrouble("beyond FAILED");
                 put(wires, "beyond", 1_000, Map.of("machine", Map.of("name", "p"), "bar", 6));
                 host.awaitAlarms("beyond", HEAT, BAR);
@@ -42,7 +48,7 @@ class LimitFilesTest extends HostedRules {
                 host.awaitTrouble("beyond FAILED");
                 assertThat(host.host.troubles(List.of()).all().toString()).contains("limits.csv:2: error");
 
-                save("bar,5");
+                saveLimits("bar,5");
                 host.awaitTrouble();
                 // The alarm of a removed row lasts 30 s longer. Readings with later times advance the rule's clock.
                 AtomicLong time = new AtomicLong(System.currentTimeMillis()
@@ -61,10 +67,11 @@ class LimitFilesTest extends HostedRules {
     }
 
     @Test
-    void anEditedMappingTakesEffectWithoutAnEditOfTheList() throws Exception {
+    void editedColumnMappingTakesEffectWithoutAnEditOfTheCsvFile() throws Exception {
         try (Wires wires = new Wires("beyond");
                 Running host = new Running(wires, TestRedis.get())) {
-            save("heat,80");
+            saveLimits("heat,80");
+            // The file has no column Top. The next mapping reads its column "high" as the low limit.
             host.follow(FILE.replace("limits.csv", "limits.csv, columns: {high: Top}"));
             host.awaitTrouble("beyond FAILED");
 
@@ -79,15 +86,15 @@ class LimitFilesTest extends HostedRules {
     void aRowThatWasInvalidBeforeDoesNotHoldBackOtherRows() throws Exception {
         try (Wires wires = new Wires("beyond");
                 Running host = new Running(wires, TestRedis.get())) {
-            save("heat,80\nbar,9\nrpm,fast");
+            saveLimits("heat,80\nbar,9\nrpm,fast");
             host.follow(FILE);
             host.awaitTrouble("beyond FAILED");
 
-            save("heat,eighty\nbar,7\nrpm,fast");
+            saveLimits("heat,eighty\nbar,7\nrpm,fast");
             await().untilAsserted(
                             () -> assertThat(host.host.troubles(List.of()).all().toString())
                                     .contains("'eighty'", "The previous limits stay in effect"));
-            save("heat,eighty\nbar,5\nrpm,fast");
+            saveLimits("heat,eighty\nbar,5\nrpm,fast");
 
             await().untilAsserted(() -> assertThat(host.host.limits("beyond").limitsOf("p"))
                     .extracting(limit -> limit.tag() + " " + limit.triggerText())
@@ -95,7 +102,7 @@ class LimitFilesTest extends HostedRules {
         }
     }
 
-    private void save(String rows) throws IOException {
+    private void saveLimits(String rows) throws IOException {
         Files.writeString(home.resolve("limits.csv"), "tag,high\n" + rows);
     }
 }

@@ -26,7 +26,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a single unusual kanban cannot stop the rules. */
+/**
+ * Tests that a single unusual kanban (message) cannot stop the rules (built-in processing steps). {@code host.follow}
+ * applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and {@code take} waits for that
+ * many messages in a queue from {@code wires.tap}, which collects a rule's outputs by routing key.
+ */
 @OnRabbitMq
 class OddKanbanTest extends HostedRules {
 
@@ -36,6 +40,8 @@ class OddKanbanTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("high", "raised.1");
             String rows = wires.tap("padded", "default.1");
+            // Splitting both lists gives 22,500 outputs for id 1, 100 outputs of 100 kB for id 2, and 6 small ones for
+            // id 3.
             put(wires, "first", 0, Map.of("id", 1, "a", upTo(150), "b", upTo(150), "width", 0));
             put(wires, "first", 1, Map.of("id", 2, "a", upTo(10), "b", upTo(10), "width", 100_000));
             put(wires, "first", 2, Map.of("id", 3, "a", upTo(2), "b", upTo(3), "width", 10));
@@ -90,11 +96,13 @@ class OddKanbanTest extends HostedRules {
         try (Wires wires = new Wires("high");
                 Connection connection = wires.host().connect()) {
             Channel channel = connection.createChannel();
+            // A receipt tells the log that a kanban was handled without an output. This queue rejects each receipt.
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             channel.queueBind("full", Names.afterExchange("high"), Names.receiptKey(1));
             String receipts = wires.tap("high", Names.receiptKey(1));
             Trail reading = put(wires, "high", 0, Map.of("bar", 1));
 
+            // One start more than the five attempts that a kanban gets.
             for (int start = 1; start <= 6; start++) {
                 channel.queuePurge(receipts);
                 try (Running host = new Running(wires, TestRedis.get())) {
@@ -125,6 +133,7 @@ class OddKanbanTest extends HostedRules {
             put(wires, "sum", 0, Map.of("n", 1));
             wires.put("sum", Kanban.of(Map.of("n", 10)), Trail.first("poison", "test", 1, 0));
             put(wires, "sum", 1, Map.of("n", 100));
+            // A kanban from two hours later closes the one-hour window.
             put(wires, "sum", 7_200_000, Map.of("n", 0));
             host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum]}}}}\n");
 
@@ -143,6 +152,7 @@ class OddKanbanTest extends HostedRules {
         try (Wires wires = new Wires("all");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("all", "default.1");
+            // Three such texts exceed the bytes that a rule buffers in memory (its inbox).
             String text = "x".repeat(2_500_000);
             put(wires, "all", 0, Map.of("n", 0, "a", text));
             put(wires, "all", 1, Map.of("n", 1, "a", text, "b", text));

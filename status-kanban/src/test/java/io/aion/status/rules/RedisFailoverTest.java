@@ -32,7 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
 
-/** Tests a running total on a Redis that fails over, loses its replica or its data, or has a second writer. */
+/**
+ * Tests a rule (a built-in processing step) that keeps a running total in a Redis that fails over, loses its replica or
+ * its data, or has a second writer. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message)
+ * with a timestamp in ms, and {@code take} waits for that many messages in a queue from {@code wires.tap}, which
+ * collects a rule's outputs by routing key.
+ */
 @OnRabbitMq
 @Tag("more")
 class RedisFailoverTest extends HostedRules {
@@ -60,6 +65,7 @@ class RedisFailoverTest extends HostedRules {
         int sentinel = FreePorts.next();
         Process oldPrimary = startRedis(primary, "repl-diskless-sync-delay 0");
         startRedis(FreePorts.next(), "replicaof 127.0.0.1 " + primary);
+        // Nothing listens on the first Sentinel address, and the second Sentinel starts later.
         var connections = (SentinelConnectionFactory) RedisConnections.createFactory(
                 "redis-sentinel://127.0.0.1:" + FreePorts.next() + ",127.0.0.1:" + sentinel
                         + "/1?sentinelPassword=s%2Fcret#plant",
@@ -68,21 +74,22 @@ class RedisFailoverTest extends HostedRules {
                 Running host = new Running(wires, new StringRedisTemplate(connections), Clock.systemUTC())) {
             String outputs = wires.tap("sum", "default.1");
             host.follow(TOTAL);
+            // The health alert says that the rule can't read its state.
             host.awaitTrouble("sum NO_STATE");
             startRedis(
                     sentinel, "requirepass s/cret\nsentinel monitor plant 127.0.0.1 " + primary + " 1", "--sentinel");
-            count(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
 
             // The old primary accepts writes for about 10 s more, and then discards them.
             await().atMost(SOON).ignoreExceptions().until(() -> startFailover(sentinel));
             do {
-                count(wires, outputs);
+                sendAndCheckTotal(wires, outputs);
             } while (!isReplica(primary));
-            count(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
             assertThat(host.host.storageHealth().stateLosses()).isEmpty();
 
             oldPrimary.destroyForcibly().waitFor();
-            count(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
             assertThat(host.host.storageHealth().noReplica()).isTrue();
             startRedis(FreePorts.next(), "replicaof 127.0.0.1 " + primaryPort(sentinel));
             await().atMost(SOON).until(() -> !host.host.storageHealth().noReplica());
@@ -97,10 +104,10 @@ class RedisFailoverTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get())) {
             String outputs = wires.tap("sum", "default.1");
             host.follow(TOTAL);
-            count(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
             Map<Object, Object> older = host.redis.opsForHash().entries(host.key("sum"));
-            count(wires, outputs);
-            count(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
+            sendAndCheckTotal(wires, outputs);
             String queue = "/queues/" + wires.host().name() + "/" + Names.beforeQueue("sum", 1);
             await().atMost(SOON)
                     .until(() -> wires.host()
@@ -135,6 +142,7 @@ class RedisFailoverTest extends HostedRules {
         };
         try (Wires wires = new Wires("sum");
                 Running host = new Running(wires, TestRedis.get(), time.withZone(ZoneOffset.UTC))) {
+            // A changed version makes Redis refuse the commit. Seven refusals exceed the five attempts of a kanban.
             secondWriter.complete(() -> host.redis.opsForHash().increment(host.key("sum"), "version", 1));
             String outputs = wires.tap("sum", "default.1");
             wires.put("sum", Kanban.empty(), Trail.first("good", "test", 1, 0));
@@ -147,7 +155,7 @@ class RedisFailoverTest extends HostedRules {
     }
 
     /** Sends a reading, and checks the total in its output. Skips the repeated outputs of earlier readings. */
-    private void count(Wires wires, String outputs) throws Exception {
+    private void sendAndCheckTotal(Wires wires, String outputs) throws Exception {
         Long number = ++sentCount;
         put(wires, "sum", number, Map.of("n", number));
         while (true) {

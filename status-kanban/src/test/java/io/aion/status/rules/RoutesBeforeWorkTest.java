@@ -19,11 +19,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A rule adopts a file only when the service broker has recorded the rule's routes of that file. */
+/**
+ * Tests that a rule (a built-in processing step) adopts a new services.yml only when the service broker has recorded
+ * the rule's new routes in RabbitMQ. Until then it keeps running on the old file. {@code host.follow} applies a file,
+ * {@code put} queues a kanban (message) with a timestamp in ms, and {@code awaitAlarms("hot")} waits until that rule
+ * runs without an alarm.
+ */
 @OnRabbitMq
 class RoutesBeforeWorkTest extends HostedRules {
 
     private static final String OLD = "  hot: {readyMade: {alarm: {when: n > 90}}}\n";
+    /** Lowers the limit and adds a receiver. A reading between 80 and 90 shows which file is in effect. */
     private static final String LOWERED = """
               hot:
                 readyMade: {alarm: {when: n > 80}}
@@ -34,6 +40,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     @Test
     void anAlarmThatAnEditRaisesReachesTheReceiverOfThatEdit() throws Exception {
         try (Wires wires = new Wires("hot", "tell")) {
+            // A receipt shows that the rule has handled a kanban without an output.
             String receipts = wires.tap("hot", Names.receiptKey(1));
             try (Running host = new Running(wires, TestRedis.get())) {
                 host.follow(OLD);
@@ -112,13 +119,16 @@ class RoutesBeforeWorkTest extends HostedRules {
     }
 
     @Test
-    void aRecordWithoutAPauseIdIsRead() throws Exception {
+    void routesFileWithoutAPauseIdIsReadable() throws Exception {
         Files.writeString(home.resolve(".routes.json"), "{\"revision\":\"\",\"fingerprints\":{},\"overdue\":{}}");
         assertThat(new RoutesFile(home.resolve("revisions")).read())
                 .contains(new RoutesFile.State("", Map.of(), Map.of(), ""));
     }
 
-    /** Lowers the limit, and asks the held rule to pause, as the service broker does before it changes the routes. */
+    /**
+     * Lowers the limit, and asks the rule to pause, as the service broker does before it changes the routes.
+     * {@code readyFor()} returns the new revision once the rule has paused.
+     */
     private void pauseForEdit(Running host) throws Exception {
         host.follow(OLD);
         recordRoutes(OLD);

@@ -13,7 +13,11 @@ import io.aion.topology.Names;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests rules that receive batches of readings. */
+/**
+ * Tests that rules (built-in processing steps) count each reading once when several readings arrive in one RabbitMQ
+ * message. {@code ReadingBatches.body(from, to, id, metadata)} builds such a batch. The rule "count" adds up n, and
+ * "asked" passes the sum on only for n = 0, which the tests send as a query.
+ */
 @OnRabbitMq
 class RuleBatchTest extends HostedRules {
     private static final String SUM = """
@@ -29,6 +33,7 @@ class RuleBatchTest extends HostedRules {
     void readingsCountOnceIfNoAcknowledgementFollowedTheirCommit() throws Exception {
         try (Wires wires = new Wires("count", "asked")) {
             String sums = wires.tap("asked", "default.1");
+            // The second run gets the same batches again, as after a missing acknowledgement.
             for (int run = 0; run < 2; run++) {
                 for (int from = 0; from < READINGS; from += 64) {
                     wires.raw(
@@ -36,7 +41,7 @@ class RuleBatchTest extends HostedRules {
                             ReadingBatches.PROPERTIES,
                             ReadingBatches.body(from, from + 64, ReadingBatches::id, _ -> "{\"n\":1}"));
                 }
-                // A move unpacks a batch, and keeps its IDs.
+                // Moving a backlog to another queue unpacks its batches and keeps the IDs, so this is a duplicate.
                 wires.put("count", Kanban.of(Map.of("n", 1)), Trail.first(ReadingBatches.id(63), "sensor", 1, 1));
                 try (Running host = new Running(wires, TestRedis.get())) {
                     host.follow(SUM);
@@ -49,7 +54,7 @@ class RuleBatchTest extends HostedRules {
     }
 
     @Test
-    void onlyTheBadReadingAndADamagedBatchAreDeadLettersAndAllAreAcknowledged() throws Exception {
+    void onlyInvalidReadingAndDamagedBatchAreDeadLetteredAndAllAreAcknowledged() throws Exception {
         try (Wires wires = new Wires("count", "asked");
                 Running host = new Running(wires, TestRedis.get())) {
             String sums = wires.tap("asked", "default.1");
@@ -68,6 +73,7 @@ class RuleBatchTest extends HostedRules {
                                             + reading.kanban().metadata())
                                     .isEqualTo(ReadingBatches.id(2) + "{n=warm}"),
                             batch -> assertThat(batch.toString()).contains("damaged batch"));
+            // RabbitMQ counts three acknowledgements: the two batches and the query.
             await().atMost(SOON)
                     .until(() -> wires.host()
                                     .api()

@@ -31,11 +31,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests how rules handle changes of services.yml, and their rollbacks. */
+/**
+ * Tests how rules (built-in processing steps) keep their state and the order of their input when services.yml changes
+ * or is rolled back. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp
+ * in ms, and {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's
+ * outputs by routing key. {@code keepRevision} stores an earlier services.yml, and {@code awaitAlarms} and
+ * {@code awaitTrouble} wait for exactly the given alarms and health alerts.
+ */
 @OnRabbitMq
 class RuleChangeTest extends HostedRules {
 
     private static final String WARM = "  warm: {readyMade: {alarm: {by: badge, when: temp > 7, text: Warm}}}\n";
+    /** The text and start time of an alarm that a kanban with the timestamp 0 raises. */
     private static final String RAISED = "Warm 2025-03-02T08:00:00.000Z";
 
     @Test
@@ -56,7 +63,7 @@ class RuleChangeTest extends HostedRules {
             host.follow(WARM);
             host.awaitAlarms("warm", RAISED);
 
-            remove(wires, host);
+            removeWarmRule(wires, host);
             host.follow(WARM);
             host.awaitAlarms("warm", RAISED);
         }
@@ -70,12 +77,13 @@ class RuleChangeTest extends HostedRules {
             put(wires, "warm", 0, Map.of("badge", "B-erased", "temp", 12));
             put(wires, "warm", 0, Map.of("badge", "B-stays", "temp", 12));
             host.awaitAlarms("warm", RAISED, RAISED);
-            remove(wires, host);
+            removeWarmRule(wires, host);
 
             ErasureCriteria person = new ErasureCriteria(
                     Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
             RuleStore store = new RuleStore(host.redis, host.address.virtualHost());
+            // Ages the state by a week, in hours. One more hour deletes it.
             store.ageUnused(List.of(), 7 * 24);
             assertThat(host.redis.opsForHash().entries(host.key("warm")).toString())
                     .contains("B-stays")
@@ -144,6 +152,7 @@ class RuleChangeTest extends HostedRules {
             host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, ")
                     + (senderStays ? between.formatted("hot") : "")
                     + "  control: {readyMade: {alarm: {silence: 2s}}}\n");
+            // The silence alarm "control" fires after 2 s, so the other rules have had time to overtake.
             take(wires, control, 1);
 
             // Simulate the service broker, which moves the backlog to the new queue. Newer kanban follow.
@@ -188,6 +197,9 @@ class RuleChangeTest extends HostedRules {
         }
     }
 
+    /**
+     * Queues readings 5 s apart that alternate between warm and cold. In order, each pair raises and clears the alarm.
+     */
     private static void putWarmAndCold(Wires wires, String service, int from, int to) throws Exception {
         for (int n = from; n < to; n++) {
             wires.put(
@@ -211,6 +223,7 @@ class RuleChangeTest extends HostedRules {
             host.follow(sum.replace("sum: {", "total: {renamedFrom: sum, ")
                     + "  control: {readyMade: {alarm: {silence: 4s}}}\n");
 
+            // The silence alarm "control" fires after 4 s, long after the window would normally have closed.
             take(wires, control, 1);
             put(wires, "total", 1, Map.of("n", 4));
             wires.delete(Names.beforeQueue("sum", 1));
@@ -221,7 +234,7 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void windowsAndAlarmsReportThatTheyWaitForAMove() throws Exception {
+    void renamedRulesReportThatTheyWaitForTheirFormerQueues() throws Exception {
         String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
         try (Wires wires = new Wires("sum", "total", "warm", "hot");
                 Running host = new Running(wires, TestRedis.get())) {
@@ -261,6 +274,7 @@ class RuleChangeTest extends HostedRules {
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
 
             host.awaitAlarms("hot", "Warm 2025-03-02T08:00:03.000Z");
+            // The first window has the readings at 0 ms and 1 ms: 1 + 12.
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("temp", Map.of("sum", 13L));
             assertThat(wires.take(Names.DEAD)).isEmpty();
         }
@@ -310,7 +324,10 @@ class RuleChangeTest extends HostedRules {
         repeatAfterChange("count", List.of("count", "between"), "A", "B", "B");
     }
 
-    /** The alarm of A is counted, but a full queue leaves it unconfirmed. Then its next services change, and B follows. */
+    /**
+     * The alarm of badge A is counted, but a full queue leaves it unconfirmed. Then the alarm's receivers change from
+     * {@code before} to {@code after}, and badge B follows. {@code counted} lists the badges counted after the change.
+     */
     private void repeatAfterChange(String before, List<String> after, String... counted) throws Exception {
         try (Wires wires = new Wires("warm", "between", "count", "full");
                 Connection connection = wires.host().connect()) {
@@ -362,7 +379,7 @@ class RuleChangeTest extends HostedRules {
                 .findAny();
     }
 
-    private static void remove(Wires wires, Running host) throws IOException {
+    private static void removeWarmRule(Wires wires, Running host) throws IOException {
         host.follow("  other: {}\n");
         wires.delete(Names.beforeQueue("warm", 1));
         awaitGone(host, "warm");

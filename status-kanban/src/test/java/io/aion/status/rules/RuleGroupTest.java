@@ -29,8 +29,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests a group of rules that pass kanban to each other in memory. No RabbitMQ binding connects the rules here, so only
- * the group can carry their kanban.
+ * Tests a group of rules (built-in processing steps) that pass kanban (messages) to each other in memory, without any
+ * RabbitMQ binding between them. {@code host.follow} applies a services.yml, {@code put} queues a kanban with a
+ * timestamp in ms, and {@code wires.put(service, from, to)} queues a range of values of n. {@code wires.tap} collects a
+ * rule's outputs, and {@code awaitTrouble} waits for exactly the given health alerts ("service CAUSE").
  */
 @OnRabbitMq
 class RuleGroupTest extends HostedRules {
@@ -40,6 +42,7 @@ class RuleGroupTest extends HostedRules {
               first: {readyMade: {compute: {set: {n: raw}}}, nextService: {default: [{name: sum}]}}
               sum: {readyMade: {window: {every: 1h, fields: {n: [sum]}}}}
             """;
+    /** Two rules with the same sender. The placeholders are the filter of "other", and the n that raises the alarm. */
     private static final String NEIGHBOURS = """
               first: {readyMade: {compute: {where: n >= 0}}, nextService: {default: [{name: other}, {name: high}]}}
               other: {readyMade: {compute: {where: "%s"}}, nextService: {default: [{name: sink}]}}
@@ -67,6 +70,7 @@ class RuleGroupTest extends HostedRules {
         }
     }
 
+    /** An alarm is "blind" while it has no valid reading to check. */
     @Test
     void aBrokenSensorIsAWarningOfItsComputeAndMakesItsConditionBlind() throws Exception {
         try (Wires wires = new Wires("first", "high");
@@ -108,6 +112,7 @@ class RuleGroupTest extends HostedRules {
             }
             host.follow(SUM);
 
+            // The stored 20 counts once, although its kanban is redelivered: 20 + 100 * 3.
             assertThat(take(wires, rows, 2))
                     .extracting(row -> row.kanban().metadata().get("n"))
                     .containsExactly(Map.of("sum", 1L), Map.of("sum", 320L));
@@ -153,6 +158,7 @@ class RuleGroupTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 100L));
             assertThat(take(wires, Names.DEAD, 1).getFirst().headers()).contains("before.sum.001", "number");
+            // The version counts the commits to Redis.
             assertThat(host.redis.<String, String>opsForHash().get(host.key("sum"), "version"))
                     .asInt()
                     .isLessThan(20);
@@ -212,6 +218,7 @@ class RuleGroupTest extends HostedRules {
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             channel.queueBind("full", Names.DEAD, "");
             String raised = wires.tap("high", "raised.1");
+            // These kanban lack the field bar, so the alarm (bar > 180 for 3 s) rejects them.
             wires.put("high", 0, 100);
             put(wires, "high", 0, Map.of("bar", 200));
             host.follow(HIGH);
@@ -234,6 +241,7 @@ class RuleGroupTest extends HostedRules {
             String rows = wires.tap("sum", "default.1");
             host.follow(SUM.replace("every: 1h", "every: 1h, by: m"));
             Map<String, Object> sums = new HashMap<>();
+            // One reading a minute, so each hourly row sums to 60. A round takes two hours.
             for (int minute = 0; minute < rounds * 120 + 2; minute++) {
                 put(wires, "first", minute * 60_000L, Map.of("raw", 1, "m", "プレス \"9\" 😀"));
                 if (minute % 120 == 30) {

@@ -24,7 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 
-/** Tests rules on a real RabbitMQ and Redis. All kanban here are a backlog that starts at {@link #THEN}. */
+/**
+ * Tests rules (built-in processing steps) on a real RabbitMQ and Redis. {@code host.follow} applies a services.yml,
+ * {@code put} queues a kanban (message) with a timestamp in ms, and {@code take} waits for that many messages in a
+ * queue from {@code wires.tap}, which collects a rule's outputs by routing key. Timestamps count from
+ * 2025-03-02T08:00Z, as does {@code ownTime} of an output, and {@code awaitTrouble} waits for exactly the given health
+ * alerts ("service CAUSE").
+ */
 @OnRabbitMq
 class RuleHostTest extends HostedRules {
 
@@ -52,6 +58,7 @@ class RuleHostTest extends HostedRules {
             put(wires, "scale", 70_000, Map.of("raw", 0));
             put(wires, "scale", 80_000, Map.of("raw", 0));
 
+            // The maxima of each second are 0, 10, 20 and 30. Each sum of two has the time of its window's last ms.
             assertThat(take(wires, rows, 2))
                     .extracting(row -> row.kanban().metadata().get("bar") + " " + ownTime(row))
                     .containsExactly("{max={sum=10}} 1999", "{max={sum=50}} 3999");
@@ -66,6 +73,7 @@ class RuleHostTest extends HostedRules {
             String before = wires.tap("high", "*.1");
             String after = wires.tap("higher", "cleared.1");
 
+            // HIGH raises its alarm once bar has been above 180 for 3 s.
             Trail peak = put(wires, "high", 0, Map.of("bar", 240));
             try (Running host = new Running(wires, redis)) {
                 host.follow(HIGH);
@@ -105,6 +113,7 @@ class RuleHostTest extends HostedRules {
             String receipts = wires.tap("sum", Names.receiptKey(1));
             host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum, last]}}}}\n");
             put(wires, "sum", 0, Map.of("n", 0));
+            // A receipt shows that the rule has handled a kanban without an output.
             take(wires, receipts, 1);
 
             redis.kill();
@@ -154,6 +163,7 @@ class RuleHostTest extends HostedRules {
                       control: {readyMade: {alarm: {silence: 2s}}}
                     """);
 
+            // "control" fires after 2 s, long after "silent" would have fired without the backlog.
             take(wires, control, 1);
             assertThat(wires.take(silent)).isEmpty();
             wires.purge(Names.beforeQueue("slow", 1));
@@ -166,6 +176,7 @@ class RuleHostTest extends HostedRules {
         try (Wires wires = new Wires("all");
                 Running host = new Running(wires, TestRedis.get())) {
             Object deep = 1;
+            // The input is within the nesting limit of 100, but the window's output adds levels.
             for (int level = 0; level < 98; level++) {
                 deep = List.of(deep);
             }

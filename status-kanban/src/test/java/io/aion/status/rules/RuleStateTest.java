@@ -27,7 +27,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests how erasures and the clock change the state of a rule. */
+/**
+ * Tests how erasures of personal data, delayed input and clock changes affect the state of rules (built-in processing
+ * steps). {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and
+ * {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's outputs by
+ * routing key.
+ */
 @OnRabbitMq
 class RuleStateTest extends HostedRules {
 
@@ -45,20 +50,21 @@ class RuleStateTest extends HostedRules {
             put(wires, "lone", 2_000, Map.of("badge", "B-erased"));
             put(wires, "lone", 2_000, Map.of("badge", "B-stays"));
             await().atMost(SOON)
-                    .until(() -> stored(host, "lone").contains("B-stays")
-                            && stored(host, "recipes").contains("oats"));
+                    .until(() -> storedState(host, "lone").contains("B-stays")
+                            && storedState(host, "recipes").contains("oats"));
 
+            // Arguments: person, time range, cutoff, kanban IDs, dry run. A response counts the erased values.
             ErasureCriteria person = new ErasureCriteria(
                     Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
             assertThat(host.host.erase(person.asDryRun())).isEqualTo(new ErasureResponse(1, ""));
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
-            assertThat(stored(host, "lone")).contains("B-old").doesNotContain("B-erased");
+            assertThat(storedState(host, "lone")).contains("B-old").doesNotContain("B-erased");
 
             ServiceTimeRange old =
                     new ServiceTimeRange("door", Instant.EPOCH, at(1_000).instant());
             host.host.erase(new ErasureCriteria(null, old, old.to(), List.of(), false));
-            assertThat(stored(host, "lone")).contains("B-stays").doesNotContain("B-old");
-            assertThat(stored(host, "recipes")).contains("oats");
+            assertThat(storedState(host, "lone")).contains("B-stays").doesNotContain("B-old");
+            assertThat(storedState(host, "recipes")).contains("oats");
         }
     }
 
@@ -85,7 +91,7 @@ class RuleStateTest extends HostedRules {
                         Kanban.of(Map.of("recipe", "oats", "note", "oats", "door", "b", "n", 1)),
                         Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "planner", 1, 1));
                 await().atMost(SOON)
-                        .untilAsserted(() -> assertThat(stored(host, rule)).contains("V-4711", "oats"));
+                        .untilAsserted(() -> assertThat(storedState(host, rule)).contains("V-4711", "oats"));
             }
 
             ServiceTimeRange all = new ServiceTimeRange("desk", Instant.EPOCH, Instant.now());
@@ -93,12 +99,12 @@ class RuleStateTest extends HostedRules {
 
             assertThat(rules)
                     .allSatisfy(rule ->
-                            assertThat(stored(host, rule)).contains("oats").doesNotContain("V-4711"));
+                            assertThat(storedState(host, rule)).contains("oats").doesNotContain("V-4711"));
         }
     }
 
     @Test
-    void aWindowWaitsForAKanbanThatAReadyMadeHolds() throws Exception {
+    void windowWaitsForAKanbanThatAnUpstreamConnectorIsHandling() throws Exception {
         try (Wires wires = new Wires("lookup", "sums", "control");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("sums", "default.1");
@@ -113,6 +119,7 @@ class RuleStateTest extends HostedRules {
             host.board.recordManualSend(lookup, held, held);
             put(wires, "sums", 0, Map.of("n", 1));
 
+            // "control" fires after 4 s, long after the window would normally have closed.
             take(wires, control, 1);
             put(wires, "sums", 1, Map.of("n", 4));
             host.board.recordHandledWithoutOutput(lookup, held, held, 1);
@@ -130,6 +137,7 @@ class RuleStateTest extends HostedRules {
                     .createChannel()
                     .queueBind(Names.beforeQueue("building", 1), Names.afterExchange("meters"), "default.1");
             String rows = wires.tap("building", "default.1");
+            // Meter b lags behind meter a, but its 20 kW belong to the same first window as the 10 kW of a.
             put(wires, "meters", 3_000, Map.of("meter", "b", "kw", 20));
             for (int second : List.of(9, 19, 29)) {
                 put(wires, "meters", second * 1_000L, Map.of("meter", "a", "kw", 10));
@@ -162,6 +170,7 @@ class RuleStateTest extends HostedRules {
             take(wires, judged, 1);
 
             time.set(0);
+            // HIGH raises its alarm once bar has been above 180 for 3 s.
             put(wires, "high", 0, Map.of("bar", 200));
             assertThat(ownTime(take(wires, raised, 1).getFirst())).isEqualTo(3_000);
             time.set(70_000);
@@ -169,7 +178,7 @@ class RuleStateTest extends HostedRules {
         }
     }
 
-    private static String stored(Running host, String service) {
+    private static String storedState(Running host, String service) {
         return host.redis.opsForHash().entries(host.key(service)).toString();
     }
 }

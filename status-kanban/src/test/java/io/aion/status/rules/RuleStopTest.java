@@ -18,16 +18,23 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Tests that no kanban is lost or counted twice when a group of rules stops. */
+/**
+ * Tests that no kanban (message) is lost or counted twice when a group of rules (built-in processing steps) stops.
+ * {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and
+ * {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's outputs by
+ * routing key. The readings 1 and 10 must sum to 11, although the first is delivered again.
+ */
 @OnRabbitMq
 class RuleStopTest extends HostedRules {
 
+    /** A stateless filter that feeds a running sum. The placeholder is the filter's name and the start of its entry. */
     private static final String COUNTED = """
               %s readyMade: {compute: {where: n > 0}}, nextService: {default: [{name: full}, {name: count}]}}
               count: {readyMade: {compute: {keep: {sum: 0}, set: {sum: sum + n}}}, nextService: {default: [{name: full}]}}
               full: {}
             """;
 
+    /** The failure during the rename: none, a killed Redis, or a full kanban log. */
     private enum Outage {
         NOTHING,
         REDIS,
@@ -72,6 +79,7 @@ class RuleStopTest extends HostedRules {
             }
 
             host.follow(COUNTED.formatted("second: {renamedFrom: first,"));
+            // The fixture numbers its revisions, and this is the second.
             await().until(() -> host.host.revision().startsWith("20250302T000000002Z"));
             if (outage == Outage.REDIS) {
                 host.awaitTrouble("second NO_STATE", "count NO_STATE");

@@ -12,6 +12,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that an alarm rule keeps running while reading the stored revisions of services.yml blocks, as on a hung
+ * volume. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and
+ * {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's outputs by
+ * routing key.
+ */
 @OnRabbitMq
 class StalledVolumeTest extends HostedRules {
 
@@ -42,6 +48,7 @@ class StalledVolumeTest extends HostedRules {
                         .containsEntry("n", 85L);
                 assertThat(host.file.isStalled()).isTrue();
             } finally {
+                // Opening the pipe for writing releases the blocked reader.
                 try (var _ = new RandomAccessFile(pipe.toFile(), "rw")) {
                     Files.delete(pipe);
                 }

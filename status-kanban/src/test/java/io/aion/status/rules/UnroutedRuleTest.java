@@ -13,7 +13,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The service broker binds an inserted rule's exchange only after the renamed rule behind it has taken its backlog. */
+/**
+ * Tests that a rule (a built-in processing step) pauses while its output exchange is missing or unbound, and that the
+ * next rule keeps running. This happens to an inserted rule, whose exchange the service broker binds only after a
+ * renamed rule behind it has taken its backlog. {@code put} queues a kanban (message) with a timestamp in ms, and
+ * {@code awaitTrouble} waits for exactly the given health alerts ("service CAUSE").
+ */
 @OnRabbitMq
 @Tag("more")
 class UnroutedRuleTest extends HostedRules {
@@ -29,14 +34,14 @@ class UnroutedRuleTest extends HostedRules {
     }
 
     private void runWithoutRoutes(boolean hasExchange) throws Exception {
-        String after = Names.afterExchange("inserted");
+        String outputExchange = Names.afterExchange("inserted");
         try (Wires wires = new Wires("inserted", "count");
                 Connection connection = wires.host().connect();
                 Running host = new Running(wires, TestRedis.get())) {
-            Channel broker = connection.createChannel();
-            broker.exchangeDelete(after);
+            Channel channel = connection.createChannel();
+            channel.exchangeDelete(outputExchange);
             if (hasExchange) {
-                broker.exchangeDeclare(after, "topic", true);
+                channel.exchangeDeclare(outputExchange, "topic", true);
             }
             String sums = wires.tap("count", "default.1");
             host.follow("""
@@ -48,11 +53,13 @@ class UnroutedRuleTest extends HostedRules {
             take(wires, sums, 1);
             host.awaitTrouble("inserted NO_QUEUE", "count UPSTREAM");
 
+            // The 100 waits in the paused rule, so the sum is 1 + 10 until the exchange is bound.
             put(wires, "inserted", 2, Map.of("n", 100));
             put(wires, "count", 1, Map.of("n", 10));
             assertThat(take(wires, sums, 1).getLast().kanban().metadata()).containsEntry("sum", 11L);
 
-            broker.exchangeDeclare(after, "topic", true);
+            channel.exchangeDeclare(outputExchange, "topic", true);
+            // This queue stands in for the kanban log, which must get both outputs.
             String logged = wires.tap("inserted", "#");
             assertThat(take(wires, sums, 1).getLast().kanban().metadata()).containsEntry("sum", 111L);
             await().atMost(SOON).until(() -> wires.ready(logged) == 2);

@@ -7,8 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which snapshots are kept. {@code TrialStateTest} in system-tests starts a dry run and a replay from a real
- * snapshot.
+ * Tests which hourly snapshots of the rules' state are kept: the 48 newest and the first of 32 earlier days, within
+ * 8 MiB, of which the hourly ones may use half. {@code TrialStateTest} in system-tests starts a dry run and a replay
+ * from a real snapshot.
  */
 class SnapshotSummaryTest {
 
@@ -16,6 +17,7 @@ class SnapshotSummaryTest {
 
     @Test
     void hourlySnapshotsOfRecentHoursAndDailyOnesOfEarlierDaysAreKept() {
+        // The hourly snapshots cover the days 98 and 99, and the daily ones the days 66 to 97.
         assertThat(hoursKeptOf100Days(1_000))
                 .hasSize(80)
                 .startsWith(66 * 24L, 67 * 24L)
@@ -28,6 +30,9 @@ class SnapshotSummaryTest {
                 .containsExactly(96 * 24L, 97 * 24L, 98 * 24L, 99 * 24L, 2_396L, 2_397L, 2_398L, 2_399L);
     }
 
+    /**
+     * Takes a snapshot of this size every hour for 100 days, and returns the hours (0 to 2,399) of those that remain.
+     */
     private static List<Long> hoursKeptOf100Days(long bytes) {
         List<SnapshotSummary> kept = new ArrayList<>();
         for (int hour = 0; hour < 2_400; hour++) {

@@ -24,10 +24,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
+/**
+ * Tests the storage of static kanban (messages retained under a topic) and the subscriptions to them, on a real Redis.
+ */
 @OnServers
 class StaticTopicsTest {
 
     private static final Duration WAIT = Duration.ofSeconds(60);
+    /** 3 topics, 200 entries per topic, and 100,000 bytes in total. */
     private static final StaticStore.StorageLimits LIMITS = new StaticStore.StorageLimits(3, 200, 100_000);
 
     private final String namespace = UUID.randomUUID().toString();
@@ -40,7 +44,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void everySubscriberHasEveryKeptEntryAndThenTheNewOnes() throws Exception {
+    void everySubscriberGetsAllStoredEntriesAndThenTheNewOnes() throws Exception {
         store.add("t", kanban(0));
         store.add("t", kanban(1));
         Subscription early = topics.subscribe("t", StaticStore.START_ID);
@@ -65,7 +69,7 @@ class StaticTopicsTest {
     }
 
     @Test
-    void thereIsNeitherGapNorDuplicateBetweenKeptAndNew() throws Exception {
+    void subscribersSeeNoGapOrDuplicateDuringConcurrentWrites() throws Exception {
         try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> writer = pool.submit(() -> {
                 for (int n = 0; n < 200; n++) {
@@ -161,6 +165,7 @@ class StaticTopicsTest {
             open.add(topics.subscribe("t", StaticStore.START_ID));
         }
         assertThatThrownBy(() -> topics.subscribe("u", StaticStore.START_ID)).isInstanceOf(StaticsFullException.class);
+        // Closing twice frees only one slot.
         open.getFirst().close();
         open.getFirst().close();
         topics.subscribe("u", StaticStore.START_ID);
@@ -225,6 +230,7 @@ class StaticTopicsTest {
         }
     }
 
+    /** Waits for at least {@code count} entries, and returns their numbers n. */
     private static List<Integer> read(Subscription subscription, int count) throws InterruptedException {
         List<Integer> read = new ArrayList<>();
         while (read.size() < count) {
@@ -239,6 +245,7 @@ class StaticTopicsTest {
         return new StaticStore(TestTemplates.of(url), namespace, LIMITS);
     }
 
+    /** Starts a manager that allows 5 subscriptions, and looks for newly subscribed topics every 500 ms. */
     private static StaticTopics started(StaticStore store) {
         StaticTopics topics = new StaticTopics(store, 5, Duration.ofMillis(500));
         topics.start();

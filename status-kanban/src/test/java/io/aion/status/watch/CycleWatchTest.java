@@ -27,7 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the cycle watch with real processes and clocks. */
+/**
+ * Tests, with real processes and clocks, the watcher of cycles: the periods within which microservices must send or
+ * handle each message. It detects clock jumps, samples processes, and gives microservices with a cycle of at most 10 ms
+ * precedence on the CPU.
+ */
 class CycleWatchTest {
 
     @Test
@@ -66,10 +70,11 @@ class CycleWatchTest {
     }
 
     @Test
-    void shortCycleGetsShortTimeSlicesAndAionLongOnesUntilTheCycleIsRemoved(@TempDir Path home) throws Exception {
+    void shortCycleGetsShortTimeSlicesAndBackgroundWorkLongOnesUntilItIsRemoved(@TempDir Path home) throws Exception {
         String own = Long.toString(ProcessHandle.current().pid());
         long usual = TimeSlices.getSlice(own);
         assumeTrue(usual > 0, "time slices need Linux 6.12");
+        // "store" stands in for AION's database, which counts as background work like this JVM.
         List<Process> all = List.of(start(home, "short"), start(home, "long"), start(home, "store"));
         List<String> pids =
                 all.stream().map(process -> Long.toString(process.pid())).toList();
@@ -106,8 +111,9 @@ class CycleWatchTest {
 
     @Test
     @Tag("more")
-    void rabbitmqHasAPriorityWhileAShortCycleHasOne(@TempDir Path home) throws Exception {
+    void rabbitMqGetsARealTimePriorityWhileAShortCycleServiceHasOne(@TempDir Path home) throws Exception {
         Process service = start(home, "short");
+        // The child of this shell stands in for RabbitMQ.
         Process script = new ProcessBuilder("sh", "-c", "sleep 120 & echo $!; wait").start();
         String rabbitmq = script.inputReader().readLine();
         List<String> inCycle = List.of(Long.toString(service.pid()));
@@ -134,6 +140,7 @@ class CycleWatchTest {
         }
     }
 
+    /** Gives the process a real-time priority, and returns whether that succeeded. */
     private static boolean chrt(int priority, String pid) throws IOException, InterruptedException {
         return new ProcessBuilder("chrt", "--rr", "--pid", Integer.toString(priority), pid)
                         .start()
@@ -141,6 +148,7 @@ class CycleWatchTest {
                 == 0;
     }
 
+    /** Writes the PID and the start time (field 22 of its stat file) of a process, and returns the file's path. */
     private static String pidFile(Path home, String pid) throws IOException {
         String started = Files.readString(Path.of("/proc", pid, "stat")).split(" ", -1)[21];
         return Files.writeString(home.resolve("server.pid"), pid + " " + started + "\n")
@@ -168,6 +176,7 @@ class CycleWatchTest {
                 .sum();
     }
 
+    /** Starts an idle process whose environment marks it as instance 2 of the service in this AION home. */
     private static Process start(Path home, String service) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("sleep", "120");
         builder.environment().putAll(Map.of("AION_HOME", home.toString(), "SERVICE_NAME", service, "MS_NUMBER", "2"));

@@ -34,7 +34,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses real queues, and a stub of RabbitMQ's management API that reports outdated counts. */
+/**
+ * Tests how queue depths reach the board (the live status), which counts a sent kanban (message) as lost if it is
+ * neither handled nor waiting. Uses real queues, and a stub of RabbitMQ's management API that reports outdated counts.
+ * A spill is a disk buffer for a stalled receiver.
+ */
 @OnRabbitMq
 class DepthWatchTest {
 
@@ -49,6 +53,7 @@ class DepthWatchTest {
 
     private final Wires wires = new Wires("a", "b");
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
+    /** The grace period is 1 ms, so a missing kanban counts as lost at once. */
     private final LiveBoard board = new LiveBoard(new Board.MemoryLimits(10, 100, 100, Duration.ofMillis(1)), CLOCK);
     private final LogWatch log = new LogWatch(
             LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
@@ -60,6 +65,7 @@ class DepthWatchTest {
     private static Path home;
 
     private final DepthWatch depths = watch(board);
+    /** The JSON that the stub of the management API returns. */
     private volatile String counts = "";
 
     DepthWatchTest() throws IOException {}
@@ -94,6 +100,7 @@ class DepthWatchTest {
         await().atMost(SOON)
                 .until(() -> Long.valueOf(0)
                         .equals(board.snapshotForViewer().services().getLast().waiting()));
+        // a sends k1 and k3, and b handles only k1.
         finish("k1", "a", "k0");
         finish("k2", "b", "k1");
         finish("k3", "a", "k0");
@@ -116,7 +123,7 @@ class DepthWatchTest {
     }
 
     @Test
-    void countsTheQueueOfAMicroserviceThatTheFileNoLongerHas() {
+    void queueOfARemovedMicroserviceIsCounted() {
         counts = "[" + queueJson(Names.beforeQueue("gone", 1), 245) + "]";
         depths.start();
 
@@ -126,19 +133,22 @@ class DepthWatchTest {
     @Test
     void spilledKanbanCountAsWaitingAndNotAsLost() throws IOException {
         String queue = Names.beforeQueue("b", 1);
+        // 50 kanban on disk, 20 in the spill's intake queue and 3 in the receiver's queue are 73.
         SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 50, 20, null, null, null);
         writeSpillState(new SpillFile.State(List.of(spill), false));
         counts = "[" + queueJson(queue, 3) + "," + queueJson(Names.intakeQueue(queue), 20) + "]";
         depths.start();
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 73);
         finish("k2", "b", "k1");
+        // One more kanban is sent than are waiting.
         IntStream.range(0, 74).forEach(n -> finish("n" + n, "a", "k0"));
 
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().lost() == 1);
     }
 
     @Test
-    void nothingIsLostWhileSendersWait() throws IOException {
+    void nothingCountsAsLostWhileSendersAreBlocked() throws IOException {
+        // No spill exists, but senders are blocked.
         writeSpillState(new SpillFile.State(List.of(), true));
         counts = "[" + queueJson(Names.beforeQueue("b", 1), 0) + "]";
         // Use a device's timing: 5 s between counts, and a grace period of 15 s.
@@ -149,6 +159,7 @@ class DepthWatchTest {
             watch.start();
             awaitCounts();
             long now = byCounts.millis() * 1_000;
+            // b reports an input, and a sends k3, which never arrives.
             slow.recordFinished(new FinishedKanban("k2", "f", List.of("k1"), "b", 1, "default", now, now, now));
             slow.recordFinished(new FinishedKanban("k3", "f", List.of("k0"), "a", 1, "default", now, now, now));
             awaitCounts();
@@ -180,6 +191,7 @@ class DepthWatchTest {
         return "{\"name\": \"" + queue + "\", \"messages_ready\": " + ready + ", \"messages_unacknowledged\": 0}";
     }
 
+    /** Records that the service has handled the kanban {@code parent}, and sent the kanban {@code id}. */
     private void finish(String id, String service, String parent) {
         long now = CLOCK.millis() * 1_000;
         board.recordFinished(new FinishedKanban(id, "f", List.of(parent), service, 1, "default", now, now, now));

@@ -8,22 +8,26 @@ import java.util.Properties;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests which states of RabbitMQ and Redis are reported as a risk for surviving the loss of a node. "dead" and
+ * "unrouted" are queues, "kanban.log" is the log stream, and "plant" is the virtual host.
+ */
 class FailoverRiskTest {
 
-    private static final Set<String> ONE = Set.of("a");
-    private static final Set<String> TWO = Set.of("a", "b");
-    private static final Set<String> THREE = Set.of("a", "b", "c");
+    private static final Set<String> ONE_NODE = Set.of("a");
+    private static final Set<String> TWO_NODES = Set.of("a", "b");
+    private static final Set<String> THREE_NODES = Set.of("a", "b", "c");
 
     @Test
     void aSingleNodeAndAReplicatedClusterHaveNoRisk() {
-        assertThat(risks(ONE, Set.of(), Map.of("dead", ONE, "kanban.log", ONE))).isEmpty();
-        assertThat(risks(Set.of("a", "b", "c", "d", "e"), Set.of(), Map.of("dead", THREE)))
+        assertThat(risks(ONE_NODE, Set.of(), Map.of("dead", ONE_NODE, "kanban.log", ONE_NODE))).isEmpty();
+        assertThat(risks(Set.of("a", "b", "c", "d", "e"), Set.of(), Map.of("dead", THREE_NODES)))
                 .isEmpty();
     }
 
     @Test
     void queuesAndTheLogWithTooFewMembersAreNamedWithTheirCommands() {
-        var risks = risks(THREE, Set.of(), Map.of("dead", TWO, "unrouted", THREE, "kanban.log", ONE));
+        var risks = risks(THREE_NODES, Set.of(), Map.of("dead", TWO_NODES, "unrouted", THREE_NODES, "kanban.log", ONE_NODE));
 
         assertThat(risks).containsOnlyKeys(FailoverRisk.QUEUE_MEMBERS, FailoverRisk.LOG_MEMBERS);
         assertThat(risks.get(FailoverRisk.QUEUE_MEMBERS))
@@ -33,21 +37,22 @@ class FailoverRiskTest {
     }
 
     @Test
-    void twoNodesNeedAThird() {
-        assertThat(risks(TWO, Set.of(), Map.of("dead", TWO)).get(FailoverRisk.QUEUE_MEMBERS))
+    void clusterOfTwoNodesIsAdvisedToAddAThird() {
+        assertThat(risks(TWO_NODES, Set.of(), Map.of("dead", TWO_NODES)).get(FailoverRisk.QUEUE_MEMBERS))
                 .contains("third node");
     }
 
     @Test
     void aNodeThatIsDownIsNamed() {
-        var risks = risks(TWO, Set.of("c"), Map.of("dead", THREE));
+        var risks = risks(TWO_NODES, Set.of("c"), Map.of("dead", THREE_NODES));
 
         assertThat(risks).containsOnlyKeys(FailoverRisk.NODE_DOWN);
         assertThat(risks.get(FailoverRisk.NODE_DOWN)).endsWith(": c");
     }
 
     @Test
-    void redisMustKeepItsKeys() {
+    void redisWithoutPersistenceOrWithEvictionOfAnyKeyIsARisk() {
+        // The arguments are aof_enabled, maxmemory_policy and maxmemory (0 is unlimited).
         assertThat(redisRisks("0", "allkeys-lru", "1000"))
                 .containsOnlyKeys(FailoverRisk.REDIS_PERSISTENCE, FailoverRisk.REDIS_EVICTION);
         assertThat(redisRisks("1", "allkeys-lru", "0")).isEmpty();
@@ -56,8 +61,8 @@ class FailoverRiskTest {
     }
 
     private static Map<FailoverRisk, String> risks(
-            Set<String> running, Set<String> down, Map<String, Set<String>> members) {
-        return FailoverRisk.of(new RabbitMqCluster(running, down, members), "plant");
+            Set<String> running, Set<String> down, Map<String, Set<String>> membersByQueue) {
+        return FailoverRisk.of(new RabbitMqCluster(running, down, membersByQueue), "plant");
     }
 
     private static Map<FailoverRisk, String> redisRisks(String aofEnabled, String policy, String maxBytes) {

@@ -19,6 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the warnings that a RabbitMQ cluster would not survive the loss of a node, with a real single node and with a
+ * stub of the management API.
+ */
 @OnRabbitMq
 class FailoverRiskWatchTest {
 
@@ -59,6 +63,7 @@ class FailoverRiskWatchTest {
                             + server.getAddress().getPort()),
                     address);
 
+            // Node r2@c is down, and one queue, "unrouted", has too few members.
             assertThat(warnings(management, address, Set.of()).values())
                     .anyMatch(reason -> reason.endsWith(": r2@c"))
                     .anyMatch(reason -> reason.endsWith("(1): unrouted"));
@@ -70,6 +75,7 @@ class FailoverRiskWatchTest {
         }
     }
 
+    /** Runs one check, and returns the reason of each warning by subject. Accepted risks are silenced. */
     private static Map<String, String> warnings(
             ManagementQueues management, BrokerAddress address, Set<FailoverRisk> accepted) {
         try (FailoverRiskWatch watch = new FailoverRiskWatch(

@@ -33,7 +33,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the board (the live status) with a real log stream and real queues. */
+/**
+ * Tests that the watchers of the log stream and of the queue depths feed the board (the live status), on a real
+ * RabbitMQ. The log has a copy of each kanban (message). It also has receipts, which list the inputs that a
+ * microservice has handled without an output.
+ */
 @OnRabbitMq
 class WatchTest {
 
@@ -75,14 +79,14 @@ class WatchTest {
     @Test
     void watchReadsRecentEntriesAndResumesAfterALostConnection() throws Exception {
         board.updateRoutes(FILE);
-        finish(50);
+        publishOutputs(50);
         log.start();
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 50);
-        finish(50);
+        publishOutputs(50);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 100);
         wires.host().closeConnections();
         wires.connect();
-        finish(50);
+        publishOutputs(50);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 150);
         BoardState state = board.snapshotForViewer();
         assertThat(state.totals().repeated()).isZero();
@@ -104,7 +108,8 @@ class WatchTest {
         wires.publish(
                 Names.afterExchange("a.x"), Names.receiptKey(1), properties, handled.getBytes(StandardCharsets.UTF_8));
         wires.publish(Names.afterExchange("a.x"), Names.receiptKey(1), properties, new byte[0]);
-        finish(1);
+        publishOutputs(1);
+        // Two inputs in the receipt, and one with an output. The empty receipt is ignored.
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 3);
         BoardState.Line line = board.snapshotForViewer().services().getFirst();
         assertThat(line.in()).isEqualTo(3);
@@ -114,6 +119,7 @@ class WatchTest {
     @Test
     void boardShowsProgressUntilTheKanbanIsHandled() throws Exception {
         board.updateRoutes(FILE);
+        // "tiger" is a secret.
         board.setMasker(new Masker(List.of("tiger"))::maskMessage);
         log.start();
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
@@ -140,7 +146,7 @@ class WatchTest {
                 Names.afterExchange("a.x"), Names.receiptKey(1), receipt, handled.getBytes(StandardCharsets.UTF_8));
         wires.publish(
                 Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
-        finish(1);
+        publishOutputs(1);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);
         assertThat(board.snapshotForViewer().services().getFirst().progress()).isNull();
     }
@@ -150,6 +156,7 @@ class WatchTest {
         board.updateRoutes(FILE);
         log.start();
         depths.start();
+        // Queues 7 kanban for b.
         wires.put("b", 0, 7);
         wires.publish(Names.DEAD, "", new AMQP.BasicProperties(), new byte[0]);
         wires.publish(Names.UNROUTED, "", new AMQP.BasicProperties(), new byte[0]);
@@ -179,17 +186,18 @@ class WatchTest {
                 "default.1",
                 new AMQP.BasicProperties(),
                 "{}".getBytes(StandardCharsets.UTF_8));
+        // A routing key without an instance number is not counted.
         wires.publish(Names.afterExchange("b"), "no number", new AMQP.BasicProperties(), new byte[] {1, 2, 3});
-        finishAs("b", 1);
+        publishOutputsOf("b", 1);
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 2);
         assertThat(board.snapshotForViewer().services().getFirst().out()).isEqualTo(2);
     }
 
-    private void finish(int count) throws Exception {
-        finishAs("a.x", count);
+    private void publishOutputs(int count) throws Exception {
+        publishOutputsOf("a.x", count);
     }
 
-    private void finishAs(String service, int count) throws Exception {
+    private void publishOutputsOf(String service, int count) throws Exception {
         for (int i = 0; i < count; i++) {
             long now = CLOCK.millis() * 1_000;
             Trail trail = new Trail(KanbanId.newFlowId(CLOCK), "f", List.of("p" + i), service, 1, now, now, now, "");

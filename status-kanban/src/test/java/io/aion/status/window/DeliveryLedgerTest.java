@@ -9,28 +9,35 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the ledger matches a gRPC microservice's outputs ("answers") to the kanban delivered to it. A "silent"
- * microservice sends no answers, and a "suspect" is a kanban that may be crashing the microservice.
+ * Tests how the ledger infers which delivered kanban (messages) a gRPC microservice has handled, from its outputs
+ * ("answers") and from timeouts. A "silent" microservice sends no answers, and a "suspect" is a kanban that may be
+ * crashing the microservice. Inputs are named k1, k2 and so on, outputs have the contents o, p and q, and times are
+ * microseconds.
  */
 class DeliveryLedgerTest {
 
     private static final long STREAM = 1;
     private static final long SECOND = 1_000_000;
-    private static final DeliveryLimits RULES =
+    /**
+     * A window of 3 kanban or 100 bytes, a wait of 2 s for an answer once it is full, 30 s until an unanswered kanban
+     * counts as handled, 4 outputs per kanban, and 10 s to recognize a retry.
+     */
+    private static final DeliveryLimits LIMITS =
             new DeliveryLimits(3, 100, Duration.ofSeconds(2), Duration.ofSeconds(30), 4, Duration.ofSeconds(10));
 
-    private final DeliveryLedger<String> ledger = new DeliveryLedger<>("b", 1, RULES);
+    private final DeliveryLedger<String> ledger = new DeliveryLedger<>("b", 1, LIMITS);
 
     @Test
-    void aConfirmedAnswerHandlesTheOldest() {
+    void confirmedAnswerMarksTheOldestKanbanAsHandled() {
         deliver("k1", 0);
         deliver("k2", 0);
 
         PendingOutput<String> output = answer("o", SECOND);
         assertThat(output.trail().parents()).containsExactly("k1");
         assertThat(output.trail().flow()).isEqualTo("flow-k1");
+        // The ID derives from the parent, the service, the instance and the index of the output.
         assertThat(output.trail().id()).isEqualTo(KanbanId.derive("k1", "b", 1, 0));
-        assertThat(items(ledger.recordConfirm(output, SECOND))).containsExactly("k1");
+        assertThat(ids(ledger.recordConfirm(output, SECOND))).containsExactly("k1");
         assertThat(answer("p", 2 * SECOND).trail().parents()).containsExactly("k2");
     }
 
@@ -51,8 +58,8 @@ class DeliveryLedgerTest {
         PendingOutput<String> first = answer("o", 1);
         PendingOutput<String> second = answer("p", 1);
         assertThat(second.trail().parents()).containsExactly("k2");
-        assertThat(items(ledger.recordConfirm(second, 2))).containsExactly("k2");
-        assertThat(items(ledger.recordConfirm(first, 2))).containsExactly("k1");
+        assertThat(ids(ledger.recordConfirm(second, 2))).containsExactly("k2");
+        assertThat(ids(ledger.recordConfirm(first, 2))).containsExactly("k1");
     }
 
     @Test
@@ -63,7 +70,7 @@ class DeliveryLedgerTest {
         assertThat(ledger.outstandingCount()).isEqualTo(1);
         PendingOutput<String> again = answer("o", 2);
         assertThat(again.trail()).isEqualTo(lost.trail());
-        assertThat(items(ledger.recordConfirm(again, 3))).containsExactly("k1");
+        assertThat(ids(ledger.recordConfirm(again, 3))).containsExactly("k1");
     }
 
     @Test
@@ -84,6 +91,7 @@ class DeliveryLedgerTest {
         assertThat(ledger.recordConfirm(second, 2)).isEmpty();
     }
 
+    /** A source has no inputs, except for the start kanban that the gateway generates. */
     @Test
     void aSourceBeginsANewFlowWithEachOutput() {
         assertThat(answer("o", 1).trail().parents()).isEmpty();
@@ -91,14 +99,14 @@ class DeliveryLedgerTest {
         ledger.recordFlush(STREAM);
         PendingOutput<String> first = answer("p", 2);
         assertThat(first.trail().flow()).isEqualTo("s");
-        assertThat(items(ledger.recordConfirm(first, 2))).containsExactly("start");
+        assertThat(ids(ledger.recordConfirm(first, 2))).containsExactly("start");
         assertThat(answer("q", 3).trail().parents()).isEmpty();
     }
 
     @Test
-    void oneKanbanWithMoreOutputsThanTheLimitIsTheStartOfASource() {
+    void outputsBeyondTheLimitPerKanbanHaveNoParent() {
         deliver("k1", 0);
-        for (int i = 0; i < RULES.maxOutputsPerKanban(); i++) {
+        for (int i = 0; i < LIMITS.maxOutputsPerKanban(); i++) {
             PendingOutput<String> output = answer("o" + i, i);
             assertThat(output.trail().flow()).isEqualTo("flow-k1");
             ledger.recordConfirm(output, i);
@@ -108,25 +116,26 @@ class DeliveryLedgerTest {
 
     @Test
     void aFullWindowWaitsForTheTransportAndThenForAnAnswer() {
-        fill(0);
+        fillWindow(0);
         assertThat(ledger.hasRoom(STREAM, 1)).isFalse();
         assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND)).as("not taken").isEmpty();
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("may still answer").isEmpty();
-        assertThat(items(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
+        assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
         deliver("k4", 2 * SECOND);
-        assertThat(items(ledger.makeRoom(STREAM, 1, 2 * SECOND)))
+        assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND)))
                 .as("known to be silent")
                 .containsExactly("k2");
     }
 
     @Test
     void windowIsAlsoLimitedByBytesAndAnOversizedKanbanGoesAlone() {
+        // The numbers are sizes in bytes, and false means that the kanban is no suspect.
         ledger.recordDelivery(STREAM, "k1", 60, trail("k1"), false, 0);
         assertThat(ledger.hasRoom(STREAM, 40)).isTrue();
         assertThat(ledger.mayDeliver(STREAM, 41, false, 0)).isFalse();
         ledger.recordFlush(STREAM);
-        assertThat(items(ledger.makeRoom(STREAM, 41, 2 * SECOND)))
+        assertThat(ids(ledger.makeRoom(STREAM, 41, 2 * SECOND)))
                 .as("nobody answers")
                 .containsExactly("k1");
         assertThat(ledger.mayDeliver(STREAM, 500, false, 2 * SECOND))
@@ -141,7 +150,7 @@ class DeliveryLedgerTest {
 
     @Test
     void slowMicroserviceThatAnswersGetsNoMoreThanTheWindow() {
-        fill(0);
+        fillWindow(0);
         ledger.recordFlush(STREAM);
         for (int k = 4; k < 100; k++) {
             long now = k * SECOND;
@@ -153,12 +162,12 @@ class DeliveryLedgerTest {
 
     @Test
     void microserviceThatSkippedAnAnswerIsTrustedAgainOnceItHasAnsweredAll() {
-        fill(0);
+        fillWindow(0);
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 2 * SECOND)).isNotEmpty();
         ledger.recordConfirm(answer("o", 3 * SECOND), 3 * SECOND);
         ledger.recordConfirm(answer("p", 3 * SECOND), 3 * SECOND);
-        fill(4 * SECOND);
+        fillWindow(4 * SECOND);
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 5 * SECOND)).isEmpty();
     }
@@ -169,13 +178,13 @@ class DeliveryLedgerTest {
         assertThat(ledger.expire(40 * SECOND)).as("still in this process").isEmpty();
         ledger.recordFlush(STREAM);
         assertThat(ledger.expire(29 * SECOND)).isEmpty();
-        assertThat(items(ledger.expire(30 * SECOND))).containsExactly("k1");
+        assertThat(ids(ledger.expire(30 * SECOND))).containsExactly("k1");
     }
 
     @Test
     void restartedMicroserviceThatHadAnsweredGetsKanbanWithoutDelay() {
         ledger.recordConnect();
-        fill(SECOND);
+        fillWindow(SECOND);
         ledger.recordConfirm(answer("o", 2 * SECOND), 2 * SECOND);
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
@@ -186,7 +195,7 @@ class DeliveryLedgerTest {
     @Test
     void restartedMicroserviceThatHadNotAnsweredGetsOneKanbanUntilItAnswersOrSurvives() {
         ledger.recordConnect();
-        fill(SECOND);
+        fillWindow(SECOND);
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
         deliver("k1", 5 * SECOND);
@@ -209,21 +218,21 @@ class DeliveryLedgerTest {
         assertThat(ledger.mayDeliver(STREAM, 1, true, 20 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 20 * SECOND)).isFalse();
         assertThat(ledger.expire(29 * SECOND)).as("may be a slow one").isEmpty();
-        assertThat(items(ledger.expire(30 * SECOND))).containsExactly("k1");
+        assertThat(ids(ledger.expire(30 * SECOND))).containsExactly("k1");
         deliverSuspect("k2", 30 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 30 * SECOND)).isTrue();
         deliverSuspect("k3", 30 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 30 * SECOND)).isFalse();
-        assertThat(items(ledger.expire(32 * SECOND))).containsExactly("k2", "k3");
+        assertThat(ids(ledger.expire(32 * SECOND))).containsExactly("k2", "k3");
         assertThat(ledger.mayDeliver(STREAM, 1, false, 32 * SECOND)).isTrue();
     }
 
     @Test
     void kanbanOfAnEndedStreamAreRequeuedInOrder() {
-        fill(0);
+        fillWindow(0);
         ledger.recordDelivery(2, "other", 1, trail("other"), false, 0);
         ledger.recordConfirm(answer("o", 1), 1);
-        assertThat(items(ledger.recordStreamEnd(STREAM))).containsExactly("k2", "k3");
+        assertThat(ids(ledger.recordStreamEnd(STREAM))).containsExactly("k2", "k3");
         assertThat(ledger.outstandingCount()).isEqualTo(1);
     }
 
@@ -238,26 +247,27 @@ class DeliveryLedgerTest {
     @Test
     void terminateWithoutAnAnswerHandlesTheFirstKanban() {
         ledger.recordConnect();
-        fill(0);
+        fillWindow(0);
         ledger.recordFlush(STREAM);
-        assertThat(items(ledger.recordTerminate())).containsExactly("k1");
+        assertThat(ids(ledger.recordTerminate())).containsExactly("k1");
     }
 
     @Test
     void terminateAfterAnAnswerLeavesTheOtherKanbanUnhandled() {
         ledger.recordConnect();
-        fill(0);
+        fillWindow(0);
         ledger.recordFlush(STREAM);
         ledger.recordConfirm(answer("o", 1), 1);
         assertThat(ledger.recordTerminate()).isEmpty();
     }
 
-    private void fill(long now) {
+    private void fillWindow(long now) {
         deliver("k1", now);
         deliver("k2", now);
         deliver("k3", now);
     }
 
+    /** Delivers a kanban of 1 byte. Except at time 0, it is also flushed to the network. */
     private void deliver(String item, long now) {
         ledger.recordDelivery(STREAM, item, 1, trail(item), false, now);
         if (now > 0) {
@@ -278,7 +288,7 @@ class DeliveryLedgerTest {
         return new Trail(id, "flow-" + id, List.of(), "a", 1, 0, 0, 0, "");
     }
 
-    private static List<String> items(List<OutstandingKanban<String>> outstanding) {
+    private static List<String> ids(List<OutstandingKanban<String>> outstanding) {
         return outstanding.stream().map(kanban -> kanban.attachment).toList();
     }
 }

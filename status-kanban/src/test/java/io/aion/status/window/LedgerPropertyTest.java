@@ -12,10 +12,15 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Checks that, for any order of events, each delivered kanban is handled once, requeued once, or still outstanding. */
+/**
+ * Property test of the ledger that tracks the kanban (messages) delivered to a gRPC microservice. For any order of
+ * events on two streams, each kanban is handled once, requeued once, or still outstanding. A kanban's attachment is its
+ * sequence number.
+ */
 class LedgerPropertyTest {
 
-    private static final DeliveryLimits RULES =
+    /** A window of 4 kanban or 100 bytes per stream. The timeouts are short enough to expire during a run. */
+    private static final DeliveryLimits LIMITS =
             new DeliveryLimits(4, 100, Duration.ofSeconds(2), Duration.ofSeconds(30), 3, Duration.ofSeconds(10));
 
     @Test
@@ -24,57 +29,59 @@ class LedgerPropertyTest {
     }
 
     private static void run(Random random) {
-        DeliveryLedger<Integer> ledger = new DeliveryLedger<>("b", 1, RULES);
-        List<PendingOutput<Integer>> sending = new ArrayList<>();
-        Set<Integer> done = new HashSet<>();
-        Set<String> ids = new HashSet<>();
+        DeliveryLedger<Integer> ledger = new DeliveryLedger<>("b", 1, LIMITS);
+        List<PendingOutput<Integer>> unconfirmedOutputs = new ArrayList<>();
+        Set<Integer> settled = new HashSet<>();
+        Set<String> outputIds = new HashSet<>();
         List<OutstandingKanban<Integer>> open = new ArrayList<>();
-        int next = 0;
+        int deliveredCount = 0;
         long now = 0;
         for (int step = 0; step < 400; step++) {
+            // Up to 3 s, in microseconds.
             now += random.nextInt(3_000_000);
             long stream = random.nextInt(2);
             switch (random.nextInt(8)) {
                 case 0, 1 -> {
+                    // Now and then a kanban is larger than the whole window.
                     int bytes = 1 + random.nextInt(random.nextInt(20) == 0 ? 200 : 40);
                     if (ledger.hasRoom(stream, bytes)) {
-                        Trail trail = Trail.first("k" + next, "a", 1, now);
-                        open.add(ledger.recordDelivery(stream, next, bytes, trail, random.nextBoolean(), now));
-                        next++;
+                        Trail trail = Trail.first("k" + deliveredCount, "a", 1, now);
+                        open.add(ledger.recordDelivery(stream, deliveredCount, bytes, trail, random.nextBoolean(), now));
+                        deliveredCount++;
                     } else {
-                        settle(ledger.makeRoom(stream, bytes, now), done);
+                        settle(ledger.makeRoom(stream, bytes, now), settled);
                     }
                 }
                 case 2 -> ledger.recordFlush(stream);
                 case 3 -> {
                     String content = "o" + step;
                     PendingOutput<Integer> output = ledger.recordOutput(content, () -> content, now);
-                    assertThat(ids.add(output.trail().id()))
+                    assertThat(outputIds.add(output.trail().id()))
                             .as("a new output has an id of its own")
                             .isTrue();
-                    sending.add(output);
+                    unconfirmedOutputs.add(output);
                 }
                 case 4 -> {
-                    if (!sending.isEmpty()) {
-                        settle(ledger.recordConfirm(sending.remove(random.nextInt(sending.size())), now), done);
+                    if (!unconfirmedOutputs.isEmpty()) {
+                        settle(ledger.recordConfirm(unconfirmedOutputs.remove(random.nextInt(unconfirmedOutputs.size())), now), settled);
                     }
                 }
                 case 5 -> {
-                    if (!sending.isEmpty()) {
-                        ledger.recordUnconfirmed(sending.remove(random.nextInt(sending.size())));
+                    if (!unconfirmedOutputs.isEmpty()) {
+                        ledger.recordUnconfirmed(unconfirmedOutputs.remove(random.nextInt(unconfirmedOutputs.size())));
                     }
                 }
-                case 6 -> settle(ledger.expire(now), done);
+                case 6 -> settle(ledger.expire(now), settled);
                 default -> {
                     if (random.nextInt(5) == 0) {
-                        List<OutstandingKanban<Integer>> back = ledger.recordStreamEnd(stream);
-                        assertThat(back).isSortedAccordingTo((a, b) -> a.attachment - b.attachment);
-                        settle(back, done);
+                        List<OutstandingKanban<Integer>> requeued = ledger.recordStreamEnd(stream);
+                        assertThat(requeued).isSortedAccordingTo((a, b) -> a.attachment - b.attachment);
+                        settle(requeued, settled);
                     }
                 }
             }
-            assertThat(done.size() + ledger.outstandingCount()).isEqualTo(next);
-            open.removeIf(handed -> done.contains(handed.attachment));
+            assertThat(settled.size() + ledger.outstandingCount()).isEqualTo(deliveredCount);
+            open.removeIf(delivered -> settled.contains(delivered.attachment));
             assertWithinWindow(open);
         }
     }
@@ -83,13 +90,13 @@ class LedgerPropertyTest {
         for (long stream = 0; stream < 2; stream++) {
             long streamId = stream;
             List<OutstandingKanban<Integer>> window =
-                    open.stream().filter(handed -> handed.streamId == streamId).toList();
-            assertThat(window).hasSizeLessThanOrEqualTo(RULES.maxKanban());
+                    open.stream().filter(delivered -> delivered.streamId == streamId).toList();
+            assertThat(window).hasSizeLessThanOrEqualTo(LIMITS.maxKanban());
             assertThat(window.size() < 2
                             || window.stream()
                                             .mapToLong(kanban -> kanban.sizeBytes)
                                             .sum()
-                                    <= RULES.maxBytes())
+                                    <= LIMITS.maxBytes())
                     .as(
                             "bytes handed out: %s",
                             window.stream().map(kanban -> kanban.sizeBytes).toList())
@@ -97,9 +104,9 @@ class LedgerPropertyTest {
         }
     }
 
-    private static void settle(List<OutstandingKanban<Integer>> handed, Set<Integer> done) {
-        for (OutstandingKanban<Integer> kanban : handed) {
-            assertThat(done.add(kanban.attachment))
+    private static void settle(List<OutstandingKanban<Integer>> delivered, Set<Integer> settled) {
+        for (OutstandingKanban<Integer> kanban : delivered) {
+            assertThat(settled.add(kanban.attachment))
                     .as("kanban %s settled once", kanban.attachment)
                     .isTrue();
         }

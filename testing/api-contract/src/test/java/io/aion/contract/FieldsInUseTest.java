@@ -15,12 +15,15 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * aionctl also talks to older devices, so it treats a missing field as empty. This test therefore catches a field that
- * no API response has.
+ * Scans the source of aionctl (the command-line client) for the JSON fields that it reads, and checks that the OpenAPI
+ * document has each of them. aionctl also talks to older devices and treats a missing field as empty, so a misspelt
+ * name would otherwise go unnoticed.
  */
 class FieldsInUseTest {
 
+    /** Matches the arguments of a call that reads JSON fields. */
     private static final Pattern LOOKUP = Pattern.compile("\\.(?:at|items|text)\\(([^()]*)\\)");
+    /** Matches the name of a field that aionctl adds itself. */
     private static final Pattern ADDED = Pattern.compile("\\.(?:with|put)\\(\\s*\"(\\w+)\"");
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
     private static final Set<String> ERROR_FIELDS = Set.of("detail", "title", "error");
@@ -46,6 +49,7 @@ class FieldsInUseTest {
                         .forEach(name -> used.put(name, file.getFileName()));
             }
         }
+        // Proves that the scan finds fields at all.
         assertThat(used).containsKey("instances");
         used.keySet().removeAll(known);
         assertThat(used).isEmpty();

@@ -78,11 +78,11 @@ class OpenApiTest {
                 .put("type", "string"));
         document.withObject("/paths").set("/api/workers/{name}/api/{call}", onWorker);
         // A caller may leave out fields, although AION writes all of them.
-        List<JsonNode> answered = new ArrayList<>(document.path("components").findValues("$ref"));
-        document.findValues("responses").forEach(responses -> answered.addAll(responses.findValues("$ref")));
+        List<JsonNode> refsOutsideRequests = new ArrayList<>(document.path("components").findValues("$ref"));
+        document.findValues("responses").forEach(responses -> refsOutsideRequests.addAll(responses.findValues("$ref")));
         document.findValues("requestBody").stream()
                 .flatMap(body -> body.findValues("$ref").stream())
-                .filter(ref -> !answered.contains(ref))
+                .filter(ref -> !refsOutsideRequests.contains(ref))
                 .forEach(ref -> document.withObject(ref.asString().substring(1)).remove("required"));
     }
 
@@ -99,9 +99,11 @@ class OpenApiTest {
         context.getBeanFactory().registerSingleton("recordSchemas", new RecordSchemas(comments));
     }
 
+    /** {@code Generated.whole} fails if the committed file differs from the given text. */
     @Test
     void openApiDocumentMatchesTheControllers() throws IOException {
-        String text = lines(document, "")
+        // Removes empty descriptions.
+        String text = formatByLine(document, "")
                 .replaceAll("\"description\":\"\",|,?\"description\":\"\"|\n *\"description\": \"\",", "");
         // springdoc describes a byte array body as base64.
         text = text.replace("\"schema\":{\"type\":\"string\",\"format\":\"byte\"}", "\"schema\":{}");
@@ -135,12 +137,13 @@ class OpenApiTest {
     }
 
     /** Formats the document with one line for each field or response, so that diffs are readable. */
-    private static String lines(JsonNode node, String indent) {
+    private static String formatByLine(JsonNode node, String indent) {
+        // Each level indents by one space. Anything below the fifth level stays on one line.
         if (!node.isObject() || indent.length() == 5) {
             return node.toString();
         }
         return node.propertyStream()
-                .map(field -> indent + " \"" + field.getKey() + "\": " + lines(field.getValue(), indent + " "))
+                .map(field -> indent + " \"" + field.getKey() + "\": " + formatByLine(field.getValue(), indent + " "))
                 .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
     }
 }

@@ -9,26 +9,31 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how the test support chooses among several ways to start a server, such as a container image or an installed
+ * package. A way returns its server, here just a version string, or throws {@code NotOpen} if it is unavailable. The
+ * first argument of {@code choose} restricts the ways by name, and is empty for all.
+ */
 class ChoiceTest {
 
     private final Choice<String> choice = new Choice<>("Broker", "apt-get install broker");
 
-    private static final Named<String> CLOSED = new Named<>("image", () -> {
+    private static final Named<String> UNAVAILABLE = new Named<>("image", () -> {
         throw new NotOpen("no engine");
     });
-    private static final Named<String> OPEN = new Named<>("package", () -> "3.10");
-    private static final Named<String> LATER = new Named<>("last", () -> {
+    private static final Named<String> AVAILABLE = new Named<>("package", () -> "3.10");
+    private static final Named<String> NEVER_TRIED = new Named<>("last", () -> {
         throw new AssertionError("not asked: an earlier one is open");
     });
 
     @Test
     void firstAvailableWayIsChosen() {
-        assertThat(choice.choose(Set.of(), List.of(CLOSED, OPEN, LATER))).isEqualTo("3.10");
+        assertThat(choice.choose(Set.of(), List.of(UNAVAILABLE, AVAILABLE, NEVER_TRIED))).isEqualTo("3.10");
     }
 
     @Test
     void failureListsEveryReasonAndTheInstallCommand() {
-        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(CLOSED)))
+        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(UNAVAILABLE)))
                 .hasMessageContaining("no Broker")
                 .hasMessageContaining("image: no engine")
                 .hasMessageContaining("apt-get install broker");
@@ -36,13 +41,13 @@ class ChoiceTest {
 
     @Test
     void onlyTheRequestedWayIsTried() {
-        assertThatThrownBy(() -> choice.choose(Set.of("image"), List.of(CLOSED, OPEN)))
+        assertThatThrownBy(() -> choice.choose(Set.of("image"), List.of(UNAVAILABLE, AVAILABLE)))
                 .hasMessageContaining("no engine");
     }
 
     @Test
     void unknownNameIsReportedWithTheKnownNames() {
-        assertThatThrownBy(() -> choice.choose(Set.of("imge"), List.of(CLOSED, OPEN)))
+        assertThatThrownBy(() -> choice.choose(Set.of("imge"), List.of(UNAVAILABLE, AVAILABLE)))
                 .hasMessageContaining("'imge'")
                 .hasMessageContaining("image, package");
     }
@@ -52,6 +57,6 @@ class ChoiceTest {
         Named<String> broken = new Named<>("package", () -> {
             throw new IllegalStateException("ended with 78");
         });
-        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(broken, OPEN))).hasMessageContaining("78");
+        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(broken, AVAILABLE))).hasMessageContaining("78");
     }
 }

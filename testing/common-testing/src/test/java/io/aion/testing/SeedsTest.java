@@ -13,21 +13,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
+/** Tests {@code Seeds}, which runs a property test with many random seeds and reports the seed of a failure. */
 class SeedsTest {
 
     private static final Pattern SEED = Pattern.compile("-Daion\\.seed=(-?\\d+): ");
 
     @Test
     void eachRunHasItsOwnSeed() {
-        List<Boolean> first = new ArrayList<>();
-        HashSet<Long> starts = new HashSet<>();
+        List<Boolean> firstDraws = new ArrayList<>();
+        HashSet<Long> secondDraws = new HashSet<>();
         int runs = Seeds.forEach(100, random -> {
-            first.add(random.nextBoolean());
-            starts.add(random.nextLong());
+            firstDraws.add(random.nextBoolean());
+            secondDraws.add(random.nextLong());
         });
         assertThat(runs).isGreaterThanOrEqualTo(100);
-        assertThat(starts).hasSize(runs);
-        assertThat(first).as("the first draw differs, too").contains(true, false);
+        assertThat(secondDraws).hasSize(runs);
+        assertThat(firstDraws).as("the first draw differs, too").contains(true, false);
     }
 
     @Test

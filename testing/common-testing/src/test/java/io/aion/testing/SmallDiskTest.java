@@ -12,6 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests the two kinds of small file system on which other tests simulate a full disk: a mount in a private namespace,
+ * and a container volume. {@code NotOpen} means that a kind is unavailable on this machine.
+ */
 @Tag("more")
 @OnServers
 class SmallDiskTest {
@@ -30,6 +34,7 @@ class SmallDiskTest {
             return;
         }
         assertCanBeFilledAndFreed(disk);
+        // enter() returns the command prefix that runs a program inside the namespace.
         List<String> write = new ArrayList<>(disk.enter());
         write.addAll(List.of("/bin/sh", "-c", "head -c 1000000 /dev/zero > " + mounted + "/file"));
         assertThat(new ProcessBuilder(write).inheritIO().start().waitFor()).isZero();
@@ -59,6 +64,7 @@ class SmallDiskTest {
 
     private static void assertCanBeFilledAndFreed(SmallDisk disk) {
         assertThat(disk.free()).isBetween(3 * MEGABYTE, 4 * MEGABYTE);
+        // fill leaves this many bytes free, and makeRoom deletes the filler file.
         disk.fill(MEGABYTE);
         assertThat(disk.free()).isBetween(MEGABYTE / 2, MEGABYTE);
         disk.makeRoom();

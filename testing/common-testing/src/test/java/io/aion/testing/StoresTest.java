@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/** Tests the Redis servers that other tests use: a private one that may be killed, and the shared one. */
 @Tag("more")
 @OnServers
 class StoresTest {
@@ -19,10 +20,10 @@ class StoresTest {
     void redisValuesSurviveAKill() throws Exception {
         try (TestRedis redis = TestRedis.own()) {
             String key = redis.newPrefix() + "k";
-            assertThat(ask(redis.url(), "SET " + key + " kept")).isEqualTo("+OK");
+            assertThat(sendCommand(redis.url(), "SET " + key + " kept")).isEqualTo("+OK");
             redis.kill();
             redis.restart();
-            assertThat(ask(redis.url(), "EXISTS " + key)).isEqualTo(":1");
+            assertThat(sendCommand(redis.url(), "EXISTS " + key)).isEqualTo(":1");
         }
     }
 
@@ -31,7 +32,8 @@ class StoresTest {
         assertThat(TestRedis.get().version()).matches("\\d+\\..*");
     }
 
-    private static String ask(String uri, String command) throws IOException {
+    /** Sends an inline command, and returns the first line of the raw reply, such as ":1" for the integer 1. */
+    private static String sendCommand(String uri, String command) throws IOException {
         URI parsed = URI.create(uri);
         try (Socket socket = new Socket(parsed.getHost(), parsed.getPort())) {
             socket.getOutputStream().write((command + "\r\n").getBytes(StandardCharsets.UTF_8));

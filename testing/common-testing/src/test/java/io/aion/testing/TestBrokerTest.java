@@ -16,6 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
+/**
+ * Tests {@code TestBroker}, the RabbitMQ that other tests use. {@code get()} returns the shared broker, and
+ * {@code own()} a private one that a test may kill or modify. Each {@code TestVirtualHost} parameter is a fresh virtual
+ * host.
+ */
 @OnRabbitMq
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("more")
@@ -31,8 +36,9 @@ class TestBrokerTest {
 
     /** Otherwise the class would run on only one version of RabbitMQ, and also in {@code mvn test}. */
     @Test
-    void aClassThatIsNotMarkedIsRefused(TestVirtualHost host) {
+    void testClassWithoutTheServerAnnotationIsRefused(TestVirtualHost host) {
         assertThat(host.broker()).isSameAs(TestBroker.get());
+        // Pretends that a test class without tags is running.
         ServerUse.running("io.aion.ForgottenTest", Set.of());
         try {
             assertThatThrownBy(TestBroker::get)
@@ -65,7 +71,7 @@ class TestBrokerTest {
     }
 
     @Test
-    void closesEveryConnection(TestVirtualHost host, TestVirtualHost other) throws Exception {
+    void closeConnectionsAffectsOnlyItsVirtualHost(TestVirtualHost host, TestVirtualHost other) throws Exception {
         Connection one = host.connect();
         Connection two = host.connect();
         try (Connection elsewhere = other.connect()) {

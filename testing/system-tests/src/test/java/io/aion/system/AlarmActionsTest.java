@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the operator actions on alarms with aionctl, and checks that their effects survive a SIGKILL. */
+/**
+ * Tests the operator actions on alarms with aionctl: acknowledge ("seen"), shelve (suppress for a time) and forget.
+ * Their effects must survive a SIGKILL of {@code device.gateway()}, the process that runs the alarms. The rule "limit"
+ * remembers each fridge's maximum temperature, {@code most}.
+ */
 @OnRabbitMq
 @Tag("more")
 class AlarmActionsTest {
@@ -41,10 +45,11 @@ class AlarmActionsTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
+    /** Each output at the sink, as its routing key and its fridge number or tag, such as "raised 1". */
     private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
-    void keptFieldsSeenAndShelvedSurviveAKill() throws Exception {
+    void storedLimitsAcknowledgementsAndShelvingSurviveAKill() throws Exception {
         Path config = Files.createDirectories(folder.resolve("home/config"));
         Files.writeString(config.resolve("limits.csv"), "tag,high\nheat,80\nbar,5\n");
         try (Apart device = new Apart(folder, SERVICES);
@@ -63,6 +68,7 @@ class AlarmActionsTest {
                             .metadata()
                             .getOrDefault("fridge", work.kanban().metadata().get("tag"))));
             Aionctl ctl = device.aionctl();
+            // Fridge 1 gets a limit of 4, and fridge 2 keeps the default of 7.5.
             send(ctl, 1, "most", 4);
             send(ctl, 1, "temp", 5);
             send(ctl, 2, "temp", 9);
@@ -81,6 +87,7 @@ class AlarmActionsTest {
             device.awaitReady();
             send(ctl, 1, "temp", 3);
             send(ctl, 1, "temp", 6);
+            // Shelving also acknowledges. The shelved alarm of fridge 1 clears at 3, and is not raised again at 6.
             awaitReceived("seen 2", "seen 1", "cleared 1");
 
             assertThat(ctl.run("get", "alarms").exits(0).out())
@@ -99,6 +106,7 @@ class AlarmActionsTest {
         }
     }
 
+    /** An action names one tag of machine p ("p, bar"), or all its tags ("p"). */
     private void checkActionsOnTags(Aionctl ctl) {
         ctl.run("send", "beyond", "-m", "{\"machine\": {\"name\": \"p\"}, \"heat\": 90, \"bar\": 6}")
                 .exits(0);

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills status-kanban with SIGKILL in the middle of a shift: once during an escalation, and once while the alarm is
- * shelved.
+ * Kills status-kanban ({@code device.gateway()}), the process that runs alarms and windows, with SIGKILL in the middle
+ * of a shift: once during an escalation, and once while the alarm is shelved (suppressed). "warm" is raised above the
+ * fridge's limit {@code most}, "unseen" escalates it after 10 s, and "shift" summarizes each eight-hour shift.
  */
 @OnRabbitMq
 @Tag("more")
@@ -45,6 +46,7 @@ class AlarmLifeKillTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
+    /** Each alarm output at the sink, as its rule and routing key. */
     private final List<String> alarms = new CopyOnWriteArrayList<>();
     private final List<Map<String, ?>> shifts = new CopyOnWriteArrayList<>();
 
@@ -60,18 +62,18 @@ class AlarmLifeKillTest {
                 }
             });
             send(device, "'most': 7");
-            reading(device, "06:00", 9);
+            sendReading(device, "06:00", 9);
             awaitAlarms(1);
-            kill(device);
+            killAndRestart(device);
             awaitAlarms(2);
 
             device.aionctl()
                     .run("alarm", "shelve", "warm", "f07", "--for", "1h", "--reason", "Repair")
                     .exits(0);
-            reading(device, "08:00", 4);
-            kill(device);
-            reading(device, "10:00", 12);
-            reading(device, "14:01", 12);
+            sendReading(device, "08:00", 4);
+            killAndRestart(device);
+            sendReading(device, "10:00", 12);
+            sendReading(device, "14:01", 12);
             await().atMost(Duration.ofMinutes(2)).until(() -> !shifts.isEmpty());
             awaitAlarms(4);
             assertThat(alarms).containsExactly("warm raised", "unseen raised", "warm shelved", "warm cleared");
@@ -80,6 +82,7 @@ class AlarmLifeKillTest {
             awaitAlarms(5);
             assertThat(alarms.get(4)).isEqualTo("warm raised");
             assertThat(shifts).hasSize(1);
+            // The time-weighted mean from 06:00 to 14:00 is (2 h * 9 + 2 h * 4 + 4 h * 12) / 8 h.
             assertThat(shifts.getFirst().get("temp")).isEqualTo(Map.of("list", List.of(9L, 4L, 12L), "timeMean", 9.25));
         }
     }
@@ -89,13 +92,13 @@ class AlarmLifeKillTest {
                 .untilAsserted(() -> assertThat(alarms).hasSizeGreaterThanOrEqualTo(count));
     }
 
-    private static void kill(Apart device) throws IOException {
+    private static void killAndRestart(Apart device) throws IOException {
         device.gateway().kill();
         device.gateway().start();
         device.awaitReady();
     }
 
-    private static void reading(Apart device, String time, int temp) {
+    private static void sendReading(Apart device, String time, int temp) {
         send(device, "'at': '2026-03-02T%s:00+09:00', 'temp': %d".formatted(time, temp));
     }
 

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
  * Tests aionctl and the validation of services.yml on a running device, while kanban flow. Invalid files are reported
  * with their lines and change nothing, valid files cause no false errors, and every command works as documented. Each
  * call starts a process, so only every sixth sample file goes through aionctl, unless {@code -Daion.long=true} is set.
+ * aionctl exits with 1 for a difference, 2 for a usage error, 3 for an invalid file, and 5 for a refused request.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,11 +30,14 @@ import tools.jackson.databind.JsonNode;
 class CommandLineTest {
 
     private static final boolean LONG = Boolean.getBoolean("aion.long");
+    /** The number of kanban (messages) that must pass the pipeline to show that it is running. */
     private static final int FLOWING = 20;
 
     private Device device;
     private Aionctl aionctl;
+    /** The pipeline source, middle, sink, which records every kanban that is sent and received. */
     private Chain chain;
+    /** The processes, RabbitMQ topology and services.yml, which no test may change. */
     private Snapshot before;
 
     @BeforeAll
@@ -248,6 +252,7 @@ class CommandLineTest {
     }
 
     private static String services() {
+        // The chain sends 20 kanban per second, without padding. With these three, there are six services.
         return "devices: {other: {addr: 192.0.2.1}}\n" + Chain.services(20, 0)
                 + """
                   relay:

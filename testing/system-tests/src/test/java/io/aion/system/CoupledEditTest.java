@@ -28,7 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Edits a rule and its receiver while kanban flow. Each kanban follows the last one's arrival, so none has a backlog. */
+/**
+ * Tests that one edit of services.yml takes effect atomically for a rule ("mark") and a program behind it ("stamp").
+ * Both write their version into each kanban (message), so "3/2" met version 3 of the rule and version 2 of the program.
+ * Each kanban is sent after the previous one has arrived, so there is no backlog.
+ */
 @OnRabbitMq
 @Tag("more")
 class CoupledEditTest {
@@ -63,19 +67,19 @@ class CoupledEditTest {
                         arrivals.add(String.valueOf(work.kanban().metadata().get("edits"))));
                 await().atMost(Progress.LIMIT)
                         .until(() -> device.get("/api/topology").path("inPlace").asBoolean());
-                assertThat(edit(device, press, 0, 0)).containsExactly("0/0");
+                assertThat(applyVersions(device, press, 0, 0)).containsExactly("0/0");
 
-                assertThat(edit(device, press, 1, 1)).isSubsetOf("0/0", "1/1");
-                assertThat(edit(device, press, 2, 2)).isSubsetOf("1/1", "2/2");
+                assertThat(applyVersions(device, press, 1, 1)).isSubsetOf("0/0", "1/1");
+                assertThat(applyVersions(device, press, 2, 2)).isSubsetOf("1/1", "2/2");
                 // An edit of only one of them takes effect too.
-                assertThat(edit(device, press, 3, 2)).isSubsetOf("2/2", "3/2");
-                assertThat(edit(device, press, 3, 3)).isSubsetOf("3/2", "3/3");
+                assertThat(applyVersions(device, press, 3, 2)).isSubsetOf("2/2", "3/2");
+                assertThat(applyVersions(device, press, 3, 3)).isSubsetOf("3/2", "3/3");
             }
         }
     }
 
-    /** Applies the edit, and returns the settings that kanban met until the edit had taken effect. */
-    private List<Object> edit(Device device, KanbanSender press, int rule, int program) {
+    /** Applies these versions, and returns the pairs of versions that kanban met until the edit had taken effect. */
+    private List<Object> applyVersions(Device device, KanbanSender press, int rule, int program) {
         CompletableFuture<?> applied = CompletableFuture.runAsync(
                 () -> device.apply(SERVICES.formatted(rule, program, Programs.part("Stamp"))));
         Set<Object> seen = new LinkedHashSet<>();

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends a marked ID through each kind of rule and into a health alert, erases it, and searches the whole device for it. */
+/**
+ * Tests that erasing a person leaves their ID only in the places that the manual lists. It sends the ID through each
+ * kind of rule (built-in processing step) and into a health alert, erases it, and searches the device's API, Redis and
+ * files for it.
+ */
 @OnRabbitMq
 @Tag("more")
 class ErasureSearchTest {
@@ -107,6 +111,7 @@ class ErasureSearchTest {
             await().atMost(LIMIT)
                     .until(() ->
                             device.ask("/api/kanban?service=on-call").body().contains("cleared"));
+            // The comments below quote the manual's exceptions.
             await().atMost(LIMIT)
                     .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() -> assertThat(search(device))
@@ -120,6 +125,7 @@ class ErasureSearchTest {
         }
     }
 
+    /** Returns every API path, Redis key and file that contains the ID. */
     private static Set<String> search(Device device) throws IOException {
         Set<String> places = new TreeSet<>();
         List<String> services =

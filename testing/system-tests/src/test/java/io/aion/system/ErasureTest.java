@@ -31,7 +31,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Checks on a whole device that an erasure removes one person's data everywhere, and keeps other people's data. */
+/**
+ * Checks on a whole device that an erasure removes one person's kanban (messages), files and stored values, and keeps
+ * other people's data. A kanban with the key "done" has no receiver. One with the key "default" waits in the queue of
+ * "gate", which never reads.
+ */
 @OnRabbitMq
 class ErasureTest {
 
@@ -78,11 +82,11 @@ class ErasureTest {
         return file;
     }
 
-    private static JsonNode erasure(Device device) {
+    private static JsonNode firstErasure(Device device) {
         return device.get("/api/erasures").path("erasures").path(0);
     }
 
-    private static String log(Device device) {
+    private static String loggedKanban(Device device) {
         return device.get("/api/kanban?service=door").path("kanban").toString();
     }
 
@@ -94,9 +98,9 @@ class ErasureTest {
                 KanbanSender sender = KanbanSender.open(new BrokerAddress(device.amqp()), SENDING, CLOCK)) {
             device.apply(SERVICES);
             Instant before = CLOCK.instant();
-            Path done = sendPicture(device, sender, PERSON_WITH_QUOTES, "done");
-            Path waiting = sendPicture(device, sender, PERSON_WITH_QUOTES, "default");
-            Path other = sendPicture(device, sender, OTHER, "done");
+            Path finishedFile = sendPicture(device, sender, PERSON_WITH_QUOTES, "done");
+            Path queuedFile = sendPicture(device, sender, PERSON_WITH_QUOTES, "default");
+            Path otherPersonsFile = sendPicture(device, sender, OTHER, "done");
             device.change(
                     "POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"Jane \\\"$JJ\\\" *O'Neil\"}}}");
             device.change("POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"4711\"}}}");
@@ -107,7 +111,7 @@ class ErasureTest {
                             == 3);
             Aionctl aionctl = device.aionctl();
             aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--dry-run").exits(0);
-            assertThat(done).exists();
+            assertThat(finishedFile).exists();
             String output = aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--yes")
                     .exits(0)
                     .out();
@@ -117,24 +121,25 @@ class ErasureTest {
             device.allInOne().kill();
             device.allInOne().start();
             device.awaitReady();
-            await("what nobody needs has gone").atMost(LIMIT).until(() -> !Files.exists(done));
-            assertThat(waiting).as("a kanban for gate needs it").exists();
+            await("what nobody needs has gone").atMost(LIMIT).until(() -> !Files.exists(finishedFile));
+            assertThat(queuedFile).as("a kanban for gate needs it").exists();
             consumeAtGate(device);
-            await("the rest has gone, too").atMost(LIMIT).until(() -> !Files.exists(waiting));
+            await("the rest has gone, too").atMost(LIMIT).until(() -> !Files.exists(queuedFile));
             await().atMost(LIMIT)
-                    .until(() -> erasure(device).path("gone").path("kanban").asInt() == 2);
-            assertThat(other).exists();
-            assertThat(log(device)).contains(OTHER).doesNotContain("Jane");
+                    .until(() -> firstErasure(device).path("gone").path("kanban").asInt() == 2);
+            assertThat(otherPersonsFile).exists();
+            assertThat(loggedKanban(device)).contains(OTHER).doesNotContain("Jane");
             assertThat(device.text("/api/static/last")).contains(OTHER).doesNotContain("Jane");
             assertThat(aionctl.run("get", "erasures").exits(0).out())
                     .contains("a person")
                     .doesNotContain("Jane");
             assertThat(storedErasures(device)).doesNotContain("Jane").doesNotContain(OTHER);
             Path restored = sendPicture(device, sender, PERSON_WITH_QUOTES, "done", before);
-            await().atMost(LIMIT).until(() -> log(device).contains("Jane"));
+            await().atMost(LIMIT).until(() -> loggedKanban(device).contains("Jane"));
+            // This marker tells AION that a backup was restored, so it repeats its erasures.
             Files.writeString(device.data().resolve(".sweeper/restored"), "");
             await("a backup brings nobody back").atMost(LIMIT).until(() -> !Files.exists(restored));
-            await().atMost(LIMIT).until(() -> !log(device).contains("Jane"));
+            await().atMost(LIMIT).until(() -> !loggedKanban(device).contains("Jane"));
         }
     }
 

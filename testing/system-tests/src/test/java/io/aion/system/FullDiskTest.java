@@ -35,7 +35,8 @@ class FullDiskTest {
     /** Sends few but large kanban, because the test must handle each waiting kanban before it ends. */
     private static final int PER_SECOND = 25;
 
-    private static final int FILLING = 32_000;
+    private static final int PADDING_CHARS = 32_000;
+    /** The number of kanban (messages) that must pass the pipeline to show that it is running. */
     private static final int FLOWING = 100;
     /**
      * Fewer kanban than fit into the remaining space, including their copies in the log and in RabbitMQ's own files.
@@ -53,11 +54,13 @@ class FullDiskTest {
         Optional<TestBroker> broker = TestBroker.onSmallDisk(MEGABYTES);
         Assumptions.assumeTrue(broker.isPresent(), "no disk to be filled; why is said above");
         try (Device device = new Device(folder, broker.get())) {
-            device.apply(Chain.services(PER_SECOND, FILLING));
+            device.apply(Chain.services(PER_SECOND, PADDING_CHARS));
             Chain chain = new Chain(device);
             chain.awaitHandled(FLOWING);
             Map<String, String> processes = Snapshot.processes(device);
 
+            // Block the middle service of source, middle, sink, so that kanban pile up until the source gets no
+            // confirms.
             chain.hold();
             device.broker().disk().fill(INITIAL_FREE_BYTES);
             await("the disk is full")
@@ -78,7 +81,9 @@ class FullDiskTest {
                     "RabbitMQ %s with a full disk: %,d confirmed by then, %s%n",
                     device.broker().version(), confirmed, recovered ? "went on by itself" : "had to be started again");
 
+            // Every confirmed kanban arrived, in order.
             chain.end("sink").verify();
+            // No kanban was dead-lettered or unrouted.
             chain.nothingIsParked();
             assertThat(Snapshot.processes(device)).isEqualTo(processes);
         }

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FullTest {
 
     private static final int LIMIT_BYTES = 256 * 1024;
-    private static final int FILLING = 2_000;
+    private static final int PADDING_CHARS = 2_000;
+    /** The number of kanban (messages) that must pass the pipeline to show that it is running. */
     private static final int FLOWING = 50;
     /** The queue is full after three seconds. */
     private static final int PER_SECOND = 50;
@@ -33,16 +34,21 @@ class FullTest {
     private static final String REASON = "RabbitMQ accepts no kanban: its disk has";
 
     private Device device;
+    /**
+     * The pipeline source, middle, sink. {@code hold} blocks middle, and {@code standsStill} waits until the source
+     * gets no more confirms and returns their count.
+     */
     private Chain chain;
     private Map<String, String> processes;
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+        // A spill limit of 0 disables the disk buffer that would otherwise relieve a full queue.
         device = new Device(
                 folder,
                 "--aion.service-broker.queue-limit=" + LIMIT_BYTES + "B",
                 "--aion.service-broker.spill-limit=0");
-        device.apply(Chain.services(PER_SECOND, FILLING, "side"));
+        device.apply(Chain.services(PER_SECOND, PADDING_CHARS, "side"));
         chain = new Chain(device);
         chain.awaitHandled(FLOWING);
         new Progress(device.data().resolve("side_1/handled")).await(FLOWING, device.allInOne());
@@ -71,7 +77,7 @@ class FullTest {
         chain.hold();
         int confirmedWhenBlocked = chain.standsStill();
         long waiting = device.host().countMessages("before.middle.001");
-        assertThat(waiting * FILLING).as("bytes that wait").isBetween(LIMIT_BYTES / 2L, LIMIT_BYTES * 2L);
+        assertThat(waiting * PADDING_CHARS).as("bytes that wait").isBetween(LIMIT_BYTES / 2L, LIMIT_BYTES * 2L);
         assertThat(device.aionctl().run("get", "services").exits(0).out()).contains("middle");
         chain.release();
         chain.awaitHandled(confirmedWhenBlocked + FLOWING);

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills status-kanban with SIGKILL and restarts it, while kanban flow through it between gRPC clients: four instances
- * each of {@code from}, {@code over} and {@code to}. Every confirmed kanban must arrive. Duplicates are only counted,
- * because gRPC without acknowledgements can't prevent them.
+ * Kills status-kanban (the gRPC gateway) with SIGKILL and restarts it, while numbered kanban (messages) flow through it
+ * between gRPC clients: four instances each of {@code from}, {@code over} and {@code to}. Every confirmed kanban must
+ * arrive. Duplicates are only counted, because gRPC without acknowledgements can't prevent them.
  *
  * <p>{@code -Daion.kills} sets the number of kills (3 in {@code make test-more}). {@code -Daion.rate} sets the kanban
  * per second. The default is low, so that a slow machine has time for the restart.
@@ -87,7 +87,7 @@ class GatewayKillTest {
             List<Future<?>> running = new ArrayList<>();
             try {
                 for (int number = 1; number <= INSTANCES; number++) {
-                    start(device.grpc(), number, senders, receivers, running, threads);
+                    startClients(device.grpc(), number, senders, receivers, running, threads);
                 }
                 awaitMore(100, device, running);
                 for (int kill = 0; kill < KILLS; kill++) {
@@ -116,10 +116,11 @@ class GatewayKillTest {
                 receivers.forEach(GrpcCaller::close);
             }
         }
-        print(pauses);
+        printReport(pauses);
     }
 
-    private void start(
+    /** Starts the instance with this number of each of the three services. */
+    private void startClients(
             int port,
             int number,
             List<GrpcCaller> senders,
@@ -178,7 +179,7 @@ class GatewayKillTest {
         }
     }
 
-    private void print(List<Duration> pauses) {
+    private void printReport(List<Duration> pauses) {
         long sent = confirmed.values().stream().mapToLong(List::size).sum();
         long duplicates = 0;
         long disordered = 0;

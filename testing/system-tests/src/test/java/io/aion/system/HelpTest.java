@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Tests health alert notifications and the audit log on a whole device. */
+/**
+ * Tests health alert notifications and the audit log on a whole device, named "hall". Alerts go to the rule "on-call",
+ * and AION calls the heartbeat URL only while it is healthy. A file in the folder {@code notices} raises an alert.
+ */
 @OnRabbitMq
 @Tag("more")
 class HelpTest {
@@ -107,6 +110,7 @@ class HelpTest {
                     .atMost(LIMIT)
                     .until(() -> device.get("/api/topology").path("inPlace").asBoolean());
             device.change("POST", "/api/services/desk/1/kanban", "{\"metadata\":{\"guest\":\"Tanaka\"}}");
+            // This fails, and is recorded as a refused change.
             aionctl.run("restart", "nobody");
             aionctl.run("erase", "person", "Tanaka", "--yes");
             Files.writeString(device.servicesFile(), "debug: yes\n" + yaml);
@@ -117,6 +121,7 @@ class HelpTest {
             JsonNode entries = aionctl.run("get", "audit", "--since", "1h", "-o", "json")
                     .exits(0)
                     .json();
+            // Each entry is its action and its source. The dry run is not recorded.
             assertThat(entries.valueStream()
                             .map(one -> one.path("action").asString() + " "
                                     + one.path("source").asString()))
@@ -131,10 +136,12 @@ class HelpTest {
             assertThat(aionctl.run("get", "audit", "--csv").exits(0).out())
                     .contains("at,action,person", "\"refused: status 404\"")
                     .doesNotContain("Tanaka");
+            // ask sends no token.
             assertThat(device.ask("/api/audit").status()).isEqualTo(403);
         }
     }
 
+    /** Returns each notification as "state device subject". The failed backup has an empty subject. */
     private static List<String> notifications(Device device) {
         return device.get("/api/kanban?service=on-call").findValuesAsString("line");
     }

@@ -39,9 +39,10 @@ class KillTest {
 
     private static final int ROUNDS = Integer.getInteger("aion.rounds", 1);
     private static final String ONLY = System.getProperty("aion.kill", "");
-    private static final int APART = Integer.getInteger("aion.apart", 20);
+    private static final int KANBAN_BETWEEN_KILLS = Integer.getInteger("aion.apart", 20);
     private static final int RATE = Integer.getInteger("aion.rate", 50);
     private static final boolean IN_MEMORY = Boolean.getBoolean("aion.inMemory");
+    /** The number of kanban (messages) that must pass the pipeline to show that it is running. */
     private static final int FLOWING = 100;
 
     /** Kept after a failure, because the files of sent and handled kanban and the logs explain it. */
@@ -70,7 +71,7 @@ class KillTest {
             List<Outage> outages = new ArrayList<>();
             for (int round = 1; round <= ROUNDS; round++) {
                 for (Kill kill : kills) {
-                    chain.awaitPassed(APART + random.nextInt(60));
+                    chain.awaitPassed(KANBAN_BETWEEN_KILLS + random.nextInt(60));
                     Instant start = Instant.now();
                     kill.action().run();
                     Instant started = Instant.now();
@@ -79,11 +80,11 @@ class KillTest {
                     outages.add(outage);
                     System.out.printf(
                             "%-14s round %2d: started again after %.1f s, %d kanban later after %.1f s%n",
-                            kill.name(), round, seconds(outage.again()), FLOWING, seconds(outage.all()));
+                            kill.name(), round, seconds(outage.untilRestarted()), FLOWING, seconds(outage.untilFlowing()));
                 }
             }
             Record record = chain.end("sink");
-            print(record, outages);
+            printReport(record, outages);
             record.verify();
             assertThat(record.confirmed()).hasSizeGreaterThan(FLOWING * kills.size());
         }
@@ -94,16 +95,16 @@ class KillTest {
      * kanban had arrived.
      */
     private record Outage(String name, Instant start, Instant started, Instant flowing) {
-        Duration again() {
+        Duration untilRestarted() {
             return Duration.between(start, started);
         }
 
-        Duration all() {
+        Duration untilFlowing() {
             return Duration.between(start, flowing);
         }
     }
 
-    private static void print(Record record, List<Outage> outages) {
+    private static void printReport(Record record, List<Outage> outages) {
         Printed printed = new Printed("kill");
         printed.line("%,d confirmed at %d/s, %d lost, %d handled again; %d rounds of each kill"
                 .formatted(
@@ -127,9 +128,9 @@ class KillTest {
                             name,
                             name.equals("middle") || name.equals("sink")
                                     ? ""
-                                    : medianAndWorst(own.stream().map(Outage::again)),
+                                    : medianAndWorst(own.stream().map(Outage::untilRestarted)),
                             medianAndWorst(own.stream().map(one -> record.longestPause(one.start(), one.flowing()))),
-                            medianAndWorst(own.stream().map(Outage::all))));
+                            medianAndWorst(own.stream().map(Outage::untilFlowing))));
         }
     }
 
@@ -150,6 +151,7 @@ class KillTest {
 
     private static List<Kill> kills(Device device, Chain chain) {
         return List.of(
+                // all-in-one runs all of AION's own services, and the store is the database of its log.
                 new Kill("all-in-one", () -> {
                     device.allInOne().kill();
                     device.allInOne().start();

@@ -21,14 +21,15 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs a services.yml that connects its microservices by queue names in {@code env}, as users of the original AION do.
- * The device starts with no queues or users.
+ * Runs a services.yml that connects its microservices by queue names in {@code env}, as users of the original AION
+ * (this project's predecessor) do. "identify" forwards each kanban (message) to "register" and rejects those that
+ * contain "bad", while "deaf" never connects. The device starts with no queues or users.
  */
 @OnRabbitMq
 @Tag("more")
 class NamedQueuesTest {
 
-    private static final int KANBAN = 20;
+    private static final int KANBAN_COUNT = 20;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -45,10 +46,10 @@ class NamedQueuesTest {
                 channel.confirmSelect();
                 channel.basicPublish("", "deaf-queue", null, new byte[1]);
                 publish(channel, "{\"bad\":true}");
-                for (int i = 1; i <= KANBAN; i++) {
+                for (int i = 1; i <= KANBAN_COUNT; i++) {
                     publish(channel, "{\"n\":" + i + "}");
                 }
-                List<String> expected = IntStream.rangeClosed(1, KANBAN)
+                List<String> expected = IntStream.rangeClosed(1, KANBAN_COUNT)
                         .mapToObj(n -> "{\"n\":" + n + "}")
                         .toList();
                 await("all have come through, in order")
@@ -69,7 +70,7 @@ class NamedQueuesTest {
                 .atMost(Progress.LIMIT)
                 .until(() -> handled(device, "register").contains("{\"byHand\":true}"));
         await("the live status counts the named queues").atMost(Progress.LIMIT).untilAsserted(() -> {
-            assertThat(liveStatusOf(device, "register").path("in").asInt()).isEqualTo(KANBAN + 1);
+            assertThat(liveStatusOf(device, "register").path("in").asInt()).isEqualTo(KANBAN_COUNT + 1);
             assertThat(liveStatusOf(device, "deaf").path("waiting").asInt(0)).isEqualTo(1);
         });
         await("a program that never connects is a health alert")
@@ -104,18 +105,18 @@ class NamedQueuesTest {
         for (String command : List.of("resend", "drop")) {
             await("it is parked")
                     .atMost(Progress.LIMIT)
-                    .until(() -> parked(device).size() == 1);
-            JsonNode parked = parked(device).get(0);
-            assertThat(parked.path("virtualHost").asString()).isEqualTo("vision");
-            assertThat(parked.path("from").asString()).isEqualTo("identify-queue");
-            String id = parked.path("id").asString();
+                    .until(() -> deadLetters(device).size() == 1);
+            JsonNode deadLetter = deadLetters(device).get(0);
+            assertThat(deadLetter.path("virtualHost").asString()).isEqualTo("vision");
+            assertThat(deadLetter.path("from").asString()).isEqualTo("identify-queue");
+            String id = deadLetter.path("id").asString();
             String output = device.aionctl().run("dead", command, id).exits(0).out();
             assertThat(output).contains(command.equals("drop") ? "dropped" : "resent to identify-queue");
         }
-        assertThat(parked(device)).isEmpty();
+        assertThat(deadLetters(device)).isEmpty();
     }
 
-    private static JsonNode parked(Device device) {
+    private static JsonNode deadLetters(Device device) {
         return device.aionctl().run("dead", "list", "-o", "json").exits(0).json();
     }
 
@@ -123,15 +124,15 @@ class NamedQueuesTest {
     private static void checkKanbanLog(Device device) {
         await("the log has them")
                 .atMost(Progress.LIMIT)
-                .until(() -> kanban(device).size() == KANBAN);
-        for (JsonNode entry : kanban(device)) {
+                .until(() -> loggedKanban(device).size() == KANBAN_COUNT);
+        for (JsonNode entry : loggedKanban(device)) {
             assertThat(entry.path("number").asInt()).isEqualTo(1);
             assertThat(entry.path("key").asString()).isEqualTo("register-queue");
         }
         await("the board has them").atMost(Progress.LIMIT).until(() -> {
             for (JsonNode line : device.get("/api/board").path("services")) {
                 if (line.path("service").asString().equals("identify")) {
-                    return line.path("out").asInt() == KANBAN
+                    return line.path("out").asInt() == KANBAN_COUNT
                             && line.path("lastOut").path("key").asString().equals("register-queue");
                 }
             }
@@ -140,7 +141,7 @@ class NamedQueuesTest {
         assertThat(device.get("/api/board").path("totals").path("lost").asInt()).isZero();
     }
 
-    private static JsonNode kanban(Device device) {
+    private static JsonNode loggedKanban(Device device) {
         return device.aionctl()
                 .run("get", "kanban", "--service", "identify", "--limit", "100", "-o", "json")
                 .exits(0)
@@ -189,6 +190,7 @@ class NamedQueuesTest {
         channel.waitForConfirmsOrDie(Progress.LIMIT.toMillis());
     }
 
+    /** Returns the bodies that the service has recorded in its file. */
     private static List<String> handled(Device device, String service) throws Exception {
         Path file = device.data().resolve(service + "_1/handled");
         return Files.exists(file) ? Files.readAllLines(file) : List.of();

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sends poison kanban through a whole device. Each moves to the dead-letter queue with its reason, and the next valid
- * kanban is handled. An operator can inspect it with aionctl, and resend it once the handler is fixed. A hanging
- * handler is reported.
+ * Sends poison kanban (messages) through a whole device. Each moves to the dead-letter queue ("is parked") with its
+ * reason, and the next valid kanban is handled. An operator can inspect it with aionctl, and resend it once the handler
+ * is fixed. A hanging handler is reported.
  */
 @OnRabbitMq
 @Tag("more")
@@ -41,7 +41,9 @@ class PoisonTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
+    /** A part of the expected dead-letter reason, by kanban ID. */
     private final Map<String, String> reasons = new LinkedHashMap<>();
+    /** The IDs that each service must handle, in order. */
     private final Map<String, List<String>> good = new LinkedHashMap<>();
 
     @Test
@@ -92,33 +94,33 @@ class PoisonTest {
             channel.confirmSelect();
             new Sending(channel, "hung").publish("hangs", JSON, kanbanWithAction("hang"));
             Sending kept = new Sending(channel, "kept");
-            kept.good();
-            kept.bad("bad-json", JSON, "{\"metadata\": {\"n\": 1".getBytes(StandardCharsets.UTF_8), "JSON");
-            kept.bad(
+            kept.publishValid();
+            kept.publishPoison("bad-json", JSON, "{\"metadata\": {\"n\": 1".getBytes(StandardCharsets.UTF_8), "JSON");
+            kept.publishPoison(
                     "deep",
                     JSON,
                     ("{\"metadata\":{\"a\":" + "[".repeat(10_000) + "]".repeat(10_000) + "}}")
                             .getBytes(StandardCharsets.UTF_8),
                     "nested deeper than 100");
-            kept.bad(
+            kept.publishPoison(
                     "large",
                     JSON,
                     ("{\"metadata\":{\"a\":\"" + "x".repeat(9 * MIB) + "\"}}").getBytes(StandardCharsets.UTF_8),
                     "the limit is 8388608");
-            kept.bad(
+            kept.publishPoison(
                     "types",
                     JSON,
                     "{\"processNumber\":\"one\",\"fileList\":3}".getBytes(StandardCharsets.UTF_8),
                     "processNumber must be a whole number");
-            kept.bad("protobuf", "application/x-protobuf", new byte[] {0x0F, 0x7F, 0x00, (byte) 0xFF}, "protobuf");
-            kept.bad("throws", JSON, kanbanWithAction("throw"), "does not like it");
+            kept.publishPoison("protobuf", "application/x-protobuf", new byte[] {0x0F, 0x7F, 0x00, (byte) 0xFF}, "protobuf");
+            kept.publishPoison("throws", JSON, kanbanWithAction("throw"), "does not like it");
             // Use separate services, so that a dying process holds no other kanban, which would be handled or
             // dead-lettered twice.
             Sending fragile = new Sending(channel, "fragile");
-            fragile.bad("kills-fragile", JSON, kanbanWithAction("die"), "ended");
+            fragile.publishPoison("kills-fragile", JSON, kanbanWithAction("die"), "ended");
             Sending lazy = new Sending(channel, "lazy");
             // Either AION or the restarted program moves it to the dead-letter queue, whichever comes first.
-            lazy.bad("kills-lazy", JSON, kanbanWithAction("die"), "ended");
+            lazy.publishPoison("kills-lazy", JSON, kanbanWithAction("die"), "ended");
         }
     }
 
@@ -132,13 +134,13 @@ class PoisonTest {
             this.service = service;
         }
 
-        void bad(String id, String type, byte[] body, String reason) throws Exception {
+        void publishPoison(String id, String type, byte[] body, String reason) throws Exception {
             reasons.put(id, reason);
             publish(id, type, body);
-            good();
+            publishValid();
         }
 
-        void good() throws Exception {
+        void publishValid() throws Exception {
             List<String> ids = good.computeIfAbsent(service, _ -> new ArrayList<>());
             String id = service + "-good-" + (ids.size() + 1);
             ids.add(id);
@@ -174,6 +176,7 @@ class PoisonTest {
             assertThat(letters.get(id).path("reason").asString()).as(id).contains(reason);
         });
         assertThat(aionctl.run("dead", "list").exits(0).out()).contains(reasons.keySet());
+        // Exit code 5 means that the item does not exist.
         aionctl.run("dead", "show", "nobody").exits(5);
     }
 
@@ -215,6 +218,10 @@ class PoisonTest {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
+    /**
+     * All four run the same program, which throws, dies or hangs as a kanban's field "do" says, until the file "mended"
+     * exists. "kept" keeps running, "fragile" dies, "hung" hangs, and "lazy" starts on demand and dies.
+     */
     private static String services() {
         String command = Programs.part("Moody");
         return """

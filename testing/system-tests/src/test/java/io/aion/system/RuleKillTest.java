@@ -35,8 +35,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills status-kanban with SIGKILL while its rules process readings. The rows and alarms must equal those of the same
- * rules run in memory, each once and in order. {@code -Daion.kills} sets the number of kills.
+ * Kills status-kanban ({@code device.gateway()}) with SIGKILL while its rules (built-in processing steps) process
+ * pressure readings. The windows' rows and the alarms must equal those of the same rules run in memory, each once and
+ * in order. {@code -Daion.kills} sets the number of kills.
  */
 @OnRabbitMq
 @Tag("more")
@@ -107,9 +108,11 @@ class RuleKillTest {
         });
     }
 
+    /** Sends one round of readings, and computes their expected rows and alarms in memory. */
     private void send(KanbanSender press, Random random) throws InterruptedException {
         for (int i = 0; i < READINGS_FOR_A_KILL; i++) {
             time += STEP;
+            // 0 to 400 bar, so three in four readings are above the alarm's limit.
             Kanban reading = Kanban.of(Map.of("raw", random.nextInt(4_000)));
             String id = KanbanId.newFlowId(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
             var unused = press.send(

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each service starts with {@code java -jar}, as its README says, and only the token changes its log levels. */
+/**
+ * Tests that each of AION's services starts with {@code java -jar}, as its README says, and that changing a log level
+ * through Spring's actuator needs the API token. {@code Part} is a child process, and {@code tail()} its last output.
+ */
 @OnRabbitMq
 @Tag("more")
 class ServiceJarsTest {
@@ -49,14 +52,14 @@ class ServiceJarsTest {
                 Part program = new Part(service, home, command(service, home, host), Map.of())) {
             await().atMost(Duration.ofMinutes(2))
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> !program.isAlive() || send(logger()).statusCode() == 200);
+                    .until(() -> !program.isAlive() || send(loggerRequest()).statusCode() == 200);
             assertThat(program.isAlive()).as(program.tail()).isTrue();
 
             assertThat(setDebug("wrong")).isEqualTo(401);
-            assertThat(send(logger()).body()).contains("INFO").doesNotContain("DEBUG");
+            assertThat(send(loggerRequest()).body()).contains("INFO").doesNotContain("DEBUG");
             assertThat(setDebug(Files.readString(home.resolve("token")).strip()))
                     .isEqualTo(204);
-            assertThat(send(logger()).body()).contains("DEBUG");
+            assertThat(send(loggerRequest()).body()).contains("DEBUG");
         }
     }
 
@@ -90,13 +93,13 @@ class ServiceJarsTest {
     }
 
     private int setDebug(String token) throws IOException, InterruptedException {
-        return send(logger().header("Authorization", "Bearer " + token)
+        return send(loggerRequest().header("Authorization", "Bearer " + token)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString("{\"configuredLevel\": \"DEBUG\"}")))
                 .statusCode();
     }
 
-    private HttpRequest.Builder logger() {
+    private HttpRequest.Builder loggerRequest() {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + actuatorPort + "/actuator/loggers/io.aion"))
                 .timeout(Duration.ofSeconds(20));
     }

@@ -44,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Checks that this AION can read all state that earlier versions have stored.
+ * Checks that this AION can read all state that earlier versions have stored. Each archive has a version's files, Redis
+ * data and queued kanban (messages), and the API responses that it gave, which this version must reproduce.
  * {@code testing/system-tests/stored/README.md} describes the archives, and how to add one.
  */
 @OnRabbitMq
@@ -91,7 +92,7 @@ class StoredStateTest {
         Path state = extracted.resolve("state");
         byte[] file = Files.readAllBytes(state.resolve("home/config/services.yml"));
         try (Device device =
-                new Device(state, TestBroker.own(), (host, redis) -> fill(extracted, host, redis), KEEP_ALL)) {
+                new Device(state, TestBroker.own(), (host, redis) -> restoreServers(extracted, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
                 String path = withoutNewerKanban(answer.getKey(), answer.getValue());
                 JsonNode recorded =
@@ -106,15 +107,16 @@ class StoredStateTest {
             assertThat(Files.readAllBytes(device.servicesFile())).isEqualTo(file);
             assertThat(device.get("/api/topology").path("refused")).isEmpty();
 
-            String parked =
+            String deadLetterId =
                     answers.path("/api/dead?queue=dead").path(0).path("id").asString();
-            device.change("POST", "/api/dead/" + parked + "/resend", "");
+            device.change("POST", "/api/dead/" + deadLetterId + "/resend", "");
             List<String> waiting = waiting(extracted, "before.camera.001");
             assertThat(received(device, "camera", waiting.size() + 1))
                     .startsWith(waiting.toArray(String[]::new))
-                    .endsWith(parked);
+                    .endsWith(deadLetterId);
             waiting = waiting(extracted, "before.report.001");
             assertThat(received(device, "report", waiting.size())).isEqualTo(waiting);
+            // Only some archives have rules and handler state.
             if (Files.exists(state.resolve("home/Data/gauge_1"))) {
                 assertRuleAndHandlerStateContinues(device);
             }
@@ -129,6 +131,7 @@ class StoredStateTest {
         List<JsonNode> results = new CopyOnWriteArrayList<>();
         try (MicroserviceClient gauge = connect(device, "gauge");
                 MicroserviceClient sink = connect(device, "results")) {
+            // The handler outputs its stored count, 100, as a pressure in bar, which clears the alarm.
             gauge.receive(work -> work.finish(
                     Kanban.of(Map.of("bar", Objects.requireNonNull(work.state().get("readings"))))));
             sink.receive(work ->
@@ -227,19 +230,19 @@ class StoredStateTest {
     }
 
     /** Restores RabbitMQ's queues and messages, and replays the commands of Redis's append-only file. */
-    private static void fill(Path extracted, TestVirtualHost host, TestRedis redis) {
+    private static void restoreServers(Path extracted, TestVirtualHost host, TestRedis redis) {
         JsonMapper json = JsonMapper.shared();
         String definitions = "/definitions/" + host.name();
         try {
-            Map<String, ?> recorded = map(json, Files.readString(extracted.resolve("definitions.json")));
+            Map<String, ?> recorded = parseObject(json, Files.readString(extracted.resolve("definitions.json")));
             host.api().post(definitions, Map.of("queues", Objects.requireNonNull(recorded.get("queues"))));
             for (String message : messages(extracted)) {
-                put(host, map(json, message));
+                restoreMessage(host, parseObject(json, message));
             }
             host.api().post(definitions, recorded);
             URI address = URI.create(redis.url());
             try (Socket socket = new Socket(address.getHost(), address.getPort())) {
-                socket.getOutputStream().write(commands(extracted.resolve("state/redis/appendonlydir"), host.name()));
+                socket.getOutputStream().write(redisCommands(extracted.resolve("state/redis/appendonlydir"), host.name()));
                 socket.getOutputStream().write("QUIT\r\n".getBytes(StandardCharsets.UTF_8));
                 InputStream replies = socket.getInputStream();
                 assertThat(new String(replies.readAllBytes(), StandardCharsets.UTF_8))
@@ -254,7 +257,7 @@ class StoredStateTest {
      * Publishes a message with its original exchange and routing key, which identify its sender. The temporary exchange
      * is bound only to this queue. The real exchanges are restored afterwards.
      */
-    private static void put(TestVirtualHost host, Map<String, ?> message) {
+    private static void restoreMessage(TestVirtualHost host, Map<String, ?> message) {
         String exchanges = "/exchanges/" + host.name() + "/";
         String exchange = String.valueOf(message.get("exchange"));
         Object queue = message.get("queue");
@@ -274,7 +277,7 @@ class StoredStateTest {
      * Returns the write commands that Redis logged, in order. Rewrites them for the test's Redis database, and puts the
      * test's virtual host into the keys.
      */
-    private static byte[] commands(Path folder, String host) throws IOException {
+    private static byte[] redisCommands(Path folder, String host) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             StringBuilder commands = new StringBuilder();
             for (Path file : files.filter(name -> name.toString().endsWith(".incr.aof"))
@@ -293,7 +296,7 @@ class StoredStateTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static Map<String, ?> map(JsonMapper json, String text) {
+    private static Map<String, ?> parseObject(JsonMapper json, String text) {
         return json.readValue(text, Map.class);
     }
 }

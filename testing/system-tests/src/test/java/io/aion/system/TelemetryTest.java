@@ -24,7 +24,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests the metrics, traces, logs and health of a running all-in-one, and checks that they leak no payload or secret.
+ * Tests the metrics, traces, logs and health of all-in-one (all of AION's services in one process), and checks that
+ * they leak no payload or secret. The set-up sends one kanban (message) through "middle" to "sink", and one to
+ * "refused", which dead-letters it. A flow is a kanban with all that result from it.
  */
 @OnRabbitMq
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,7 +45,7 @@ class TelemetryTest {
     private static Collector collector;
     private static Device device;
     private static String flow = "";
-    private static String dead = "";
+    private static String deadLetterId = "";
 
     @BeforeAll
     static void sendOneValidAndOneFailingKanban() throws IOException {
@@ -63,7 +65,8 @@ class TelemetryTest {
                 .atMost(TIMEOUT)
                 .until(() -> device.get("/api/topology").path("inPlace").asBoolean());
         flow = send("middle");
-        dead = send("refused");
+        deadLetterId = send("refused");
+        // The log has three entries: the manual send, middle and sink.
         await("the kanban has passed and is in the log")
                 .atMost(TIMEOUT)
                 .untilAsserted(
@@ -73,7 +76,7 @@ class TelemetryTest {
                                 .hasSize(3));
         await("the other one is given up")
                 .atMost(TIMEOUT)
-                .until(() -> device.ask("/api/dead?queue=dead").body().contains(dead));
+                .until(() -> device.ask("/api/dead?queue=dead").body().contains(deadLetterId));
     }
 
     @AfterAll
@@ -104,6 +107,7 @@ class TelemetryTest {
                     .isEqualTo(1);
             assertThat(scrape.value("aion_kanban_hop_seconds{number=\"1\",quantile=\"0.5\",service=\"sink\"}"))
                     .isBetween(0.0, 60.0);
+            // By default, 99 % of a service's cycles must be on time.
             assertThat(scrape.value("aion_cycle_goal{number=\"1\",service=\"sink\"}"))
                     .isEqualTo(0.99);
             assertThat(scrape.value("aion_kanban_dead")).isEqualTo(1);
@@ -139,14 +143,14 @@ class TelemetryTest {
     @Test
     @Order(1)
     void logLinesAreStructuredAndNameKanbanAndFlow() {
-        device.change("POST", "/api/dead/" + dead + "/resend", "");
+        device.change("POST", "/api/dead/" + deadLetterId + "/resend", "");
         await("the line about it")
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(Written.lines(device.allInOne()))
                         .anySatisfy(line -> {
-                            assertThat(line.path("message").asString()).startsWith("resent kanban " + dead);
-                            assertThat(line.path("kanban").asString()).isEqualTo(dead);
-                            assertThat(line.path("flow").asString()).isEqualTo(dead);
+                            assertThat(line.path("message").asString()).startsWith("resent kanban " + deadLetterId);
+                            assertThat(line.path("kanban").asString()).isEqualTo(deadLetterId);
+                            assertThat(line.path("flow").asString()).isEqualTo(deadLetterId);
                         }));
         assertThat(Written.lines(device.allInOne())).allSatisfy(line -> {
             assertThat(line.path("@timestamp").asString()).isNotEmpty();
@@ -239,7 +243,7 @@ class TelemetryTest {
                 "/api/kanban?limit=100",
                 "/api/trace/" + flow,
                 "/api/dead?queue=dead",
-                "/api/dead/" + dead,
+                "/api/dead/" + deadLetterId,
                 "/api/dead/nothing",
                 "/api/services/nothing/1/log",
                 "/api/services/middle/1/log",
@@ -281,6 +285,7 @@ class TelemetryTest {
     @Order(4)
     void sigtermCausesAGracefulShutdown() {
         int before = Written.lines(device.allInOne()).size();
+        // Sends SIGTERM, and waits up to 40 s.
         assertThat(device.allInOne().endsPolitely(40))
                 .as(device.allInOne().tail())
                 .isTrue();

@@ -14,7 +14,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code aionctl test} as a process, including programs on the RabbitMQ that this command starts. */
+/**
+ * Runs {@code aionctl test}, which checks a services.yml against the cases in its services.test.yml, as a process. The
+ * command starts its own RabbitMQ in a temporary "aion-sandbox" folder, and exits with 1 if a case fails. A case sends
+ * the messages in {@code given}, and lists each service's inputs in {@code expect}.
+ */
 @OnServers
 @Tag("more")
 class TestFilesTest {

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests {@code try} and {@code replay} on a time range that starts mid-shift, so the recipe, counter and alarm state
- * predate the range.
+ * Tests {@code aionctl try} (a dry run on logged messages) and {@code replay} on a time range that starts mid-shift, so
+ * the rules' state must come from an earlier snapshot. A packing line reports a weight limit ({@code most}), weights
+ * ({@code grams}) and a counter ({@code good}). {@code try} exits with 1 if the outputs differ.
  */
 @Tag("more")
 @OnRabbitMq
@@ -51,6 +52,7 @@ class TrialStateTest {
             send(device, "\"most\": 510, \"badge\": \"B-4711\"");
             send(device, "\"grams\": 520, \"good\": 100");
             awaitLogged(device, "counted", 1);
+            // Changing the file makes AION take a snapshot.
             device.apply(FILE + "  spare: {readyMade: {compute: {where: x}}}\n");
             await().atMost(Progress.LIMIT).until(() -> snapshots(device).contains("spare"));
             send(device, "\"grams\": 521, \"good\": 103");
@@ -69,7 +71,9 @@ class TrialStateTest {
                     .contains("1 fewer raised");
 
             device.aionctl().run("replay", since, "--to=history", "--yes").exits(0);
+            // The log lists replayed messages under the sender "(by hand)".
             JsonNode row = awaitLogged(device, "(by%20hand)&key=replayed", 1).at("/0/metadata");
+            // 110 - 103, where the 103 predates the replayed range.
             assertThat(row.at("/good/increase").asInt()).isEqualTo(7);
             assertThat(row).isEqualTo(awaitLogged(device, "counted", 3).at("/0/metadata"));
 

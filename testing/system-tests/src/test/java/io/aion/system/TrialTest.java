@@ -36,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests {@code try}, {@code replay} and recordings on the kanban log of a whole device. The sources send kanban with
- * past timestamps, 20 minutes apart, so the live rules process a backlog. No window or alarm falls due in real time
- * while a test runs.
+ * Tests {@code aionctl try} (a dry run), {@code replay} and recordings on a whole device's log of kanban (messages).
+ * The sources send kanban with past timestamps, 20 minutes apart, so no window or alarm falls due in real time while a
+ * test runs. aionctl exits with 1 if a dry run differs from the log, and with 5 if it refuses a command.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -51,6 +51,7 @@ class TrialTest {
     /** The pipelines run in rounds of ten. */
     private static final int RANDOM_PIPELINES = Boolean.getBoolean("aion.long") ? 200 : 10;
 
+    /** The services.yml that was last applied. */
     private final StringBuilder inEffect = new StringBuilder();
     private Path folder;
     private Device device;
@@ -89,10 +90,12 @@ class TrialTest {
                   checker: {always: yes, command: %s}
                   history: {always: yes, command: %2$s}
                   foreman: {always: yes, command: [sleep, "600"]}
-                """.formatted(waitOffTheClock(now), Programs.part("Middle"));
+                """.formatted(waitAwayFromNow(now), Programs.part("Middle"));
         Path picture = Files.writeString(
                 Files.createDirectories(device.data().resolve("press_1")).resolve("a.jpg"), "picture");
         apply(file);
+        // All readings are 100 bar, except 170 bar at step 30. The file of step 11 is missing, so a command that needs
+        // files skips that kanban. The note tests the CSV escaping of formulas.
         send(
                 "press",
                 now,
@@ -138,6 +141,7 @@ class TrialTest {
                 .out();
 
         int sent = Integer.parseInt(output.replaceFirst("(?s) kanban sent to history.*", ""));
+        // Six hours have 5 or 6 closed windows. The new formula doubles their maximum to 200.
         assertThat(sent).isBetween(5, 6);
         await().atMost(Progress.LIMIT)
                 .until(() -> logged("history").size() == windows + sent
@@ -163,6 +167,7 @@ class TrialTest {
                 .exits(0)
                 .out();
 
+        // Six hours have up to 18 readings.
         assertThat(output.strip()).matches("1[78] kanban sent to checker");
     }
 
@@ -189,7 +194,7 @@ class TrialTest {
                 Instant now = Instant.now();
                 StringBuilder file = new StringBuilder("microservices:\n");
                 for (int i = first; i < first + 10; i++) {
-                    String rule = rule("r" + i, 3, false, now, random, file);
+                    String rule = addRandomRule("r" + i, 3, false, now, random, file);
                     file.append("  source-%d: {nextService: {default: [{name: %s}]}}\n".formatted(i, rule));
                 }
                 apply(file.toString());
@@ -216,8 +221,8 @@ class TrialTest {
         });
     }
 
-    /** Adds a random rule and its successors to the file, and returns its name. */
-    private static String rule(
+    /** Adds a random rule and its successors, {@code depth} levels in all, to the file, and returns its name. */
+    private static String addRandomRule(
             String name, int depth, boolean behindWindow, Instant now, Random random, StringBuilder file) {
         int kind = behindWindow ? random.nextInt(2) : random.nextInt(depth == 1 ? 5 : 4);
         String x = behindWindow ? "x.max" : "x";
@@ -229,13 +234,13 @@ class TrialTest {
             case 2 -> "compute: {where: left %% %d != 0}".formatted(2 + random.nextInt(3));
             case 3 ->
                 "window: {every: %dm, wait: %s, fields: {x: [min, max, mean, count]}}"
-                        .formatted(20 * (1 + random.nextInt(3)), waitOffTheClock(now));
+                        .formatted(20 * (1 + random.nextInt(3)), waitAwayFromNow(now));
             default -> "alarm: {when: x > %d, for: 30m, by: line}".formatted(random.nextInt(50));
         };
         List<String> next = new ArrayList<>();
         // An alarm's outputs are too rare to feed a window.
         for (int i = 0; depth > 1 && kind != 1 && i < 1 + random.nextInt(2); i++) {
-            next.add("{name: " + rule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file) + "}");
+            next.add("{name: " + addRandomRule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file) + "}");
         }
         String key = kind == 0 && depth == 2 && behindWindow ? "high: [], default" : "default";
         file.append("  %s: {readyMade: {%s}, nextService: {%s: %s}}\n".formatted(name, settings, key, next));
@@ -243,7 +248,7 @@ class TrialTest {
     }
 
     /** Returns a {@code wait} with which each window closes about ten minutes before or after the current time. */
-    private static String waitOffTheClock(Instant now) {
+    private static String waitAwayFromNow(Instant now) {
         return now.getEpochSecond() / 60 % STEP.toMinutes() + 10 + "m";
     }
 

@@ -19,14 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests the pages of services.yml on a whole device: kanban with files, answers, subscriptions and static kanban. */
+/**
+ * Tests the API for users' own web pages, which services.yml lists under {@code pages}, on a whole device. A page sends
+ * kanban (messages), and subscribes with {@code want} to services, flows (a kanban and its results) and topics of
+ * stored values. "front" and "back" echo each kanban, and single quotes in JSON stand for double quotes.
+ */
 @OnRabbitMq
 @Tag("more")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserPagesTest {
 
-    private final int desk = FreePorts.next();
-    private final int other = FreePorts.next();
+    private final int deskPort = FreePorts.next();
+    private final int otherPort = FreePorts.next();
     private Device device;
 
     @BeforeAll
@@ -40,14 +44,14 @@ class UserPagesTest {
                 pages:
                   desk: {port: %2$d, access: open, sends: [front, press], follows: [front], writes: [choice, large, guests], maxRate: 1000}
                   other: {port: %3$d, access: open, sends: [front], follows: [back], maxRate: 1}
-                """.formatted(Programs.part("Echo"), desk, other));
+                """.formatted(Programs.part("Echo"), deskPort, otherPort));
         // Warm up: once this kanban is answered, each microservice has handled its first one.
-        try (PageBrowser browser = new PageBrowser(desk)) {
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
             await().atMost(Progress.LIMIT)
                     .until(() -> browser.call("POST", "/aion/send/front?ask=", "{'metadata':{}}")
                                     .statusCode()
                             == 200);
-            answer(browser, "{'metadata':{}}");
+            sendAndAwaitAnswer(browser, "{'metadata':{}}");
         }
     }
 
@@ -60,9 +64,10 @@ class UserPagesTest {
 
     @Test
     void requestWithFilesIsAnsweredWithTheLastKanbanOfItsFlow() throws Exception {
-        try (PageBrowser browser = new PageBrowser(desk);
-                PageBrowser stranger = new PageBrowser(other)) {
-            JsonNode answer = answer(
+        try (PageBrowser browser = new PageBrowser(deskPort);
+                PageBrowser stranger = new PageBrowser(otherPort)) {
+            // The body is a JSON line followed by the files' contents, "abc" and "de".
+            JsonNode answer = sendAndAwaitAnswer(
                     browser,
                     "{'metadata':{'name':'Kim','aionPage':'forged'},'files':[{'name':'../a.txt','size':3},{'name':'../a.txt','size':2}]}\nabcde");
             JsonNode kanban = answer.path("kanban");
@@ -75,7 +80,8 @@ class UserPagesTest {
                     .as("a changed link")
                     .isEqualTo(404);
 
-            assertThat(answer(browser, "{'metadata':{'key':'silent'}}").has("kanban"))
+            // The key "silent" makes the service drop the kanban.
+            assertThat(sendAndAwaitAnswer(browser, "{'metadata':{'key':'silent'}}").has("kanban"))
                     .isFalse();
 
             stranger.want("{'flows':['%s'],'services':['front']}"
@@ -88,10 +94,10 @@ class UserPagesTest {
 
     @Test
     void auditLogRecordsWhatAPageSendsWithValuesOnlyForMachineWrites() throws Exception {
-        try (PageBrowser browser = new PageBrowser(desk)) {
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
             browser.call("POST", "/aion/send/press", "{'metadata':{'speed':1234}}");
             String flow =
-                    answer(browser, "{'metadata':{'name':'Kim'}}").path("flow").asString();
+                    sendAndAwaitAnswer(browser, "{'metadata':{'name':'Kim'}}").path("flow").asString();
             assertThat(device.change("GET", "/api/audit", "").findValuesAsString("subject"))
                     .contains("front 1, flow " + flow)
                     .anyMatch(subject -> subject.matches("press 1, flow .*: speed=1234"));
@@ -101,19 +107,20 @@ class UserPagesTest {
     @Test
     void reconnectingSubscriberGetsMissedKanbanOnlyOfAllowedServices() throws Exception {
         long position;
-        try (PageBrowser browser = new PageBrowser(desk)) {
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
             browser.want("{'services':['front']}");
+            // An empty problem means that the subscription works.
             browser.awaitProblem("");
             browser.call("POST", "/aion/send/front", "{'metadata':{'n':1}}");
             position = browser.newest("kanban", message -> n(message) == 1)
                     .path("position")
                     .asLong();
         }
-        try (PageBrowser sender = new PageBrowser(desk)) {
-            answer(sender, "{'metadata':{'n':2}}");
-            answer(sender, "{'metadata':{'n':3}}");
+        try (PageBrowser sender = new PageBrowser(deskPort)) {
+            sendAndAwaitAnswer(sender, "{'metadata':{'n':2}}");
+            sendAndAwaitAnswer(sender, "{'metadata':{'n':3}}");
         }
-        try (PageBrowser browser = new PageBrowser(desk)) {
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
             browser.want("{'services':['front','back'],'position':%d}".formatted(position));
             browser.awaitProblem("forbidden");
             browser.newest("kanban", message -> n(message) == 3);
@@ -125,7 +132,7 @@ class UserPagesTest {
 
     @Test
     void topicSubscriptionSeesChangesFromAnySourceAndSurvivesARedisRestart() throws Exception {
-        try (PageBrowser browser = new PageBrowser(desk)) {
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
             browser.want("{'topics':['choice']}");
             awaitHosts(browser);
             browser.call("POST", "/aion/static/choice", "{'host':'anna'}");
@@ -161,10 +168,10 @@ class UserPagesTest {
     @Test
     void unpairedSurrogateReachesThePageButAForgedSenderDoesNot() throws Exception {
         String metadata = "{'name':'Kim \\ud83d','rest':'\\ude00','aionPage':{'name':'office','user':'otto'}}";
-        JsonNode signed = json(metadata.replace("office", "desk").replace("otto", ""));
-        try (PageBrowser browser = new PageBrowser(desk)) {
-            assertThat(answer(browser, "{'metadata':" + metadata + "}").at("/kanban/metadata"))
-                    .isEqualTo(signed);
+        JsonNode withRealSender = json(metadata.replace("office", "desk").replace("otto", ""));
+        try (PageBrowser browser = new PageBrowser(deskPort)) {
+            assertThat(sendAndAwaitAnswer(browser, "{'metadata':" + metadata + "}").at("/kanban/metadata"))
+                    .isEqualTo(withRealSender);
             assertThat(browser.call("POST", "/aion/static/guests", "{'\\ude00':1}")
                             .statusCode())
                     .as("half an emoji in the name of a field")
@@ -172,18 +179,19 @@ class UserPagesTest {
             browser.call("POST", "/aion/static/guests", metadata);
             browser.want("{'topics':['guests'],'services':['front'],'latest':['front']}");
             browser.newest(
-                    "static", message -> message.at("/entries/0/metadata").equals(signed));
-            browser.newest("latest", message -> message.at("/kanban/metadata").equals(signed));
+                    "static", message -> message.at("/entries/0/metadata").equals(withRealSender));
+            browser.newest("latest", message -> message.at("/kanban/metadata").equals(withRealSender));
             assertThat(json(browser.call("GET", "/aion/static/guests", "").body())
                             .at("/0/metadata"))
-                    .isEqualTo(signed);
+                    .isEqualTo(withRealSender);
         }
     }
 
     @Test
     void aPageStaysWithinItsLimits() throws Exception {
-        try (PageBrowser browser = new PageBrowser(desk);
-                PageBrowser slow = new PageBrowser(other)) {
+        try (PageBrowser browser = new PageBrowser(deskPort);
+                PageBrowser slow = new PageBrowser(otherPort)) {
+            // A topic holds 1 MiB, which is 17 such entries.
             String large = "{'text':'%s'}".formatted("x".repeat(60_000));
             await().atMost(Progress.LIMIT)
                     .pollInterval(Duration.ofMillis(1))
@@ -199,7 +207,7 @@ class UserPagesTest {
         }
     }
 
-    private static JsonNode answer(PageBrowser browser, String body) throws Exception {
+    private static JsonNode sendAndAwaitAnswer(PageBrowser browser, String body) throws Exception {
         HttpResponse<String> sent = browser.call("POST", "/aion/send/front?ask=", body);
         assertThat(sent.statusCode()).as(sent.body()).isEqualTo(200);
         String flow = json(sent.body()).path("flow").asString();
@@ -208,6 +216,7 @@ class UserPagesTest {
                 "answer", message -> message.path("flow").asString().equals(flow));
     }
 
+    /** Waits until the topic's entries have exactly these values in their field "host". */
     private static void awaitHosts(PageBrowser browser, String... hosts) {
         browser.newest("static", message -> message.findValuesAsString("host").equals(List.of(hosts)));
     }

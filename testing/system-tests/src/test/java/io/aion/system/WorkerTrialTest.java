@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests dry runs that a master performs on the log of an idle worker: for aionctl, for the web page, and during a
- * rollout.
+ * Tests dry runs of a changed services.yml that a master (the managing device) performs on the logged kanban (messages)
+ * of an idle worker (a managed device): for aionctl, for the web page, and during a rollout. {@code aionctl try} exits
+ * with 1 if the outputs differ.
  */
 @Tag("more")
 @OnRabbitMq
@@ -65,11 +66,13 @@ class WorkerTrialTest {
             assertThat(master.call("POST", "/api/file/trial?device=press-1", lower.getBytes(StandardCharsets.UTF_8)))
                     .contains("{\"result\":{\"differs\":true", "1 more cleared, 1 more raised");
 
+            // Without its filter, the rule fails on the five readings that have no value.
             master.apply(FILE.replace("where: raw != null, ", ""));
             assertThat(awaitRollout(master, "rolled back")).contains("to-bar fails on 5 kanban instead of 0");
             awaitState(master, "current");
             assertThat(press.text("/api/file")).contains("raw != null");
 
+            // A limit of 160 would raise an alarm for the reading of 170 bar, and one of 190 changes nothing.
             master.apply(lower);
             assertThat(awaitRollout(master, "the outputs differ"))
                     .contains("waiting for enough kanban", "1 more raised");
@@ -113,6 +116,7 @@ class WorkerTrialTest {
                 "--aion.service-broker.new-queue-pause=0s");
     }
 
+    /** Waits for the worker's state: "unused" without microservices, and "current" once it has the latest file. */
     private static void awaitState(Device master, String state) {
         await().atMost(Progress.LIMIT).untilAsserted(() -> {
             JsonNode workers = master.get("/api/workers");

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs a master and two workers, and controls them with aionctl. The master has no address for press-1, as if that
- * worker were behind a router.
+ * Tests with aionctl how a master device distributes one services.yml to two workers, each of which gets its own "part"
+ * of the file. The master has no address for press-1, as if that worker were behind a router. aionctl exits with 3 for
+ * an invalid file, and with 7 for a rolled-back change.
  */
 @Tag("more")
 @OnRabbitMq
@@ -50,48 +51,51 @@ class WorkersTest {
 
     @Test
     void oneFileRunsOnThreeDevices() throws Exception {
-        int portOfTwo = FreePorts.next();
-        String file = FILE.formatted(portOfTwo, Programs.part("Middle"), Programs.part("Sink"), Programs.part("Moody"));
+        int portOfPress2 = FreePorts.next();
+        String file = FILE.formatted(portOfPress2, Programs.part("Middle"), Programs.part("Sink"), Programs.part("Moody"));
         try (Device master = device("master", FreePorts.next());
-                Device one = device("press-1", FreePorts.next());
-                Device two = device("press-2", portOfTwo)) {
-            one.aionctl()
+                Device press1 = device("press-1", FreePorts.next());
+                Device press2 = device("press-2", portOfPress2)) {
+            press1.aionctl()
                     .run("device", "join", joinCode(master), "--manage", TIMEOUT_OPTION)
                     .exits(0);
-            two.aionctl()
+            press2.aionctl()
                     .run("device", "join", joinCode(master), TIMEOUT_OPTION)
                     .exits(0);
             awaitStates(master, "press-1 unused");
-            two.aionctl()
+            press2.aionctl()
                     .run("device", "allow", "master", "--manage", TIMEOUT_OPTION)
                     .exits(0);
             awaitStates(master, "press-1 unused, press-2 unused");
 
-            aMissingSecretChangesNoDevice(master, one, two, file);
+            aMissingSecretChangesNoDevice(master, press1, press2, file);
             assertThat(apply(master, file).exits(0).out())
                     .contains("on this device:", "on press-1:", "on press-2:", "  + microservice pack");
             eachPressAnswersAnOrder(master);
             theMasterShowsAllDevices(master);
-            aHarmfulChangeIsRolledBackOnOneWorker(master, one, two, file);
+            aHarmfulChangeIsRolledBackOnOneWorker(master, press1, press2, file);
             String changed = file.replace("10.0.4.2", "10.0.4.9");
-            aChangeReachesOnlyItsWorker(master, one, two, changed);
-            aHeldWorkerKeepsItsPart(master, two, changed);
-            aManualChangeOnAWorkerIsUndone(master, one);
-            aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(master, one, changed.replace("10.0.4.1", "10.0.4.8"));
+            aChangeReachesOnlyItsWorker(master, press1, press2, changed);
+            aHeldWorkerKeepsItsPart(master, press2, changed);
+            aManualChangeOnAWorkerIsUndone(master, press1);
+            aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(master, press1, changed.replace("10.0.4.1", "10.0.4.8"));
         }
     }
 
-    private void aMissingSecretChangesNoDevice(Device master, Device one, Device two, String file) throws IOException {
-        writeSecret(one);
+    private void aMissingSecretChangesNoDevice(Device master, Device press1, Device press2, String file) throws IOException {
+        writeSecret(press1);
         soon().untilAsserted(() -> assertThat(apply(master, file).exits(3).err())
                 .contains("'press-2' has no secret 'plc'")
                 .doesNotContain("'press-1' has no secret"));
-        assertThat(List.of(master, one, two))
+        assertThat(List.of(master, press1, press2))
                 .allMatch(device -> revisions(device).size() == 1);
-        writeSecret(two);
+        writeSecret(press2);
         soon().until(() -> apply(master, file, "--dry-run").exit() == 0);
     }
 
+    /**
+     * The order's "give-up" makes only the service check dead-letter it. The sink marks a first delivery as "first".
+     */
     private static void eachPressAnswersAnOrder(Device master) {
         awaitStates(master, "press-1 current, press-2 current");
         // Wait for the worker's first report, because dead kanban from before it do not count as new.
@@ -135,10 +139,10 @@ class WorkersTest {
                 .contains("press-1 check-1 | ERROR this one is no good"));
     }
 
-    private void aHarmfulChangeIsRolledBackOnOneWorker(Device master, Device one, Device two, String file)
+    private void aHarmfulChangeIsRolledBackOnOneWorker(Device master, Device press1, Device press2, String file)
             throws IOException {
-        List<String> parts = List.of(one.text("/api/file"), two.text("/api/file"));
-        int revisions = revisions(one).size() + revisions(two).size();
+        List<String> parts = List.of(press1.text("/api/file"), press2.text("/api/file"));
+        int revisions = revisions(press1).size() + revisions(press2).size();
         assertThat(apply(
                                 master,
                                 file
@@ -154,22 +158,23 @@ class WorkersTest {
                         .out())
                 .contains("rolled back: broken ");
         awaitStates(master, "press-1 current, press-2 current");
-        assertThat(List.of(one.text("/api/file"), two.text("/api/file"))).isEqualTo(parts);
-        assertThat(revisions(one).size() + revisions(two).size()).isEqualTo(revisions + 2);
+        assertThat(List.of(press1.text("/api/file"), press2.text("/api/file"))).isEqualTo(parts);
+        // One worker got the change and its rollback.
+        assertThat(revisions(press1).size() + revisions(press2).size()).isEqualTo(revisions + 2);
     }
 
-    private void aChangeReachesOnlyItsWorker(Device master, Device one, Device two, String file) throws IOException {
-        JsonNode before = revisions(one);
+    private void aChangeReachesOnlyItsWorker(Device master, Device press1, Device press2, String file) throws IOException {
+        JsonNode before = revisions(press1);
         assertThat(apply(master, file).exits(0).out())
                 .isEqualTo("on press-2:\n  ~ microservice gauge env.PLC: 10.0.4.2 -> 10.0.4.9\n");
         awaitStates(master, "press-1 current, press-2 current");
-        assertThat(two.text("/api/file")).contains("10.0.4.9", "${secret:plc}");
-        assertThat(revisions(one)).isEqualTo(before);
+        assertThat(press2.text("/api/file")).contains("10.0.4.9", "${secret:plc}");
+        assertThat(revisions(press1)).isEqualTo(before);
         assertThat(before.path(0).path("author").path("via").asString()).isEqualTo("master");
     }
 
     /** No kanban ever reaches gauge, so its change waits for an operator. */
-    private void aHeldWorkerKeepsItsPart(Device master, Device two, String file) throws IOException {
+    private void aHeldWorkerKeepsItsPart(Device master, Device press2, String file) throws IOException {
         soon().until(() -> master.get("/api/rollout")
                 .path("summary")
                 .asString()
@@ -178,7 +183,7 @@ class WorkersTest {
         master.aionctl().run("device", "hold", "press-2", TIMEOUT_OPTION).exits(0);
         assertThat(apply(master, file.replace("10.0.4.9", "10.0.4.7")).exits(0).err())
                 .contains("press-2: held");
-        assertThat(two.text("/api/file")).contains("10.0.4.9");
+        assertThat(press2.text("/api/file")).contains("10.0.4.9");
 
         apply(master, file).exits(0);
         master.aionctl().run("device", "release", "press-2", TIMEOUT_OPTION).exits(0);
@@ -189,22 +194,22 @@ class WorkersTest {
                 .containsOnly(revisions(master).path(0).path("id").asString());
     }
 
-    private static void aManualChangeOnAWorkerIsUndone(Device master, Device one) {
-        String part = one.text("/api/file");
-        assertThat(one.apply(part.replace("10.0.4.1", "10.9.9.9"))
+    private static void aManualChangeOnAWorkerIsUndone(Device master, Device press1) {
+        String part = press1.text("/api/file");
+        assertThat(press1.apply(part.replace("10.0.4.1", "10.9.9.9"))
                         .path("faults")
                         .toString())
                 .contains("will overwrite this change");
-        soon().until(() -> one.text("/api/file").equals(part));
+        soon().until(() -> press1.text("/api/file").equals(part));
         assertThat(master.aionctl().run("get", "devices").exits(0).out()).contains("was changed by hand");
     }
 
-    private void aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(Device master, Device one, String file)
+    private void aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(Device master, Device press1, String file)
             throws IOException {
-        one.aionctl()
+        press1.aionctl()
                 .run("device", "allow", "master", "--no-manage", TIMEOUT_OPTION)
                 .exits(0);
-        one.allInOne().kill();
+        press1.allInOne().kill();
         awaitStates(master, "press-1 away, press-2 current");
         assertThat(apply(master, file).exits(0).err()).contains("press-1: away");
         assertThat(master.aionctl()
@@ -213,16 +218,16 @@ class WorkersTest {
                         .out())
                 .containsPattern("press-1 +\\d+[sm] +check +unknown");
 
-        one.allInOne().start();
-        one.awaitReady();
+        press1.allInOne().start();
+        press1.awaitReady();
         awaitStates(master, "press-1 refused, press-2 current");
-        assertThat(one.text("/api/file")).contains("10.0.4.1");
+        assertThat(press1.text("/api/file")).contains("10.0.4.1");
 
-        one.aionctl()
+        press1.aionctl()
                 .run("device", "allow", "master", "--manage", TIMEOUT_OPTION)
                 .exits(0);
         awaitStates(master, "press-1 current, press-2 current");
-        assertThat(one.text("/api/file")).contains("10.0.4.8");
+        assertThat(press1.text("/api/file")).contains("10.0.4.8");
     }
 
     private Device device(String name, int port) throws IOException {
@@ -261,6 +266,10 @@ class WorkersTest {
         return device.get("/api/file/revisions");
     }
 
+    /**
+     * Waits for each worker's name and state: "unused" (no microservices), "current" (has its latest part), "away"
+     * (unreachable) or "refused" (does not allow management).
+     */
     private static void awaitStates(Device master, String states) {
         soon().untilAsserted(() -> {
             JsonNode workers = master.get("/api/workers");

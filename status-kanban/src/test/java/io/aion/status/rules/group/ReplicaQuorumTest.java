@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how many Redis replicas must confirm a commit before the rules (built-in processing steps) continue.
+ * {@code countToAwait} takes the number of replicas that Redis lists, and {@code accepts} takes the number that
+ * confirmed and the time in ms. The quorum waits 5 s for one of several replicas, and 20 s for the last one.
+ */
 class ReplicaQuorumTest {
 
+    /** A quorum without Sentinel. */
     private final ReplicaQuorum quorum = new ReplicaQuorum(false);
 
     @Test

@@ -16,18 +16,22 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests the limit of 4 MiB that the send buffers of all rules (built-in processing steps) share. {@code add} takes a
+ * size in bytes and a send action, which is never confirmed here.
+ */
 @OnRabbitMq
 class SendBufferTest {
 
     @Test
     void buffersShareALimitButAnEmptyBufferIsNeverFull() {
-        AtomicLong all = new AtomicLong();
+        AtomicLong totalBytes = new AtomicLong();
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 BrokerConnection connection = BrokerConnection.open(new BrokerAddress(host.amqp()), "test")) {
-            Supplier<OutputSender> open = () ->
+            Supplier<OutputSender> openSender = () ->
                     OutputSender.persistent(KanbanSender.open(connection, SenderSettings.DEFAULT, Clock.systemUTC()));
-            try (SendBuffer small = new SendBuffer(all, open)) {
-                try (SendBuffer blocked = new SendBuffer(all, open)) {
+            try (SendBuffer small = new SendBuffer(totalBytes, openSender)) {
+                try (SendBuffer blocked = new SendBuffer(totalBytes, openSender)) {
                     assertThat(blocked.add(4 << 20, _ -> new CompletableFuture<>()))
                             .isNotDone();
                     assertThat(small.isFull()).isFalse();
@@ -37,6 +41,6 @@ class SendBufferTest {
                 assertThat(small.isFull()).isFalse();
             }
         }
-        assertThat(all).hasValue(0);
+        assertThat(totalBytes).hasValue(0);
     }
 }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that handled kanban (messages) are acknowledged to RabbitMQ only after Redis has synced their commit to disk. A
+ * commit counts as synced once two later polls, over a second apart, find no sync running, or after 60 s at the latest.
+ */
 class UnackedKanbanTest {
 
-    private final UnackedKanban held = new UnackedKanban();
+    private final UnackedKanban unacked = new UnackedKanban();
     private final RedisSyncTracker sync = new RedisSyncTracker();
     private int acknowledged;
     private long now;
@@ -15,6 +19,7 @@ class UnackedKanbanTest {
     void whileTheDiskStallsNothingIsAcknowledgedAlsoUnderLoad() {
         commit(1);
         advance(3_000, true);
+        // With a healthy disk, this many would be acknowledged early.
         commit(500);
         advance(30_000, true);
         assertThat(acknowledged).isZero();
@@ -41,18 +46,20 @@ class UnackedKanbanTest {
         assertThat(acknowledged).isOne();
     }
 
+    /** Adds this many kanban of 100 bytes each, and commits them now. */
     private void commit(int count) {
         for (int i = 0; i < count; i++) {
-            held.add(() -> acknowledged++, 100);
+            unacked.add(() -> acknowledged++, 100);
         }
-        held.markCommitted(now);
+        unacked.markCommitted(now);
     }
 
+    /** Advances the time while polling Redis. Each poll finds a sync running if {@code syncing} is true. */
     private void advance(long millis, boolean syncing) {
         for (long end = now + millis; now < end; ) {
             now += RedisSyncTracker.POLL_INTERVAL_MILLIS;
             sync.recordPoll(syncing, now, now);
-            held.acknowledge(sync.syncedUntil(), sync.isStalled());
+            unacked.acknowledge(sync.syncedUntil(), sync.isStalled());
         }
     }
 }

@@ -29,6 +29,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Tests that a rule (a built-in processing step) knows about an open time window of the rule before it, even while that
+ * rule is stopped. The hourly window "short" feeds the two-hour window "long". {@code hasPendingWindow} takes a range
+ * of end times in epoch ms.
+ */
 @OnRabbitMq
 class UpstreamTrackerTest {
     private static final String SERVICES = """
@@ -52,6 +57,7 @@ class UpstreamTrackerTest {
                 RuleConnections connections =
                         new RuleConnections(new BrokerAddress(wires.host().amqp()))) {
             UpstreamTracker upstream = new UpstreamTracker(connections.queueProber, _ -> Long.MAX_VALUE, Map::of);
+            // The last lambdas say that every instance feeds a stateful rule, and that the rules are up to date.
             GroupContext context = new GroupContext(
                     connections,
                     new RuleStore(TestTemplates.of(redis.url()), "test"),
@@ -62,9 +68,10 @@ class UpstreamTrackerTest {
                     _ -> true,
                     () -> true,
                     clock);
-            RuleDefinition downstream = rule("long");
+            RuleDefinition downstream = definitionOf("long");
 
-            try (var _ = new RuleGroup(List.of(rule("short")), context)) {
+            // The group runs "short" until the end of this block.
+            try (var _ = new RuleGroup(List.of(definitionOf("short")), context)) {
                 wires.put("short", Kanban.of(Map.of("n", 1)), Trail.first(KanbanId.newFlowId(clock), "test", 1, 1));
                 await().until(() -> upstream.hasPendingWindow(downstream, 0, Long.MAX_VALUE));
             }
@@ -73,7 +80,7 @@ class UpstreamTrackerTest {
         }
     }
 
-    private RuleDefinition rule(String name) throws IOException {
+    private RuleDefinition definitionOf(String name) throws IOException {
         ServicesView file = new ServicesView(Files.writeString(home.resolve("services.yml"), SERVICES));
         file.reload();
         return RuleGroupPlanner.plan(RuleAdoption.complete(file.current()), Map.of(), _ -> LimitTable.NONE, "").stream()

@@ -32,8 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kills a group of rules, or cuts its power, between any two of its side effects. Its outputs must equal those of the
- * same rules run in memory.
+ * Kills a simulated group of rules (built-in processing steps), or cuts its power, between any two of its side effects.
+ * Its outputs must equal those of the same rules run in memory. The sender "s" produces readings with a machine m and a
+ * value v.
  */
 @Tag("more")
 class KillPropertyTest {
@@ -79,6 +80,7 @@ class KillPropertyTest {
                                 .as(rule)
                                 .isNotEmpty()
                                 .isEqualTo(inMemory(rule, inputs)));
+                // No unconfirmed output is left in the store.
                 host.store
                         .values()
                         .forEach(hash -> assertThat(hash.keySet()).noneMatch(field -> field.startsWith("output:")));
@@ -86,6 +88,7 @@ class KillPropertyTest {
         });
     }
 
+    /** Returns the expected outputs of one rule, run without kills or a store. */
     private static List<RuleOutput> inMemory(String rule, List<RuleOutput> inputs) {
         RuleRunner run = new RuleRunner(FILE.createRule(FILE.microservice(rule).orElseThrow()), Map.of(), END);
         List<RuleOutput> outputs = new ArrayList<>();
@@ -113,6 +116,7 @@ class KillPropertyTest {
         List<Message> readings = new ArrayList<>();
         long time = START;
         for (int i = 0; i < 200; i++) {
+            // Most gaps are below 0.5 s. One in ten lasts up to 5 s, which can raise the silence alarm.
             time += 100L * random.nextInt(random.nextInt(10) == 0 ? 50 : 5);
             String id = KanbanId.newFlowId(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
             Number value = random.nextBoolean() ? (Number) random.nextInt(10) : (Number) (random.nextInt(100) / 10.0);
@@ -138,6 +142,7 @@ class KillPropertyTest {
     /** Simulates the side effects of GroupRun on maps and lists that survive a kill. */
     private static final class Host implements LinkedRule.RuleRuntime {
         final List<Message> sent = new ArrayList<>();
+        /** The Redis hash of each rule. A power cut resets it to {@code synced}, the content on disk. */
         Map<Instance, Map<String, String>> store = new HashMap<>();
         private Map<Instance, Map<String, String>> synced = Map.of();
         private final Map<Instance, RuleJournal> journals = new HashMap<>();
@@ -176,6 +181,7 @@ class KillPropertyTest {
                         commit(queue.size());
                     }
                 }
+                // The second commit removes the outputs that were confirmed after the first.
                 commit(queue.size());
                 commit(queue.size());
                 return true;

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends numbered readings through compute rules, two chained windows and an alarm. A seed picks the repeats, kills,
- * backlogs and changes of services.yml, and {@link MeterModel} checks the outputs. {@code -Daion.seeds=10000} runs more
- * seeds.
+ * Model-based test that sends numbered readings through rules (built-in processing steps): computations, two chained
+ * time windows and an alarm. A seed picks the repeats, kills, backlogs and changes of services.yml, and
+ * {@code MeterModel} checks the outputs. {@code -Daion.seeds=10000} runs more seeds.
  */
 class RuleModelTest {
 
@@ -32,6 +32,7 @@ class RuleModelTest {
     private static final int STEPS = 40;
     private static final int ALL = Integer.MAX_VALUE;
 
+    /** {@code anyFile} fills the placeholders. A reading has a meter m, a number n, a counter c and a state s. */
     private static final String FILE = """
             microservices:
               first: {readyMade: {compute: {set: {hot: raw > 5}}}, nextService: {default: [{name: %s}, {name: high}]}}
@@ -63,7 +64,11 @@ class RuleModelTest {
         new Run(new Random(-9169551456201961536L)).check();
     }
 
-    private enum Flow {
+    /**
+     * How the rules take their input: at once, at most one kanban per reading, not at all, or not at all and with their
+     * clocks stopped.
+     */
+    private enum Pace {
         LIVE,
         SLOW,
         HELD,
@@ -72,17 +77,19 @@ class RuleModelTest {
 
     private final class Run {
         private final Random random;
+        /** Whether windows without readings also produce a row. */
         private final boolean gapless;
         private final List<MeterModel> meters;
         private final SimulatedGroup group = new SimulatedGroup(START);
         private final List<List<RuleDefinition>> files = new ArrayList<>();
-        private Flow flow = Flow.LIVE;
+        private Pace pace = Pace.LIVE;
         private long now = START;
 
         Run(Random random) {
             this.random = random;
             gapless = random.nextBoolean();
-            // Without empty windows, no rule can know that a reading is still on its way.
+            // Meter b lags by up to 8 s, but only with empty windows. Without them, no rule can know that a reading is
+            // still on its way.
             meters = List.of(new MeterModel("a", 0), new MeterModel("b", gapless ? random.nextInt(8_000) : 0));
         }
 
@@ -94,7 +101,7 @@ class RuleModelTest {
                 read(pick(meters), false);
                 disturb();
             }
-            flow = Flow.LIVE;
+            pace = Pace.LIVE;
             advance(1_000);
             meters.forEach(meter -> read(meter, true));
             advance(90_000);
@@ -105,18 +112,20 @@ class RuleModelTest {
             for (MeterModel meter : meters) {
                 Predicate<Object> isOfMeter = one -> MeterModel.at(one, "m").equals(meter.name);
                 meter.checkRows(rows.stream().filter(isOfMeter).toList(), gapless);
+                // 6 s is the longest delay ("for") of the alarm, so a hot period of that length must raise it.
                 meter.checkAlarms(sentBy("high").filter(isOfMeter).toList(), 6_000);
             }
         }
 
+        /** May redeliver kanban, kill and restart the group, apply a new or an earlier file, or change the pace. */
         private void disturb() {
             switch (random.nextInt(20)) {
                 case 0 -> group.repeat(1 + random.nextInt(5));
                 case 1 -> group.start(files.getLast());
                 case 2, 3 -> apply(anyFile());
                 case 4 -> apply(pick(files));
-                case 5, 6 -> flow = pick(List.of(Flow.values()));
-                case 7 -> flow = Flow.LIVE;
+                case 5, 6 -> pace = pick(List.of(Pace.values()));
+                case 7 -> pace = Pace.LIVE;
                 default -> {}
             }
         }
@@ -156,14 +165,14 @@ class RuleModelTest {
 
         private void read(MeterModel meter, boolean last) {
             group.enqueue(meter.name + now, meter.read(now, random, last), now);
-            group.work(flow == Flow.LIVE ? ALL : flow == Flow.SLOW ? random.nextInt(2) : 0);
+            group.work(pace == Pace.LIVE ? ALL : pace == Pace.SLOW ? random.nextInt(2) : 0);
         }
 
         private void advance(long millis) {
             for (long left = millis; left > 0; left -= 1_000) {
                 now += Math.min(left, 1_000);
-                group.pass(Math.min(left, 1_000), flow == Flow.DOWN);
-                group.work(flow == Flow.LIVE ? ALL : 0);
+                group.pass(Math.min(left, 1_000), pace == Pace.DOWN);
+                group.work(pace == Pace.LIVE ? ALL : 0);
             }
         }
 

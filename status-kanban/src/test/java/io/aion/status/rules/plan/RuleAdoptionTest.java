@@ -13,6 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests when rules (built-in processing steps) switch to an edited services.yml. Until RabbitMQ has a rule's new
+ * routes, an existing rule is "held", which means that it keeps running on the old file, and a new or renamed rule
+ * waits.
+ */
 class RuleAdoptionTest {
 
     private static final String TEXT = """
@@ -36,7 +41,7 @@ class RuleAdoptionTest {
         ServicesFile edited = parse(LOWERED.replace("{name: rows}", "{name: rows}, {name: mail}"));
         RuleAdoption adoption = afterEdit(edited);
         assertThat(adoption.held()).isEqualTo(Map.of("convert", OLD, "hot", OLD));
-        assertThat(rules(adoption))
+        assertThat(describeRules(adoption))
                 .containsExactlyInAnyOrder("convert 1 WANTED null", "hot 1 WANTED bar > 90", "apart 1 WANTED n > 80");
         assertThat(adoption.next(edited, routesOf(edited)).isComplete()).isTrue();
         assertThat(adoption.next(OLD, routesOf(OLD)).isComplete()).isTrue();
@@ -46,21 +51,26 @@ class RuleAdoptionTest {
     void aRenamedRuleLeavesItsFormerQueueAtOnce() {
         ServicesFile edited =
                 parse(LOWERED.replace("hot: {", "warm: {renamedFrom: hot, ").replace("name: hot", "name: warm"));
-        assertThat(rules(afterEdit(edited)))
+        assertThat(describeRules(afterEdit(edited)))
                 .containsExactlyInAnyOrder("convert 1 WANTED null", "warm 1 WAITING bar > 80", "apart 1 WANTED n > 80");
     }
 
     @Test
     void aFurtherInstanceWaitsWhileTheFirstIsHeld() {
-        assertThat(rules(afterEdit(parse(LOWERED.replace("hot: {", "hot: {scale: 2, ")))))
+        assertThat(describeRules(afterEdit(parse(LOWERED.replace("hot: {", "hot: {scale: 2, ")))))
                 .contains("hot 1 WANTED bar > 90", "hot 2 WAITING bar > 80");
     }
 
+    /** Returns the state after the edit, while RabbitMQ still has the old routes. */
     private static RuleAdoption afterEdit(ServicesFile edited) {
         return RuleAdoption.complete(OLD).next(edited, routesOf(OLD));
     }
 
-    private static List<String> rules(RuleAdoption adoption) {
+    /**
+     * Describes each rule as "name instance role condition". The role WANTED runs, and WAITING does not yet. A compute
+     * rule has the condition null.
+     */
+    private static List<String> describeRules(RuleAdoption adoption) {
         return RuleGroupPlanner.plan(adoption, Map.of(), _ -> LimitTable.NONE, "").stream()
                 .flatMap(List::stream)
                 .map(rule -> rule.instance().service() + " " + rule.instance().number() + " " + rule.role() + " "

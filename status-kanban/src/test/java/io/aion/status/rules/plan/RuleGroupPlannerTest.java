@@ -11,6 +11,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how rules (built-in processing steps) are partitioned into groups whose members pass messages in memory instead
+ * of through a queue. An entry is one routing key of {@code nextService} with its targets, and a program is any
+ * microservice that is not a rule.
+ */
 class RuleGroupPlannerTest {
 
     @Test
@@ -32,6 +37,7 @@ class RuleGroupPlannerTest {
                 .containsExactly("a", "bc");
     }
 
+    /** "seen" is the key of the output that an alarm sends when an operator acknowledges it. */
     @Test
     void anAcknowledgementDoesNotTakeTheDefaultEntryInsideAGroup() {
         String text = """
@@ -52,14 +58,18 @@ class RuleGroupPlannerTest {
                 .containsExactly("raised", "shelved");
     }
 
-    private static List<String> groups(String afterA, String afterB, String afterC) {
+    /**
+     * Plans the rules a, b and c with these {@code nextService} values. Returns each group as its members' names in
+     * order, so "ac" is a group in which a comes before c.
+     */
+    private static List<String> groups(String nextOfA, String nextOfB, String nextOfC) {
         String text = """
                 microservices:
                   a: {readyMade: {compute: {key: k}}, nextService: %s}
                   b: {readyMade: {compute: {key: k}}, nextService: %s}
                   c: {readyMade: {compute: {key: k}}, nextService: %s}
                   program: {}
-                """.formatted(afterA, afterB, afterC);
+                """.formatted(nextOfA, nextOfB, nextOfC);
         ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
