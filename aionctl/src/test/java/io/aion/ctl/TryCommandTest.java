@@ -162,7 +162,8 @@ class TryCommandTest extends CommandTest {
      * Runs {@code aionctl try} on the recording, with the given name, formula and extra YAML setting for the
      * conversion.
      */
-    private CommandResult runTry(String name, String formula, String extraSetting, String... options) throws IOException {
+    private CommandResult runTry(String name, String formula, String extraSetting, String... options)
+            throws IOException {
         Files.writeString(Path.of(file()), FILE.formatted(name, formula, "too-high", extraSetting));
         List<String> arguments = new ArrayList<>(List.of(
                 "try", "-f", file(), "--recording", home.resolve("day.jsonl").toString()));

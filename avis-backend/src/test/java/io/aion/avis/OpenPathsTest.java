@@ -125,7 +125,9 @@ class OpenPathsTest {
                 assertProblem(send(viaProxy(fromOtherMachine(call))), 401, "sign-in");
             }
             assertProblem(send(fromOtherMachine(outputCall)), 401, "sign-in");
-            assertThat(send(outputCall).statusCode()).as("on the machine itself").isEqualTo(200);
+            assertThat(send(outputCall).statusCode())
+                    .as("on the machine itself")
+                    .isEqualTo(200);
             assertProblem(
                     send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }

@@ -78,7 +78,10 @@ class PageFeedTest {
                         browser.awaitOne("show", one -> isShown(one, "240")).path("show");
                 assertThat(show.at("/items/1/max").asString()).isEqualTo("1500");
                 String typed = "{\"revision\":" + show.path("revision") + ",\"value\":\"1501\"}";
-                assertProblem(send(requestTo("/aion/show/1").POST(BodyPublishers.ofString(typed))), 400, "between 0 and 1500");
+                assertProblem(
+                        send(requestTo("/aion/show/1").POST(BodyPublishers.ofString(typed))),
+                        400,
+                        "between 0 and 1500");
             }
             publishKanban(channel, "{'bar':90}");
             publishKanban(channel, "{'bar':120}");

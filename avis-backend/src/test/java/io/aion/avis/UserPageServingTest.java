@@ -86,7 +86,8 @@ class UserPageServingTest {
         assertThat(send(requestTo(kiosk, "/").header("If-None-Match", header(index, "ETag")))
                         .statusCode())
                 .isEqualTo(304);
-        assertThat(header(send(requestTo(kiosk, "/sub/app.mjs")), "Content-Type")).contains("javascript");
+        assertThat(header(send(requestTo(kiosk, "/sub/app.mjs")), "Content-Type"))
+                .contains("javascript");
         assertThat(header(send(requestTo(kiosk, "/sub")), "Location")).endsWith("/sub/");
         assertThat(send(requestTo(kiosk, "/aion/page.js")).body())
                 .contains("globalThis.aion = {")
@@ -102,7 +103,8 @@ class UserPageServingTest {
         assertThat(header(send(requestTo(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
         String navigation = "text/html,*/*;q=0.8";
         for (String route : List.of("/orders/17", "/orders/", "/people/kim.sato")) {
-            assertThat(send(requestTo(kiosk, route).header("Accept", navigation)).body())
+            assertThat(send(requestTo(kiosk, route).header("Accept", navigation))
+                            .body())
                     .as(route)
                     .isEqualTo("<h1>Desk</h1>");
         }
@@ -137,10 +139,13 @@ class UserPageServingTest {
      */
     @Test
     void showGrantsAccessOnlyToTheFieldsItLists() throws Exception {
-        assertThat(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=60000")).body())
+        assertThat(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=60000"))
+                        .body())
                 .contains("\"points\":[]");
         assertProblem(
-                send(requestTo(kiosk, "/aion/history/vault?field=code&span=60000")), 403, "no entry {curve: vault.code}");
+                send(requestTo(kiosk, "/aion/history/vault?field=code&span=60000")),
+                403,
+                "no entry {curve: vault.code}");
         assertProblem(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
         for (String call : List.of("trend/vault?field=code", "trend/vault?field=bar&by=code&thing=1", "tags/desk")) {
             assertProblem(send(requestTo(kiosk, "/aion/" + call)), 403, "is not allowed to read");
@@ -169,7 +174,8 @@ class UserPageServingTest {
     @Test
     void crossOriginRequestsAreRefused() throws Exception {
         String origin = "http://127.0.0.1:" + kiosk;
-        assertProblem(send(requestTo(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
+        assertProblem(
+                send(requestTo(staff, "/aion/static/news").header("Origin", origin)), 403, "cross-origin requests");
         assertProblem(send(service.post("/api/static/keys", "{}").header("Origin", origin)), 403, "another origin");
         assertProblem(
                 send(service.request("/api/users")
@@ -211,7 +217,8 @@ class UserPageServingTest {
         String session = header(signedIn, "Location").substring("/#aion-session=".length());
         String bearer = "Bearer " + session;
         assertProblem(send(requestTo(staff, "/aion/static/keys")), 401, "sign-in");
-        assertProblem(send(requestTo(staff, "/aion/static/keys").header("Authorization", bearer)), 403, "not in 'reads'");
+        assertProblem(
+                send(requestTo(staff, "/aion/static/keys").header("Authorization", bearer)), 403, "not in 'reads'");
         assertProblem(send(requestTo(office, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
         assertProblem(
                 send(service.request("/api/users")

@@ -151,8 +151,7 @@ class HandlingTest {
     }
 
     private static String refusal(Kanban output) {
-        return String.valueOf(
-                Handling.of(INPUT).by(work -> work.finish(output)).givenUp());
+        return String.valueOf(Handling.of(INPUT).by(work -> work.finish(output)).givenUp());
     }
 
     @Test

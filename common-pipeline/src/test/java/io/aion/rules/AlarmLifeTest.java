@@ -27,6 +27,7 @@ class AlarmLifeTest {
     /** Routes the outputs for operator actions to a receiver. */
     private static final String OPERATOR_ROUTES =
             "\n    nextService: {seen: &b [{name: b}], shelved: *b, unshelved: *b, default: *b}\n  b: {always: yes}";
+
     private static final Map<String, Object> GROUP_A = Map.of("f", "a");
 
     @Test

@@ -28,6 +28,7 @@ class AlarmSeriesTest {
     private static final String LIMITS = "alarm: {limits: limits.csv}";
     /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "tag,high\nheat,80\n";
+
     private static final String OVEN = sender("m1", "mqtt: {url: 'mqtt://broker', subscribe: ['oven/{order}/values']}");
 
     /** Returns the YAML of a built-in microservice that sends to the alarm. */

@@ -23,6 +23,7 @@ class ArrivalOrderTest {
     private static final String PROGRAM = "always: yes";
     /** A rule that adds a remembered field to each kanban. */
     private static final String JOIN = "readyMade: {compute: {keep: {most: 100}}}";
+
     private static final String PLAIN = "readyMade: {compute: {where: $exists(high)}}";
 
     @Test

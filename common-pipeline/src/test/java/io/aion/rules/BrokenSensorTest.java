@@ -25,6 +25,7 @@ class BrokenSensorTest {
     private static final String GOOD = ", machine: {source: m1, faults: {}}}";
     /** Completes a reading in which the sensor {@code raw} is broken. */
     private static final String BROKEN = ", raw: null, machine: {source: m1, faults: {raw: it is NaN}}}";
+
     private static final String PRESS = "modbus: {host: h, read: {raw: 40001, heat: 40002}}";
     private static final String WINDOW = "window: {every: 10s, empty: yes, fields: {n: [increase, count]}}";
 

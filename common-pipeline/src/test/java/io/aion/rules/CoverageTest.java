@@ -21,6 +21,7 @@ class CoverageTest {
 
     /** The YAML of a Modbus connector that polls the machine and sends to the alarm. */
     private static final String READER = MachineIdTest.reader("m1", "");
+
     private static final String ALARM = "alarm: {limits: limits.csv}" + READER;
     private static final String HEADER = "machine,tag,high,delay\n";
     private static final String BROKEN = "{heat: null, machine: {name: p, faults: {heat: it is NaN}}}";

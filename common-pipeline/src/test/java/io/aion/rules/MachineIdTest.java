@@ -25,6 +25,7 @@ class MachineIdTest {
     private static final String WHEN = "alarm: {when: heat > 80, for: 3s}";
     /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "tag,high,delay\nheat,80,3s\n";
+
     private static final String UNITS = reader("m1", ", units: [{unit: 1, name: left}, {unit: 2, name: right}]");
 
     /** Returns the YAML of a Modbus reader that sends to the rule. {@code more} is appended to its settings. */

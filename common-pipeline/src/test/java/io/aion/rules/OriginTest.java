@@ -30,6 +30,7 @@ class OriginTest {
     private static final String KEEP = "compute: {keep: {heat: null}}";
     /** The content of limits.csv, equivalent to {@code WHEN}. */
     private static final String LIST = "machine,tag,high,delay\n,heat,80,3s\n";
+
     private static final String TOPIC = "mqtt: {topic: plant/NAME/values, levels: {press: NAME}}";
     private static final String PRESSES = mqtt("plant/{press}/values");
 

@@ -75,7 +75,8 @@ class WrongClockTest {
 
         // 540 minutes is a zone error of 9 hours.
         assertThatThrownBy(() -> window.live(1, stamped(540 * MINUTE))).hasMessageContaining("in the future");
-        assertThat(window.live(2, stamped(2)).until(11 * MINUTE).take("v.count")).containsExactly(2L);
+        assertThat(window.live(2, stamped(2)).until(11 * MINUTE).take("v.count"))
+                .containsExactly(2L);
         assertThat(silence.live(1, stamped(540 * MINUTE))
                         .live(2, stamped(2))
                         .until(11 * MINUTE)
@@ -85,7 +86,8 @@ class WrongClockTest {
 
     @Test
     void aMachineWhoseClockWasSetBackIsFollowedAfterFiveSeconds() {
-        RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}").live(0, stamped(0).replace("v: 1", "v: 0"));
+        RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}")
+                .live(0, stamped(0).replace("v: 1", "v: 0"));
         for (long time : new long[] {1_000, 5_000}) {
             assertThatThrownBy(() -> bench.live(time, stamped(time - 60 * MINUTE)))
                     .hasMessageContaining("the kanban is late");

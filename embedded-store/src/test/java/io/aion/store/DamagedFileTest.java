@@ -102,8 +102,10 @@ class DamagedFileTest {
                 MongoClient client = MongoClients.create(store.url())) {
             assertThat(testCollection(client).find().into(new ArrayList<>())).hasSize(DOCUMENTS);
             // The indexes on _id and flow.
-            assertThat(testCollection(client).listIndexes().into(new ArrayList<>())).hasSize(2);
-            assertThat(testCollection(client).countDocuments(new Document("flow", 3))).isEqualTo(DOCUMENTS / 10);
+            assertThat(testCollection(client).listIndexes().into(new ArrayList<>()))
+                    .hasSize(2);
+            assertThat(testCollection(client).countDocuments(new Document("flow", 3)))
+                    .isEqualTo(DOCUMENTS / 10);
         }
     }
 

@@ -217,7 +217,8 @@ class ReverseConnectionTest {
         try (DeviceReceiver edge2 = behindRouter(port);
                 KanbanReader recorder = devices.record(arrived)) {
             edge2.start();
-            soon().until(() -> edge2.port() > 0 && edge1Receiver.reverseConnections().hasIdle("edge-2"));
+            soon().until(() ->
+                    edge2.port() > 0 && edge1Receiver.reverseConnections().hasIdle("edge-2"));
             DeviceProxy address = new DeviceProxy(edge2.port());
             devices.send(edge1Receiver.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + address.port + "}");
             devices.fill(DevicePair.RECORDER, 0, 10);

@@ -32,7 +32,8 @@ class LiveVideoTest {
         StringRedisTemplate aionDatabase = open(1);
         LiveVideoController video = new LiveVideoController(aionDatabase);
         byte[] key = ("aion:live:" + service + "_2").getBytes(StandardCharsets.UTF_8);
-        microserviceDatabase.execute((RedisConnection redis) -> redis.stringCommands().set(key, frame));
+        microserviceDatabase.execute(
+                (RedisConnection redis) -> redis.stringCommands().set(key, frame));
 
         assertThat(video.frame(service, 2, "").getBody()).isEqualTo(frame);
         assertThat(video.frame(service, 2, UUID.randomUUID().toString()).getBody())
@@ -40,7 +41,8 @@ class LiveVideoTest {
         assertThat(video.frame(service, 2, id).getStatusCode().value()).isEqualTo(204);
         // The key expires, so each attempt calls again.
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> video.frame(service, 2, "").hasBody() && microserviceDatabase.hasKey("aion:watched:" + service + "_2"));
+                .until(() -> video.frame(service, 2, "").hasBody()
+                        && microserviceDatabase.hasKey("aion:watched:" + service + "_2"));
         assertThat(aionDatabase.hasKey("aion:live:" + service + "_2"))
                 .as("AION's connection stays in its own database")
                 .isFalse();

@@ -42,7 +42,8 @@ class StaticErasureTest {
         store.add("b", Kanban.empty().withFiles("/aion/Data/camera_2", List.of("a.jpg")));
         Person person = Person.of("key", "$\"x\" *", List.of("person"));
         ErasureCriteria personCriteria = new ErasureCriteria(person, null, later, List.of(), false);
-        assertThat(erasure.erase(personCriteria.asDryRun())).isEqualTo(new ErasureResponse(16, "", List.of("Data/x.jpg")));
+        assertThat(erasure.erase(personCriteria.asDryRun()))
+                .isEqualTo(new ErasureResponse(16, "", List.of("Data/x.jpg")));
         assertThat(erasure.erase(personCriteria).gone()).isEqualTo(16);
         assertThat(erasure.erase(personCriteria).gone()).isZero();
         ServiceTimeRange span = new ServiceTimeRange("camera", Instant.EPOCH, later);

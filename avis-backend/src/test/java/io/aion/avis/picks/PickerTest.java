@@ -179,7 +179,8 @@ class PickerTest {
 
         private static StoredLine line(long sequence, String text, boolean error) {
             LineLevel level = error ? LineLevel.ERROR : LineLevel.NONE;
-            return new StoredLine(sequence, 1, new LogLine("s" + sequence % 10, 1, StandardStream.ANY, level, sequence, text));
+            return new StoredLine(
+                    sequence, 1, new LogLine("s" + sequence % 10, 1, StandardStream.ANY, level, sequence, text));
         }
 
         private static String randomText(Random random) {

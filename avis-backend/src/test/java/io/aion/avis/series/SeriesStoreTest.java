@@ -21,6 +21,7 @@ class SeriesStoreTest {
 
     /** The recorded field: "bar" of the microservice "press". */
     private static final FieldPath BAR = new FieldPath("press", "bar");
+
     private static final long NOW = Duration.ofDays(20_000).toMillis();
     /** The span of a curve in milliseconds, as a request parameter. */
     private static final String HOUR = "3600000";

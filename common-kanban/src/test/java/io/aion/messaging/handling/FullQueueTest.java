@@ -45,6 +45,7 @@ class FullQueueTest {
     private static final int KANBAN_COUNT = 400;
     /** The size limit of the full queue, in bytes. */
     private static final int LIMIT = 20_000;
+
     private static final String TEXT = "x".repeat(500);
 
     private BrokerScene scene;

@@ -47,6 +47,7 @@ class LoweredLimitTest {
     /** Erlang code that remembers RabbitMQ's limit, so that the test can restore it. */
     private static final String SAVE_LIMIT =
             "{ok, Limit} = application:get_env(rabbit, max_message_size), persistent_term:put(aion_test, Limit), ";
+
     private static final String SAVED_LIMIT = "persistent_term:get(aion_test)";
 
     @Test

@@ -21,6 +21,7 @@ class OnlyOneActsPropertyTest {
     private static final Duration DURATION = Duration.ofSeconds(15);
     /** How long the leader may act after it sent its last successful renewal. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
+
     private static final int WORLDS = 200;
     private static final long END = 600_000;
 
@@ -31,7 +32,9 @@ class OnlyOneActsPropertyTest {
         for (int i = 0; i < WORLDS; i++) {
             World world = new World(new Random(seed + i), DEADLINE);
             world.run();
-            assertThat(world.momentsWithTwoLeaders).as("two acted, -Daion.seed=%d", seed + i).isZero();
+            assertThat(world.momentsWithTwoLeaders)
+                    .as("two acted, -Daion.seed=%d", seed + i)
+                    .isZero();
             assertThat(world.acting())
                     .as("nobody acts after a calm, -Daion.seed=%d", seed + i)
                     .isEqualTo(1);

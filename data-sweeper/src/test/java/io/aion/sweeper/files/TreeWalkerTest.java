@@ -29,6 +29,7 @@ class TreeWalkerTest {
     private final List<String> problems = new ArrayList<>();
     /** The size in bytes of each deleted file. */
     private final List<Long> deleted = new ArrayList<>();
+
     private boolean throttled;
     private int visitedFiles;
     private int maxPendingDeletions;

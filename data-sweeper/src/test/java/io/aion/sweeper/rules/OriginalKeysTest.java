@@ -135,8 +135,12 @@ class OriginalKeysTest {
         for (String text : List.of("Data/camera", "camera_1/", "camera_1/video/", "video/la")) {
             RuleSet set = ruleSet("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]\n"
                     + "ignoreMicroservices: [{microservice: " + text + ", fileExtention: [jpg]}]");
-            assertThat(matchingRule(set, "Data/camera_1/video", "last.jpg")).as(text).endsWith("keeps");
-            assertThat(matchingRule(set, "Data/lidar_1/video", "first.jpg")).as(text).isEqualTo("line 1: a 1");
+            assertThat(matchingRule(set, "Data/camera_1/video", "last.jpg"))
+                    .as(text)
+                    .endsWith("keeps");
+            assertThat(matchingRule(set, "Data/lidar_1/video", "first.jpg"))
+                    .as(text)
+                    .isEqualTo("line 1: a 1");
         }
     }
 }

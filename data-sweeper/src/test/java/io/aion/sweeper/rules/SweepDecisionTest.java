@@ -183,8 +183,10 @@ class SweepDecisionTest {
                             left.stream().mapToLong(File::written).min().orElse(0));
         }
         if (!deleted.isEmpty()) {
-            long largest =
-                    deleted.stream().mapToLong(SweepDecisionTest::bytesOnDisk).max().orElse(0);
+            long largest = deleted.stream()
+                    .mapToLong(SweepDecisionTest::bytesOnDisk)
+                    .max()
+                    .orElse(0);
             assertThat(deleted.size() - 1 < need.files() || bytes - largest < need.bytes())
                     .as("no more than needed")
                     .isTrue();

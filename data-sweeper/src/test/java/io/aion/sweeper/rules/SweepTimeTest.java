@@ -25,8 +25,10 @@ class SweepTimeTest {
         Instant later = START.plusSeconds(600);
         SweepTime sweepTime = SweepTime.of(later, trustedClock.update(later, later), later);
         assertThat(sweepTime.hasJumped()).isTrue();
-        assertThat(sweepTime.isOlder(START.plusSeconds(1).toEpochMilli(), 300_000)).isTrue();
-        assertThat(sweepTime.isOlder(START.plusSeconds(1).toEpochMilli(), 700_000)).isFalse();
+        assertThat(sweepTime.isOlder(START.plusSeconds(1).toEpochMilli(), 300_000))
+                .isTrue();
+        assertThat(sweepTime.isOlder(START.plusSeconds(1).toEpochMilli(), 700_000))
+                .isFalse();
         // A file dated before the jump is still compared with the old date.
         assertThat(sweepTime.isOlder(START.minusSeconds(1).toEpochMilli(), 300_000))
                 .isFalse();

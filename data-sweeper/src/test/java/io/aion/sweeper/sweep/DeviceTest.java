@@ -39,6 +39,7 @@ class DeviceTest {
     /** Never treats the disk as full (100 %), and never deletes a file under a minute old. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
+
     private static final List<String> FILES = IntStream.range(0, 24)
             .mapToObj(i -> "Data/camera_" + i % 3 + (i % 2 == 0 ? "/day/" : "/") + i)
             .toList();

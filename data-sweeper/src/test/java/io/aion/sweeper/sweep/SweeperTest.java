@@ -45,6 +45,7 @@ class SweeperTest {
     /** Never treats the disk as full (100 %), and never deletes a file under a minute old. */
     private static final SweepSettings SETTINGS =
             new SweepSettings(100, 99, Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofDays(7));
+
     private static final Duration MONTH = Duration.ofDays(30);
 
     /** Uses a folder in memory if possible, because creating 100,000 files on a busy disk can take minutes. */

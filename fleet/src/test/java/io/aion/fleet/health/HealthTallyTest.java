@@ -33,6 +33,7 @@ class HealthTallyTest {
     private final Map<String, String> warnings = new ConcurrentHashMap<>();
     /** The AION services that do not respond, each with its error. */
     private final Map<String, String> silent = new HashMap<>();
+
     private final List<HealthFacts.Worker> workers = new ArrayList<>();
     private List<DeviceTrouble> troubles = List.of();
 

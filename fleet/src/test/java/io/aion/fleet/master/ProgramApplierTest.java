@@ -265,9 +265,7 @@ class ProgramApplierTest {
     }
 
     private void rollback(byte[] revision) throws ApplyException {
-        assertThat(newApplier()
-                        .apply(revision, true, _ -> true, Author.UNKNOWN)
-                        .changed())
+        assertThat(newApplier().apply(revision, true, _ -> true, Author.UNKNOWN).changed())
                 .isTrue();
     }
 

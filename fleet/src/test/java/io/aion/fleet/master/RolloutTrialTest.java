@@ -162,7 +162,8 @@ class RolloutTrialTest {
      * Returns the result of a dry run on {@code kanban} logged kanban, with the rule's failures before and after the
      * change.
      */
-    private static TrialResult dryRunResult(boolean outputsDiffer, long kanban, long failuresBefore, long failuresAfter) {
+    private static TrialResult dryRunResult(
+            boolean outputsDiffer, long kanban, long failuresBefore, long failuresAfter) {
         TriedRule rule = new TriedRule(
                 "zfilter",
                 "finished 4, would finish 14",

@@ -30,7 +30,8 @@ class FlowAcrossDevicesTest {
         DeviceAnswer unreachable = new DeviceAnswer("press-2", 503, NullNode.instance, "away", null, NullNode.instance);
 
         // The two lists are the devices' responses with their traces, and with their dead letters.
-        FlowAcrossDevices flow = FlowAcrossDevices.of("order", List.of(office, press, unreachable), List.of(unreachable));
+        FlowAcrossDevices flow =
+                FlowAcrossDevices.of("order", List.of(office, press, unreachable), List.of(unreachable));
 
         assertThat(flow.hops())
                 .extracting(hop ->

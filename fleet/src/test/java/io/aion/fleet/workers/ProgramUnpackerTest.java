@@ -46,7 +46,8 @@ class ProgramUnpackerTest {
                 Map.of("requirements.txt", "numpy", "app/main.py", "two", "model", MODEL),
                 String.valueOf(oldVersion.getFileName()));
 
-        assertThat(Files.getLastModifiedTime(newVersion.resolve("requirements.txt"))).isEqualTo(LONG_AGO);
+        assertThat(Files.getLastModifiedTime(newVersion.resolve("requirements.txt")))
+                .isEqualTo(LONG_AGO);
         assertThat(Files.getLastModifiedTime(newVersion.resolve("app/main.py"))).isGreaterThan(LONG_AGO);
         assertThat(newVersion.resolve(".venv/bin/tool")).hasContent("#!" + newVersion.resolve(".venv/bin/python"));
         assertThat(newVersion.resolve(".venv/bin/python")).isSymbolicLink();

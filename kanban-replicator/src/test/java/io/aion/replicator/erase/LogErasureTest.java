@@ -59,7 +59,8 @@ class LogErasureTest {
 
     /** Creates a kanban in a flow (a trace). Its sender is "camera", or "door" in the flow "f3". */
     private static Document kanban(String id, String flow, int micros, Map<String, ?> metadata, String... parents) {
-        return Entries.document(Entries.trail(id, flow, flow.equals("f3") ? "door" : "camera", micros, parents), metadata);
+        return Entries.document(
+                Entries.trail(id, flow, flow.equals("f3") ? "door" : "camera", micros, parents), metadata);
     }
 
     /** Matches kanban that have this ID in the metadata field {@code person.id} or {@code names}. */
@@ -68,7 +69,8 @@ class LogErasureTest {
     }
 
     private static ErasureCriteria cameraBetween(long from, long to) {
-        return new ErasureCriteria(null, new ServiceTimeRange("camera", instantAt(from), instantAt(to)), CUTOFF, List.of(), false);
+        return new ErasureCriteria(
+                null, new ServiceTimeRange("camera", instantAt(from), instantAt(to)), CUTOFF, List.of(), false);
     }
 
     private static Instant instantAt(long micros) {

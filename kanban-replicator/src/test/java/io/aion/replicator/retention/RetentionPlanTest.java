@@ -21,11 +21,15 @@ class RetentionPlanTest {
         RetentionLimits limits = new RetentionLimits(Duration.ofSeconds(10), 100, 10_000);
         long tenSecondsAgo = 999_990_000_000L;
         assertThat(RetentionPlan.of(new LogSize(0, 0), limits, NOW)).isEqualTo(new RetentionPlan(tenSecondsAgo, 0));
-        assertThat(RetentionPlan.of(new LogSize(100, 10_000), limits, NOW)).isEqualTo(new RetentionPlan(tenSecondsAgo, 0));
-        assertThat(RetentionPlan.of(new LogSize(130, 1_000), limits, NOW)).isEqualTo(new RetentionPlan(tenSecondsAgo, 30));
+        assertThat(RetentionPlan.of(new LogSize(100, 10_000), limits, NOW))
+                .isEqualTo(new RetentionPlan(tenSecondsAgo, 0));
+        assertThat(RetentionPlan.of(new LogSize(130, 1_000), limits, NOW))
+                .isEqualTo(new RetentionPlan(tenSecondsAgo, 30));
         // The log is 50 bytes too large, and a kanban takes 201 bytes.
-        assertThat(RetentionPlan.of(new LogSize(50, 10_050), limits, NOW)).isEqualTo(new RetentionPlan(tenSecondsAgo, 1));
+        assertThat(RetentionPlan.of(new LogSize(50, 10_050), limits, NOW))
+                .isEqualTo(new RetentionPlan(tenSecondsAgo, 1));
         // The count is 20 too high, but the size limit requires removing half of the kanban.
-        assertThat(RetentionPlan.of(new LogSize(120, 20_000), limits, NOW)).isEqualTo(new RetentionPlan(tenSecondsAgo, 60));
+        assertThat(RetentionPlan.of(new LogSize(120, 20_000), limits, NOW))
+                .isEqualTo(new RetentionPlan(tenSecondsAgo, 60));
     }
 }

@@ -124,7 +124,8 @@ class BucketsTest {
 
     @Test
     void theTotalsStayExactWhenBucketsChangeBetweenThePagesOfACount() {
-        writeAndFlush(IntStream.range(0, 600).mapToObj(i -> reading("k" + i, i * 100)).toList());
+        writeAndFlush(
+                IntStream.range(0, 600).mapToObj(i -> reading("k" + i, i * 100)).toList());
         try (StoreDatabase connection = StoreDatabase.connect(url, Duration.ofSeconds(30))) {
             var mongo = connection.template();
             var writer = new BucketWriter(

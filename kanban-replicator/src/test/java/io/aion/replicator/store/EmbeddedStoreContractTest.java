@@ -54,7 +54,9 @@ class EmbeddedStoreContractTest extends StoreContract {
             Documents.write(store, List.of(new Document("_id", "k1")));
             store.flush();
             // The command, its collection and its write concern. "_class" is the type hint that Spring Data would add.
-            assertThat(proxy.recordedText()).contains("update", "buckets", "majority").doesNotContain("_class");
+            assertThat(proxy.recordedText())
+                    .contains("update", "buckets", "majority")
+                    .doesNotContain("_class");
         }
     }
 

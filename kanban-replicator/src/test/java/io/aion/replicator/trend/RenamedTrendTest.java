@@ -93,7 +93,8 @@ class RenamedTrendTest {
 
     @Test
     void tagsFromBeforeTheRenameAreFoundAndMalformedRenamesAreRejected() throws InterruptedException {
-        assertThat(controller.tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
+        assertThat(controller
+                        .tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
                         .tags())
                 .map(TagScan.TagValue::field)
                 .containsExactly("heat");
@@ -110,7 +111,8 @@ class RenamedTrendTest {
     private void assertReadings(String service, String machineId, double heat, int count) throws InterruptedException {
         int found = 0;
         for (long to = START + 75 * MINUTE; to > START; ) {
-            Trend page = controller.trend(service, "heat", "machine.name", machineId, START, to, 0, "", false, MINUTE, RENAMED);
+            Trend page = controller.trend(
+                    service, "heat", "machine.name", machineId, START, to, 0, "", false, MINUTE, RENAMED);
             assertThat(page.points()).as("%s of %s", machineId, service).allMatch(point -> point.mean() == heat);
             found += page.points().stream().mapToInt(Trend.Point::count).sum();
             to = page.reached();

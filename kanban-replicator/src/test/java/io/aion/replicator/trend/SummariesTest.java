@@ -370,13 +370,7 @@ class SummariesTest {
         TrendScan scan = new TrendScan(
                 new MachineReadings("plcs", "machine.name", "a", ServiceRenames.parse("")),
                 new TrendScan.TrendQuery(
-                        query.field(),
-                        START + query.from(),
-                        to,
-                        query.hold(),
-                        Set.of(),
-                        false,
-                        query.step()),
+                        query.field(), START + query.from(), to, query.hold(), Set.of(), false, query.step()),
                 new ScanBudget(nanoClock));
         store.scan(LogSelection.ALL.before((to + LogSection.LATE_THRESHOLD_MILLIS) * 1_000), scan);
         return scan.result(0, 0);

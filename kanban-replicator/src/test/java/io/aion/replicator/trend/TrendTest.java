@@ -83,7 +83,8 @@ class TrendTest {
         write("scaled", "default", 2, "'heat':400," + own);
         store.flush();
         writeReading(3, "'heat':5," + own);
-        assertThat(formatPoints(controller.trend("plcs", "heat", idField, machineId, START, START + 9_000, 0, "", false, 0, "")))
+        assertThat(formatPoints(controller.trend(
+                        "plcs", "heat", idField, machineId, START, START + 9_000, 0, "", false, 0, "")))
                 .isEqualTo("1:4 3:5");
     }
 
@@ -116,7 +117,8 @@ class TrendTest {
         writeReading(1_500, "'heat':null");
         writeReading(1_800, "'heat':true");
         store.flush();
-        assertThat(formatPoints(heatTrend(900, 2_000, 3_600_000, false))).isEqualTo("900:1 1000:0 1499:0 | 1800:1 1999:1");
+        assertThat(formatPoints(heatTrend(900, 2_000, 3_600_000, false)))
+                .isEqualTo("900:1 1000:0 1499:0 | 1800:1 1999:1");
     }
 
     @Test
@@ -146,7 +148,8 @@ class TrendTest {
         write("limits", "cleared", 5, alarm("a", "heat", ""));
         write("limits", "cleared", 6, alarm("a", "heat", ",'reason':'removed'"));
         store.flush();
-        assertThat(controller.trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0, "")
+        assertThat(controller
+                        .trend("plcs", "heat", "machine.name", "a", START, START + 9_000, 0, "limits", false, 0, "")
                         .events())
                 .containsExactly(new Trend.Event(START + 1_000, "raised"), new Trend.Event(START + 5_000, "cleared"));
     }
@@ -154,7 +157,9 @@ class TrendTest {
     @Test
     void listsTheNewestValueOfEachTag() throws Exception {
         writeReading(0, "'gone':1,'machine':{'name':'a','partial':false}");
-        writeReading(1, "'heat':1,'bar':2,'motor':{'amps':3},'aionPage':{'user':'x'},'machine':{'name':'a','partial':false}");
+        writeReading(
+                1,
+                "'heat':1,'bar':2,'motor':{'amps':3},'aionPage':{'user':'x'},'machine':{'name':'a','partial':false}");
         writeReading(2, "'heat':null,'bar':4,'machine':{'name':'a','partial':true,'faults':{'bar':'Uncertain'}}");
         write("plcs", "online", 3, "'machine':{'name':'a'}");
         writeReading(3, "'heat':null,'machine':{'name':'b','offline':'no answer'}");
@@ -173,7 +178,8 @@ class TrendTest {
             writeBody("plcs", "default", second, "{'heat':7,'note':'" + "x".repeat(second) + "','tank':'north'}");
         }
         store.flush();
-        assertThat(formatPoints(controller.trend("plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0, "")))
+        assertThat(formatPoints(
+                        controller.trend("plcs", "heat", "tank", "north", START, START + 9_000, 0, "", false, 0, "")))
                 .isEqualTo("0:7 1:7 2:7 3:7 4:7 5:7");
     }
 
@@ -317,7 +323,17 @@ class TrendTest {
      */
     private Trend heatTrend(long from, long to, long maxSilenceMillis, boolean exact) throws InterruptedException {
         return controller.trend(
-                "plcs", "heat", "machine.name", "", START + from * 1_000, START + to * 1_000, maxSilenceMillis, "", exact, 0, "");
+                "plcs",
+                "heat",
+                "machine.name",
+                "",
+                START + from * 1_000,
+                START + to * 1_000,
+                maxSilenceMillis,
+                "",
+                exact,
+                0,
+                "");
     }
 
     private static String formatPoints(Trend trend) {

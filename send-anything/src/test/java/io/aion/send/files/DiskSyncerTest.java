@@ -57,7 +57,9 @@ class DiskSyncerTest {
             DiskSyncer.SyncBatch batch = write(disk, folder, DiskSyncer.SYNCFS_THRESHOLD + 50, new ArrayList<>());
             boolean usesSyncfs = batch.syncsFileSystem();
             assertThat(usesSyncfs)
-                    .isEqualTo(FileSystemSync.open(folder).map(this::closeAndReturnTrue).orElse(false));
+                    .isEqualTo(FileSystemSync.open(folder)
+                            .map(this::closeAndReturnTrue)
+                            .orElse(false));
             batch.discard();
             assertThat(batch.syncsFileSystem()).isFalse();
         }

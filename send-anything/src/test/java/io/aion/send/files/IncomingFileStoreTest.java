@@ -46,7 +46,9 @@ class IncomingFileStoreTest {
             Files.createDirectory(date.getParent());
             Files.createFile(date);
             fileStore.deleteExpired(now.plus(Duration.ofDays(365)));
-            assertThat(stagedTransfers(data)).as("a clock that AION does not believe").hasSize(3);
+            assertThat(stagedTransfers(data))
+                    .as("a clock that AION does not believe")
+                    .hasSize(3);
             Files.setLastModifiedTime(date, FileTime.from(now.plus(Duration.ofHours(2))));
             fileStore.deleteExpired(now.plus(Duration.ofHours(2)));
             assertThat(stagedTransfers(data)).containsExactly("active", "broken");

@@ -27,8 +27,8 @@ class LostNodesTest {
                 "app.kubernetes.io/name", "aion-sendanything",
                 "aion.io/claim", "aion"));
 
-        DeviceTrouble alert =
-                LostNodes.alert("edge-2", List.of(STANDBY, sendAnything, valve, valve)).orElseThrow();
+        DeviceTrouble alert = LostNodes.alert("edge-2", List.of(STANDBY, sendAnything, valve, valve))
+                .orElseThrow();
 
         assertThat(alert.code()).isEqualTo("down");
         assertThat(alert.subject()).isEqualTo("node edge-2");

@@ -56,7 +56,8 @@ class InstanceConditionsTest {
                         "image-missing",
                         "no image",
                         "Build it.")));
-        assertThat(evaluateAt(40_000, StartMode.ALWAYS, new InstanceState.Running("")).cause())
+        assertThat(evaluateAt(40_000, StartMode.ALWAYS, new InstanceState.Running(""))
+                        .cause())
                 .isEmpty();
     }
 

@@ -87,7 +87,8 @@ class DrainTest {
                         new Drain.QueueResult("before.gone.002", "dead", 1, ""));
         List<GetResponse> dead = takeMessages("dead", 3);
         assertThat(dead).extracting(DrainTest::text).containsExactly("one", "two", "three");
-        DeadHeaders.FailureInfo failure = DeadHeaders.read(dead.get(2).getProps().getHeaders());
+        DeadHeaders.FailureInfo failure =
+                DeadHeaders.read(dead.get(2).getProps().getHeaders());
         assertThat(failure.reason()).isEqualTo("drained: gone is no longer in services.yml");
         assertThat(failure.queue()).isEqualTo("before.gone.002");
         assertThat(failure.service()).isEqualTo("gone");

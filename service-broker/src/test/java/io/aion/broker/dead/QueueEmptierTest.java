@@ -158,7 +158,10 @@ class QueueEmptierTest {
         List<String> ids = new CopyOnWriteArrayList<>();
         reader.basicQos(10);
         reader.basicConsume(
-                FIRST_INSTANCE_QUEUE, false, (tag, kanban) -> ids.add(kanban.getProperties().getMessageId()), tag -> {});
+                FIRST_INSTANCE_QUEUE,
+                false,
+                (tag, kanban) -> ids.add(kanban.getProperties().getMessageId()),
+                tag -> {});
         return ids;
     }
 

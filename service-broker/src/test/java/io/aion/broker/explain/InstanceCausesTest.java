@@ -38,6 +38,7 @@ class InstanceCausesTest {
      * resource alarm, and the full downstream queues.
      */
     private static final RabbitFacts HEALTHY_RABBIT = new RabbitFacts(true, "", false, List.of(), "", List.of());
+
     private static final Launchable READY = new Launchable.Ready("v1");
     /** The counts are: ready kanban, consumers, unacknowledged kanban. */
     private static final Backlog EMPTY = new Backlog.Known(0, 0, 0);
@@ -134,11 +135,15 @@ class InstanceCausesTest {
         InstanceFacts neverStarted = factsWithoutQueue(
                 StartMode.ALWAYS, READY, exitedRun(OptionalInt.empty(), "could not be started: no memory"));
         assertCause(neverStarted, CauseCode.NOT_STARTED, "no memory");
-        InstanceFacts unknown = factsWithoutQueue(StartMode.ALWAYS, READY, exitedRun(OptionalInt.empty(), "No space left"));
+        InstanceFacts unknown =
+                factsWithoutQueue(StartMode.ALWAYS, READY, exitedRun(OptionalInt.empty(), "No space left"));
         assertCause(unknown, CauseCode.EXITED, "an unknown exit code");
         assertCause(
-                factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(0)), CauseCode.FINISHED, "exited 0; it runs again");
-        assertCause(factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(4)), CauseCode.EXITED, "last lines: no camera");
+                factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(0)),
+                CauseCode.FINISHED,
+                "exited 0; it runs again");
+        assertCause(
+                factsWithoutQueue(StartMode.STARTUP, READY, exitedRun(4)), CauseCode.EXITED, "last lines: no camera");
     }
 
     @Test

@@ -45,7 +45,8 @@ class RenamedInstanceTest {
     @Test
     void oldInstanceStopsAtOnceSoThatItsKanbanCanBeMoved() {
         InstancePlan.PlanOutcome outcome = plan(Map.of("old", "new"), backlog(0, 0));
-        assertThat(outcome.actions()).containsExactly(new Action.Stop(OLD_PROCESS.id(), OLD_PROCESS.runId(), "its name is now new"));
+        assertThat(outcome.actions())
+                .containsExactly(new Action.Stop(OLD_PROCESS.id(), OLD_PROCESS.runId(), "its name is now new"));
     }
 
     @Test
@@ -62,6 +63,12 @@ class RenamedInstanceTest {
     private static InstancePlan.PlanOutcome plan(Map<String, String> newNameByOldName, Backlog newQueueBacklog) {
         ObservedInstances observed = new ObservedInstances(
                 List.of(OLD_PROCESS), Map.of(OLD, backlog(3, 1), NEW, newQueueBacklog), Map.of(), Map.of(), Map.of());
-        return InstancePlan.plan(List.of(DESIRED_NEW_INSTANCE), newNameByOldName, observed, PlannerState.empty(), InstanceLimits.DEFAULT, NOW);
+        return InstancePlan.plan(
+                List.of(DESIRED_NEW_INSTANCE),
+                newNameByOldName,
+                observed,
+                PlannerState.empty(),
+                InstanceLimits.DEFAULT,
+                NOW);
     }
 }

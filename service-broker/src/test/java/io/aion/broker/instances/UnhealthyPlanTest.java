@@ -273,7 +273,8 @@ class UnhealthyPlanTest extends PlannedInstance {
     private Cause cause(String... fullDownstreamQueues) {
         InstanceFacts facts = new InstanceFacts(
                 outcome.statuses().getFirst(), Optional.of(wanted.launch()), wanted.queue(), backlog, false);
-        return InstanceCauses.diagnose(facts, new RabbitFacts(true, "", false, List.of(), "", List.of(fullDownstreamQueues)), now)
+        return InstanceCauses.diagnose(
+                        facts, new RabbitFacts(true, "", false, List.of(), "", List.of(fullDownstreamQueues)), now)
                 .getFirst();
     }
 }

@@ -51,7 +51,8 @@ class NamedPlanPropertyTest {
             Set<QueueId> foreign = foreignQueues(world);
             for (int i = 0; i < 4; i++) {
                 NamedTopology intermediateTopology = NamedFiles.random(random);
-                List<NamedQueueAction> actions = plan(world, intermediateTopology).actions();
+                List<NamedQueueAction> actions =
+                        plan(world, intermediateTopology).actions();
                 actions.subList(0, random.nextInt(actions.size() + 1)).forEach(world::carryOut);
             }
             NamedTopology desired = NamedFiles.random(random);
@@ -165,10 +166,13 @@ class NamedPlanPropertyTest {
                 world.hosts.containsKey("aion") && world.host("aion").queues.containsKey(Names.LOG_STREAM);
         for (QueueId id : desired.bridges().keySet()) {
             boolean waits = id.virtualHost().equals("aion") && !log;
-            assertThat(finalPlan.readyBridges().contains(id) || finalPlan.conflicts().containsKey(id) || waits)
+            assertThat(finalPlan.readyBridges().contains(id)
+                            || finalPlan.conflicts().containsKey(id)
+                            || waits)
                     .as("%s", id)
                     .isTrue();
-            assertThat(finalPlan.readyBridges().contains(id) && finalPlan.conflicts().containsKey(id))
+            assertThat(finalPlan.readyBridges().contains(id)
+                            && finalPlan.conflicts().containsKey(id))
                     .isFalse();
         }
     }

@@ -27,7 +27,8 @@ class NamedQueueBudgetTest {
 
     @Test
     void eitherLimitClosesQueuesWithABacklogAndLeavesTheOthersOpen() {
-        for (NamedQueueBudget usedUp : List.of(budgetWithUsage(BUDGET_BYTES, 1), budgetWithUsage(1, NamedQueueBudget.MAX_MESSAGES))) {
+        for (NamedQueueBudget usedUp :
+                List.of(budgetWithUsage(BUDGET_BYTES, 1), budgetWithUsage(1, NamedQueueBudget.MAX_MESSAGES))) {
             assertThat(NamedQueueBudget.isFull(usedUp.used(), usedUp.nextLimit(NORMAL_LIMIT)))
                     .isTrue();
             assertThat(NamedQueueBudget.isFull(new QueueSize(50, 50), usedUp.nextLimit(NORMAL_LIMIT)))
@@ -53,7 +54,8 @@ class NamedQueueBudgetTest {
         assertThat(budgetWithUsage(1_000, 1).hoursLeft(QueueSize.ZERO, hour)).isEqualTo(9);
         assertThat(budgetWithUsage(1_000, NamedQueueBudget.MAX_MESSAGES / 4).hoursLeft(QueueSize.ZERO, hour))
                 .isEqualTo(3);
-        assertThat(budgetWithUsage(1_000, 1).hoursLeft(new QueueSize(2_000, 1), hour)).isNull();
+        assertThat(budgetWithUsage(1_000, 1).hoursLeft(new QueueSize(2_000, 1), hour))
+                .isNull();
     }
 
     private static NamedQueueBudget budgetWithUsage(long bytes, long messages) {

@@ -48,6 +48,7 @@ class BatchGatesTest {
 
     /** Runs the topology reconciler, and sends and reads numbered kanban. {@code sendAll(n)} sends up to number n. */
     private SpillScene scene;
+
     private Connection connection;
     private Channel store;
 
@@ -105,7 +106,8 @@ microservices:
                 "{name: plc}",
                 "plc: {readyMade: {modbus: {host: 127.0.0.1, write: {n: holding 0}}}}");
         for (Map.Entry<String, String> other : others.entrySet()) {
-            scene.apply(services("{name: store}, " + other.getKey(), STORE_AS_SQL_CONNECTOR + "\n  " + other.getValue()));
+            scene.apply(
+                    services("{name: store}, " + other.getKey(), STORE_AS_SQL_CONNECTOR + "\n  " + other.getValue()));
             if (!other.getValue().isEmpty()) {
                 String queue = Names.beforeQueue(other.getValue().split(":", 2)[0], 1);
                 connection.createChannel().basicConsume(queue, false, ReadingBatch.CONSUMER_TAG, (_, _) -> {}, _ -> {});
@@ -122,7 +124,8 @@ microservices:
         store.close();
         soon(
                 "the route is gone",
-                () -> !hasBatchRoute() && scene.owner().queue(STORE_QUEUE).orElseThrow().consumers() == 0);
+                () -> !hasBatchRoute()
+                        && scene.owner().queue(STORE_QUEUE).orElseThrow().consumers() == 0);
         // This consumer lacks the consumer tag that announces support for batches.
         scene.hold(STORE_QUEUE);
         soon(

@@ -51,6 +51,7 @@ class MovedEdgeTest extends OwnedTopology {
             """;
     /** An Erlang expression. A tiny limit raises RabbitMQ's memory alarm, which blocks publishers. */
     private static final String SET_MEMORY_LIMIT = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
+
     private static final byte[] CHAIN = bytes(FILE.formatted("{name: b}", "{name: c}"));
     private static final byte[] DIRECT = bytes(FILE.formatted("{name: b}, {name: c}", ""));
 
@@ -120,7 +121,8 @@ class MovedEdgeTest extends OwnedTopology {
                         file,
                         () -> alarm.isDone()
                                 || alarm.complete(own.changed(
-                                        SET_MEMORY_LIMIT.formatted("0.000001"), SET_MEMORY_LIMIT.formatted("{absolute, \"400MB\"}"))));
+                                        SET_MEMORY_LIMIT.formatted("0.000001"),
+                                        SET_MEMORY_LIMIT.formatted("{absolute, \"400MB\"}"))));
                 try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
                     await().atMost(TIMEOUT).until(() -> owner.status().alarm().contains("low on memory"));
                     // The reconciler fetches these figures when the confirms are overdue.
@@ -155,7 +157,8 @@ class MovedEdgeTest extends OwnedTopology {
             assertThat(file.preview(stepBeforeFullQueue).faults().toString()).doesNotContain("waits");
 
             file.apply(CHAIN);
-            await().atMost(TIMEOUT).until(() -> owner.status().pending().toString().contains("waits for free space"));
+            await().atMost(TIMEOUT)
+                    .until(() -> owner.status().pending().toString().contains("waits for free space"));
             assertThat(names("queues")).doesNotContain(Names.HOLD_QUEUE);
             file.apply(withExtraStep);
             assertThat(file.current().microservices()).doesNotContainKey("step");
@@ -194,7 +197,8 @@ class MovedEdgeTest extends OwnedTopology {
         startReceivers();
         channel.basicConsume(
                 Names.DEAD, true, (_, one) -> arrived.add(Integer.valueOf(new String(one.getBody(), UTF_8))), _ -> {});
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Set.copyOf(arrived)).hasSize(sent));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(Set.copyOf(arrived)).hasSize(sent));
     }
 
     private DesiredFile openDesiredFile() throws IOException {

@@ -65,7 +65,11 @@ class NamedQueueMonitorTest {
     void open() throws Exception {
         aionChannel = address.connections().newConnection().createChannel();
         aionChannel.queueDeclare(
-                AION_INPUT_QUEUE, true, false, false, Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
+                AION_INPUT_QUEUE,
+                true,
+                false,
+                false,
+                Map.of("x-queue-type", "quorum", "x-single-active-consumer", true));
         reconciler.setDesired(NamedHosts.file("""
                 microservices:
                   reader:

@@ -51,7 +51,9 @@ class NamedQueueReadersTest {
     private List<QueueReader> poll(boolean namedQueueHasConsumer, String... consumedKanbanQueues) {
         var topology = NamedTopology.of(
                 FILE, new OwnRabbit("localhost", "v", "u"), (service, _) -> new InstanceEnv.Resolved(service.env()));
-        var loads = Map.of(new QueueId("v", "in"), new NamedQueueLoad(QueueSize.ZERO, Optional.empty(), namedQueueHasConsumer));
-        return readers.update(FILE, topology, loads, Set.of(consumedKanbanQueues), new NamedQueueBudget(QueueSize.ZERO, 100, 10));
+        var loads = Map.of(
+                new QueueId("v", "in"), new NamedQueueLoad(QueueSize.ZERO, Optional.empty(), namedQueueHasConsumer));
+        return readers.update(
+                FILE, topology, loads, Set.of(consumedKanbanQueues), new NamedQueueBudget(QueueSize.ZERO, 100, 10));
     }
 }

@@ -66,6 +66,7 @@ class NamedQueuesTest {
     private final NamedHosts hosts = new NamedHosts(aionHost);
     /** The leadership term of this service broker. 0 means that it is on standby. */
     private final AtomicLong term = new AtomicLong(1);
+
     private final String host = hosts.host("vision");
     private final String user = hosts.user("username");
     private NamedQueuesReconciler reconciler;
@@ -135,7 +136,9 @@ class NamedQueuesTest {
     void existingObjectsAreNotChangedAndNothingIsDeleted() throws Exception {
         api().put("/vhosts/" + host, Map.of("description", "ours"));
         api().put("/users/" + user, Map.of("password", "pass@word", "tags", "monitoring"));
-        api().put("/permissions/" + host + "/" + aionHost.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
+        api().put(
+                        "/permissions/" + host + "/" + aionHost.name(),
+                        Map.of("configure", ".*", "write", ".*", "read", ".*"));
         Map<String, Object> quorum = Map.of("durable", true, "arguments", Map.of("x-queue-type", "quorum"));
         api().put("/queues/" + host + "/identify-queue", quorum);
         api().put(
@@ -173,8 +176,9 @@ class NamedQueuesTest {
             topology.setDesired(file);
             await().until(() -> topology.microserviceUrl().isPresent());
             reconciler.setDesired(file);
-            await().until(() ->
-                    NamedHosts.view(reconciler, aionHost.name(), "my.queue").state().equals("ok"));
+            await().until(() -> NamedHosts.view(reconciler, aionHost.name(), "my.queue")
+                    .state()
+                    .equals("ok"));
             await().until(() -> topology.status().inPlace());
             await().until(() -> api().get("/queues/" + aionHost.name() + "/my.queue")
                     .path("policy")

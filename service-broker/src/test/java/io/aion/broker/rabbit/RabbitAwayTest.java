@@ -81,8 +81,8 @@ class RabbitAwayTest {
                 await().until(() -> reconciler.status().inPlace());
 
                 CompletableFuture<Void> confirmed;
-                try (TestBroker.Changed _ =
-                        broker.changed(setMemoryLimit.formatted("0.000001"), setMemoryLimit.formatted("{absolute, \"400MB\"}"))) {
+                try (TestBroker.Changed _ = broker.changed(
+                        setMemoryLimit.formatted("0.000001"), setMemoryLimit.formatted("{absolute, \"400MB\"}"))) {
                     await().until(() -> reconciler.status().alarm().endsWith("it is low on disk space or memory"));
                     confirmed = sender.send(
                             PublishTarget.forQueue(Names.DEAD), Kanban.empty(), Trail.first("a", "test", 1, 0));

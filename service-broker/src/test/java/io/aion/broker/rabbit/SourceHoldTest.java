@@ -73,7 +73,8 @@ class SourceHoldTest {
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
     @CsvSource({"rule, 5, 0, 20", "rule, 0, 0, 3", "rule, 10, 70, 6", "rule, -5, 0, 3", "program, 5, 0, 1"})
-    void holdWaitsWhileARuleMakesProgress(String service, int perMinute, int left, int expectedMinutes) throws Exception {
+    void holdWaitsWhileARuleMakesProgress(String service, int perMinute, int left, int expectedMinutes)
+            throws Exception {
         // The arguments: held sources, microservices that must finish their backlog, rerouted senders, bypassed.
         MovedEdges moved = new MovedEdges(Set.of("source"), Set.of(service), Set.of("source"), Map.of());
 
@@ -90,7 +91,8 @@ class SourceHoldTest {
     /** A change waits up to 3 minutes while a full queue rejects the kanban of the rerouted sender, "source". */
     @ParameterizedTest
     @CsvSource({"source, 1, 1", "source, 60, 3", "another, 60, 0"})
-    void routeChangeWaitsWhileAFullQueueRejectsItsSender(String rejectedSender, int minutesFull, int expectedMinutes) throws Exception {
+    void routeChangeWaitsWhileAFullQueueRejectsItsSender(String rejectedSender, int minutesFull, int expectedMinutes)
+            throws Exception {
         MovedEdges step = new MovedEdges(Set.of(), Set.of(), Set.of("source"), Map.of());
 
         Set<MovedEdges.Rejection> full = Set.of(new MovedEdges.Rejection(rejectedSender, "program"));

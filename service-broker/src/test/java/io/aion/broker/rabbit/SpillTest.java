@@ -47,7 +47,8 @@ class SpillTest {
     }
 
     private static SpillScene scene(Path home, long spillBytes, String target, String receiverDefinitions) {
-        return new SpillScene(TestBroker.get().newVirtualHost(), home, spillBytes, services(target, receiverDefinitions));
+        return new SpillScene(
+                TestBroker.get().newVirtualHost(), home, spillBytes, services(target, receiverDefinitions));
     }
 
     /** Sends fewer kanban than the queue holds, and waits until new ones are diverted to the spill. */
@@ -60,8 +61,11 @@ class SpillTest {
     @Test
     @Tag("more")
     void absentReceiverBlocksNoSenderAndLaterGetsAllKanbanInOrder() throws Exception {
-        try (SpillScene scene =
-                scene(home, AMPLE_SPILL_BYTES, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {
+        try (SpillScene scene = scene(
+                home,
+                AMPLE_SPILL_BYTES,
+                "{name: store}, {name: alarm}",
+                "store: {always: yes}\n  alarm: {always: yes}")) {
             SpillScene.Reader alarm = scene.read("before.alarm.001");
             beginSpill(scene);
             scene.sendAll(1_000);
@@ -106,7 +110,10 @@ class SpillTest {
     void kanbanForAnotherDeviceSurviveAKillOfRabbitMq() throws Exception {
         try (TestBroker broker = TestBroker.own();
                 SpillScene scene = new SpillScene(
-                        broker.newVirtualHost(), home, AMPLE_SPILL_BYTES, services("{name: store, device: hall}", ""))) {
+                        broker.newVirtualHost(),
+                        home,
+                        AMPLE_SPILL_BYTES,
+                        services("{name: store, device: hall}", ""))) {
             beginSpill(scene);
             scene.sendUntil(1_500);
             // A spill stores kanban in packs, many to one message.
@@ -138,7 +145,8 @@ class SpillTest {
     @Test
     @Tag("more")
     void drainIncludesTheSpillOfARemovedReceiver() throws Exception {
-        try (SpillScene scene = scene(home, AMPLE_SPILL_BYTES, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
+        try (SpillScene scene =
+                scene(home, AMPLE_SPILL_BYTES, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
             beginSpill(scene);
             scene.sendAll(800);
             scene.apply(services("{name: other}", "other: {always: yes}"));

@@ -65,6 +65,7 @@ class TracedQueuesTest {
     private final NamedHosts hosts = new NamedHosts(aionHost);
     /** The leadership term of this service broker. 0 means that it is on standby. */
     private final AtomicLong term = new AtomicLong(1);
+
     private final String host = hosts.host("vision");
     private final String user = hosts.user("username");
     private TopologyReconciler topology;
@@ -196,7 +197,9 @@ class TracedQueuesTest {
     /** Sends 21 messages to a queue limited to 3, and checks that all are logged and none is lost. */
     private void overfillTargetQueue() throws Exception {
         api().put("/vhosts/" + host, Map.of());
-        api().put("/permissions/" + host + "/" + aionHost.name(), Map.of("configure", ".*", "write", ".*", "read", ".*"));
+        api().put(
+                        "/permissions/" + host + "/" + aionHost.name(),
+                        Map.of("configure", ".*", "write", ".*", "read", ".*"));
         api().put(
                         "/policies/" + host + "/small",
                         Map.of(
@@ -278,7 +281,10 @@ class TracedQueuesTest {
     private Bridges bridges(ServicesFile file, String service) {
         var microservice = file.microservice(service).orElseThrow();
         return Bridges.of(
-                NamedQueuesReconciler.ownRabbitAt(new BrokerAddress(aionHost.amqp())), microservice, 1, microservice.env());
+                NamedQueuesReconciler.ownRabbitAt(new BrokerAddress(aionHost.amqp())),
+                microservice,
+                1,
+                microservice.env());
     }
 
     private static List<GetResponse> take(Channel channel, String queue, int count) {

@@ -60,7 +60,8 @@ class QueueHeadInspectorTest {
             await().atMost(TIMEOUT).until(() -> host.countMessages(QUEUE) == all.size());
             try (RabbitInstanceQueues queues = new RabbitInstanceQueues(
                     new BrokerAddress(host.amqp()), Clock.systemUTC(), _ -> false, _ -> -1, connected::countDown)) {
-                assertThat(connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(connected.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                        .isTrue();
                 // No kanban is suspected, so the inspection removes none.
                 HeadInspection answer = queues.inspectHead(new Action.InspectHead(
                         new InstanceNumber("watch", 1), QUEUE, "run", Optional.empty(), -1, "tried"));

@@ -18,7 +18,8 @@ class TermsTest {
 
     private static final String ONE_SERVICE =
             "microservices:\n  one:\n    command: [sleep, '300']\n    startup: yes\n    always: yes\n";
-    private static final String TWO_SERVICES = ONE_SERVICE + ONE_SERVICE.substring(ONE_SERVICE.indexOf("  one")).replace("one", "two");
+    private static final String TWO_SERVICES =
+            ONE_SERVICE + ONE_SERVICE.substring(ONE_SERVICE.indexOf("  one")).replace("one", "two");
 
     @TempDir
     Path home;

@@ -339,7 +339,8 @@ class ProcessLaunchResolverTest {
     @Test
     void workerRunsTheProgramVersionsThatTheMasterPinned() throws IOException {
         String id = "a".repeat(64);
-        String workerFile = "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
+        String workerFile =
+                "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
         String pinnedToolFolder = workerFile.formatted("""
                 {command: [./tool/.venv/bin/python, $(AION_SERVICES_DIR)/tool/a.py, $(AION_SERVICES_DIR)/tool2/b],
                     env: {LIBS: "$(AION_SERVICES_DIR)/tool:$(AION_SERVICES_DIR)/tool/.venv"}}""", "./tool");

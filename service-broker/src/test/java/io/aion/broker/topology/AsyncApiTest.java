@@ -54,7 +54,8 @@ class AsyncApiTest {
             } else {
                 Exchange exchange = Objects.requireNonNull(topology.exchanges().get(name), name);
                 assertThat(map(amqp, "exchange").get("type")).isEqualTo(exchange.type());
-                assertThat(withExampleValues(String.valueOf(map(amqp, "exchange").get("name"))))
+                assertThat(withExampleValues(
+                                String.valueOf(map(amqp, "exchange").get("name"))))
                         .isEqualTo(name);
             }
         }

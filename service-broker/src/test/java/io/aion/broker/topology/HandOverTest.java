@@ -29,6 +29,7 @@ class HandOverTest {
     private static final PlanDelays DELAYS = new PlanDelays(Duration.ofSeconds(10), Duration.ofSeconds(2));
     /** The arguments are the name, the number of instances, and the receivers by key. */
     private static final Microservice SENDER = Files.startup("a", 2, Map.of("default", List.of(Files.to("b"))));
+
     private static final ServicesFile OLD = Files.file(SENDER, Files.startup("b", 2, Map.of()));
     private static final ServicesFile RENAMED = Files.file(
             Files.startup("a", 2, Map.of("default", List.of(Files.to("new")))),
@@ -39,6 +40,7 @@ class HandOverTest {
 
     /** Changes the queues of "b" to FAST_ORDERED. */
     private static final ServicesFile FAST = Files.file(SENDER, Files.fast(Files.startup("b", 2, Map.of())));
+
     private static final ServicesFile RENAMED_WITH_NEIGHBOURS = Files.file(
             Files.startup("a", 2, Map.of("default", List.of(Files.to("new"), Files.to("history")))),
             Files.startup("scanner", 1, Map.of("default", List.of(Files.to("new")))),

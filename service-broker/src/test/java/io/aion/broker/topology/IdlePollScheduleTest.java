@@ -19,7 +19,9 @@ class IdlePollScheduleTest {
     void routesAreReadTwiceAMinuteUntilThereIsWork() {
         IdlePollSchedule schedule = new IdlePollSchedule();
         List<Long> routesReadAtSeconds = new ArrayList<>();
-        for (long second = 0; second < 120; second += schedule.nextDelay(POLL_INTERVAL).toSeconds()) {
+        for (long second = 0;
+                second < 120;
+                second += schedule.nextDelay(POLL_INTERVAL).toSeconds()) {
             if (!schedule.canSkipRoutes()) {
                 routesReadAtSeconds.add(second);
             }

@@ -19,6 +19,7 @@ class NewQueuesTest {
 
     /** How long a removed queue must stay empty before it is deleted. */
     private static final Duration QUIET = Duration.ofSeconds(10);
+
     private static final PlanDelays WITH_DELAY = new PlanDelays(QUIET, Duration.ofSeconds(2));
     private static final PlanDelays WITHOUT_DELAY = new PlanDelays(QUIET, Duration.ZERO);
     private static final ServicesFile OLD = Files.file(

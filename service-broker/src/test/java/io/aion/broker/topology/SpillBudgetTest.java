@@ -24,8 +24,10 @@ class SpillBudgetTest {
         "the limit, 900000, 1000000, 1000, 15000", // 16000 - 1000
         "others have filled the disk, 1100, 100000, 6000, 0"
     })
-    void remainingSpaceDependsOnTheDiskAndTheLimit(String name, long freeMb, long diskMb, long usedBySpillsMb, long remainingMb) {
-        assertThat(new SpillBudget(freeMb * MB, 1_000 * MB, diskMb * MB).remainingBytes(usedBySpillsMb * MB, 16_000 * MB))
+    void remainingSpaceDependsOnTheDiskAndTheLimit(
+            String name, long freeMb, long diskMb, long usedBySpillsMb, long remainingMb) {
+        assertThat(new SpillBudget(freeMb * MB, 1_000 * MB, diskMb * MB)
+                        .remainingBytes(usedBySpillsMb * MB, 16_000 * MB))
                 .as(name)
                 .isEqualTo(remainingMb * MB);
     }

@@ -127,7 +127,8 @@ class TopologyPlanPropertyTest {
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
             // A new queue is bound only after a delay.
-            boolean waits = plan.replanAt().isPresent() || awaitsQueueDeletion(world, desired) || changesType(world, plan);
+            boolean waits =
+                    plan.replanAt().isPresent() || awaitsQueueDeletion(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
                 assertThat(plan.unroutedSenders()).isEmpty();
                 return plan;
@@ -276,7 +277,8 @@ class TopologyPlanPropertyTest {
         }
         Set<String> reached = world.reach(Names.afterExchange(route.service()), route.key());
         Set<String> byNew = route.byNew().orElse(route.byOld());
-        boolean bothWays = reachesQueueOnlyInFirst(route.byOld(), byNew, reached) && reachesQueueOnlyInFirst(byNew, route.byOld(), reached);
+        boolean bothWays = reachesQueueOnlyInFirst(route.byOld(), byNew, reached)
+                && reachesQueueOnlyInFirst(byNew, route.byOld(), reached);
         if (bothWays || !(reached.containsAll(route.byOld()) || reached.containsAll(byNew))) {
             throw new AssertionError("after %s: %s reached %s".formatted(action, route, reached));
         }
@@ -290,7 +292,9 @@ class TopologyPlanPropertyTest {
     private static Set<String> expected(ServicesFile file, String service, String[] keyAndDevice, int number) {
         InstanceRoutes routes = InstanceRoutes.of(file);
         if (keyAndDevice.length == 2) {
-            String queue = routes.otherDevices().contains(keyAndDevice[1]) ? Names.deviceQueue(keyAndDevice[1]) : Names.UNROUTED;
+            String queue = routes.otherDevices().contains(keyAndDevice[1])
+                    ? Names.deviceQueue(keyAndDevice[1])
+                    : Names.UNROUTED;
             boolean passesOn = !Objects.requireNonNull(file.microservices().get(service))
                     .nextService()
                     .isEmpty();

@@ -40,6 +40,7 @@ class BoardCyclesTest {
 
     /** The sample for all other seconds: the CPU wait, the garbage collection pause, and the competing program. */
     private ProcessWaits defaultWaits = new ProcessWaits(0, 0, "");
+
     private int second;
     private int ids;
     private long handlerFreeAt;

@@ -38,7 +38,9 @@ class ReceiversTest {
         assertThat(receivers.resolveSender(ONE, podAddress(1))).isEqualTo(ONE);
         openStream(TWO, 2);
         openStream(new Instance("a", 3), 2);
-        assertThat(receivers.resolveSender(ONE, podAddress(2))).as("two instances").isEqualTo(ONE);
+        assertThat(receivers.resolveSender(ONE, podAddress(2)))
+                .as("two instances")
+                .isEqualTo(ONE);
         assertThat(receivers.resolveSender(ONE, podAddress(3)))
                 .as("nobody receives there")
                 .isEqualTo(ONE);

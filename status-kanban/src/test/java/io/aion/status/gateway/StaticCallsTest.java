@@ -37,11 +37,13 @@ class StaticCallsTest {
             assertThat(first.getId()).matches("\\d+-\\d+");
             assertThat(first.getStatusKanban()).isEqualTo(Microservice.kanban(1));
             storeKanban(gateway, 2);
-            assertThat(Microservice.n(earlySubscription.next().getStatusKanban())).isEqualTo(2);
+            assertThat(Microservice.n(earlySubscription.next().getStatusKanban()))
+                    .isEqualTo(2);
             delete(gateway, first.getId());
             assertThat(delete(gateway, "1-1")).as("not there").isEqualTo(ResponseStatus.SUCCESS);
             Iterator<StaticKanban> lateSubscription = gateway.calls().receiveStaticKanban(TOPIC);
-            assertThat(Microservice.n(lateSubscription.next().getStatusKanban())).isEqualTo(2);
+            assertThat(Microservice.n(lateSubscription.next().getStatusKanban()))
+                    .isEqualTo(2);
             assertThatThrownBy(() -> gateway.calls()
                             .sendStaticKanban(
                                     StaticRequest.newBuilder().setTopic(TOPIC).build()))

@@ -22,6 +22,7 @@ class StreamEndTest {
 
     /** Each value that the stream listener got: whether the instance then had an open stream. */
     private final List<Boolean> reports = new CopyOnWriteArrayList<>();
+
     private Wires wires;
     private Gateway gateway;
 

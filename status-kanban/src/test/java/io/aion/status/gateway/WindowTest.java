@@ -88,7 +88,8 @@ class WindowTest {
                 assertThat(silent.received.stream().map(Microservice::n))
                         .isSorted()
                         .doesNotHaveDuplicates();
-                receivedNumbers.addAll(silent.received.stream().map(Microservice::n).toList());
+                receivedNumbers.addAll(
+                        silent.received.stream().map(Microservice::n).toList());
             }
         }
         assertThat(receivedNumbers).as("none is lost").hasSize(sent);

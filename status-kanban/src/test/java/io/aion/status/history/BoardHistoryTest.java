@@ -58,7 +58,8 @@ class BoardHistoryTest {
         assertThat(readLastDay(tomorrow).services()).isEmpty();
         simulateRun(tomorrow, 10, 0);
         assertThat(redis.opsForHash().size("aion:history:" + namespace)).isEqualTo(1);
-        assertThat(readLastDay(tomorrow).services().getFirst().handled().get(NOW)).isEqualTo(1.0);
+        assertThat(readLastDay(tomorrow).services().getFirst().handled().get(NOW))
+                .isEqualTo(1.0);
         assertThat(readLastDay(NOON).services()).as("the clock was set back").isEmpty();
     }
 

@@ -55,6 +55,7 @@ class DepthWatchTest {
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
     /** The grace period is 1 ms, so a missing kanban counts as lost at once. */
     private final LiveBoard board = new LiveBoard(new Board.MemoryLimits(10, 100, 100, Duration.ofMillis(1)), CLOCK);
+
     private final LogWatch log = new LogWatch(
             LogReaderFactory.unshared(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
     private final HttpServer management =

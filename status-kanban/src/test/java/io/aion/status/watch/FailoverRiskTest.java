@@ -20,14 +20,16 @@ class FailoverRiskTest {
 
     @Test
     void aSingleNodeAndAReplicatedClusterHaveNoRisk() {
-        assertThat(risks(ONE_NODE, Set.of(), Map.of("dead", ONE_NODE, "kanban.log", ONE_NODE))).isEmpty();
+        assertThat(risks(ONE_NODE, Set.of(), Map.of("dead", ONE_NODE, "kanban.log", ONE_NODE)))
+                .isEmpty();
         assertThat(risks(Set.of("a", "b", "c", "d", "e"), Set.of(), Map.of("dead", THREE_NODES)))
                 .isEmpty();
     }
 
     @Test
     void queuesAndTheLogWithTooFewMembersAreNamedWithTheirCommands() {
-        var risks = risks(THREE_NODES, Set.of(), Map.of("dead", TWO_NODES, "unrouted", THREE_NODES, "kanban.log", ONE_NODE));
+        var risks = risks(
+                THREE_NODES, Set.of(), Map.of("dead", TWO_NODES, "unrouted", THREE_NODES, "kanban.log", ONE_NODE));
 
         assertThat(risks).containsOnlyKeys(FailoverRisk.QUEUE_MEMBERS, FailoverRisk.LOG_MEMBERS);
         assertThat(risks.get(FailoverRisk.QUEUE_MEMBERS))

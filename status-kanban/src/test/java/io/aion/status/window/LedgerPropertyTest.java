@@ -46,7 +46,8 @@ class LedgerPropertyTest {
                     int bytes = 1 + random.nextInt(random.nextInt(20) == 0 ? 200 : 40);
                     if (ledger.hasRoom(stream, bytes)) {
                         Trail trail = Trail.first("k" + deliveredCount, "a", 1, now);
-                        open.add(ledger.recordDelivery(stream, deliveredCount, bytes, trail, random.nextBoolean(), now));
+                        open.add(
+                                ledger.recordDelivery(stream, deliveredCount, bytes, trail, random.nextBoolean(), now));
                         deliveredCount++;
                     } else {
                         settle(ledger.makeRoom(stream, bytes, now), settled);
@@ -63,7 +64,10 @@ class LedgerPropertyTest {
                 }
                 case 4 -> {
                     if (!unconfirmedOutputs.isEmpty()) {
-                        settle(ledger.recordConfirm(unconfirmedOutputs.remove(random.nextInt(unconfirmedOutputs.size())), now), settled);
+                        settle(
+                                ledger.recordConfirm(
+                                        unconfirmedOutputs.remove(random.nextInt(unconfirmedOutputs.size())), now),
+                                settled);
                     }
                 }
                 case 5 -> {
@@ -89,8 +93,9 @@ class LedgerPropertyTest {
     private static void assertWithinWindow(List<OutstandingKanban<Integer>> open) {
         for (long stream = 0; stream < 2; stream++) {
             long streamId = stream;
-            List<OutstandingKanban<Integer>> window =
-                    open.stream().filter(delivered -> delivered.streamId == streamId).toList();
+            List<OutstandingKanban<Integer>> window = open.stream()
+                    .filter(delivered -> delivered.streamId == streamId)
+                    .toList();
             assertThat(window).hasSizeLessThanOrEqualTo(LIMITS.maxKanban());
             assertThat(window.size() < 2
                             || window.stream()

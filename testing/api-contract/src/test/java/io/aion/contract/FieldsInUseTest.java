@@ -25,6 +25,7 @@ class FieldsInUseTest {
     private static final Pattern LOOKUP = Pattern.compile("\\.(?:at|items|text)\\(([^()]*)\\)");
     /** Matches the name of a field that aionctl adds itself. */
     private static final Pattern ADDED = Pattern.compile("\\.(?:with|put)\\(\\s*\"(\\w+)\"");
+
     private static final Pattern NAME = Pattern.compile("\"(\\w+)\"");
     private static final Set<String> ERROR_FIELDS = Set.of("detail", "title", "error");
 

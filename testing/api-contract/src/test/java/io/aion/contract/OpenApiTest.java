@@ -78,7 +78,8 @@ class OpenApiTest {
                 .put("type", "string"));
         document.withObject("/paths").set("/api/workers/{name}/api/{call}", onWorker);
         // A caller may leave out fields, although AION writes all of them.
-        List<JsonNode> refsOutsideRequests = new ArrayList<>(document.path("components").findValues("$ref"));
+        List<JsonNode> refsOutsideRequests =
+                new ArrayList<>(document.path("components").findValues("$ref"));
         document.findValues("responses").forEach(responses -> refsOutsideRequests.addAll(responses.findValues("$ref")));
         document.findValues("requestBody").stream()
                 .flatMap(body -> body.findValues("$ref").stream())

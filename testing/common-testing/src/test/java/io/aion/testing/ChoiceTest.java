@@ -28,7 +28,8 @@ class ChoiceTest {
 
     @Test
     void firstAvailableWayIsChosen() {
-        assertThat(choice.choose(Set.of(), List.of(UNAVAILABLE, AVAILABLE, NEVER_TRIED))).isEqualTo("3.10");
+        assertThat(choice.choose(Set.of(), List.of(UNAVAILABLE, AVAILABLE, NEVER_TRIED)))
+                .isEqualTo("3.10");
     }
 
     @Test
@@ -57,6 +58,7 @@ class ChoiceTest {
         Named<String> broken = new Named<>("package", () -> {
             throw new IllegalStateException("ended with 78");
         });
-        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(broken, AVAILABLE))).hasMessageContaining("78");
+        assertThatThrownBy(() -> choice.choose(Set.of(), List.of(broken, AVAILABLE)))
+                .hasMessageContaining("78");
     }
 }

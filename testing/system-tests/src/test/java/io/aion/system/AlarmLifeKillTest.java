@@ -48,6 +48,7 @@ class AlarmLifeKillTest {
 
     /** Each alarm output at the sink, as its rule and routing key. */
     private final List<String> alarms = new CopyOnWriteArrayList<>();
+
     private final List<Map<String, ?>> shifts = new CopyOnWriteArrayList<>();
 
     @Test

@@ -126,7 +126,8 @@ class ErasureTest {
             consumeAtGate(device);
             await("the rest has gone, too").atMost(LIMIT).until(() -> !Files.exists(queuedFile));
             await().atMost(LIMIT)
-                    .until(() -> firstErasure(device).path("gone").path("kanban").asInt() == 2);
+                    .until(() ->
+                            firstErasure(device).path("gone").path("kanban").asInt() == 2);
             assertThat(otherPersonsFile).exists();
             assertThat(loggedKanban(device)).contains(OTHER).doesNotContain("Jane");
             assertThat(device.text("/api/static/last")).contains(OTHER).doesNotContain("Jane");

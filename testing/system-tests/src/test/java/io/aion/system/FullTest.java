@@ -39,6 +39,7 @@ class FullTest {
      * gets no more confirms and returns their count.
      */
     private Chain chain;
+
     private Map<String, String> processes;
 
     @BeforeAll

@@ -80,7 +80,11 @@ class KillTest {
                     outages.add(outage);
                     System.out.printf(
                             "%-14s round %2d: started again after %.1f s, %d kanban later after %.1f s%n",
-                            kill.name(), round, seconds(outage.untilRestarted()), FLOWING, seconds(outage.untilFlowing()));
+                            kill.name(),
+                            round,
+                            seconds(outage.untilRestarted()),
+                            FLOWING,
+                            seconds(outage.untilFlowing()));
                 }
             }
             Record record = chain.end("sink");

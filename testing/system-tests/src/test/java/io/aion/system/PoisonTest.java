@@ -112,7 +112,8 @@ class PoisonTest {
                     JSON,
                     "{\"processNumber\":\"one\",\"fileList\":3}".getBytes(StandardCharsets.UTF_8),
                     "processNumber must be a whole number");
-            kept.publishPoison("protobuf", "application/x-protobuf", new byte[] {0x0F, 0x7F, 0x00, (byte) 0xFF}, "protobuf");
+            kept.publishPoison(
+                    "protobuf", "application/x-protobuf", new byte[] {0x0F, 0x7F, 0x00, (byte) 0xFF}, "protobuf");
             kept.publishPoison("throws", JSON, kanbanWithAction("throw"), "does not like it");
             // Use separate services, so that a dying process holds no other kanban, which would be handled or
             // dead-lettered twice.

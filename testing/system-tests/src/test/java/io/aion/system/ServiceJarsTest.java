@@ -93,7 +93,8 @@ class ServiceJarsTest {
     }
 
     private int setDebug(String token) throws IOException, InterruptedException {
-        return send(loggerRequest().header("Authorization", "Bearer " + token)
+        return send(loggerRequest()
+                        .header("Authorization", "Bearer " + token)
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString("{\"configuredLevel\": \"DEBUG\"}")))
                 .statusCode();

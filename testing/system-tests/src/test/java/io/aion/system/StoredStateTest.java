@@ -91,8 +91,8 @@ class StoredStateTest {
         JsonNode answers = JsonMapper.shared().readTree(Files.readString(extracted.resolve("answers.json")));
         Path state = extracted.resolve("state");
         byte[] file = Files.readAllBytes(state.resolve("home/config/services.yml"));
-        try (Device device =
-                new Device(state, TestBroker.own(), (host, redis) -> restoreServers(extracted, host, redis), KEEP_ALL)) {
+        try (Device device = new Device(
+                state, TestBroker.own(), (host, redis) -> restoreServers(extracted, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
                 String path = withoutNewerKanban(answer.getKey(), answer.getValue());
                 JsonNode recorded =
@@ -242,7 +242,8 @@ class StoredStateTest {
             host.api().post(definitions, recorded);
             URI address = URI.create(redis.url());
             try (Socket socket = new Socket(address.getHost(), address.getPort())) {
-                socket.getOutputStream().write(redisCommands(extracted.resolve("state/redis/appendonlydir"), host.name()));
+                socket.getOutputStream()
+                        .write(redisCommands(extracted.resolve("state/redis/appendonlydir"), host.name()));
                 socket.getOutputStream().write("QUIT\r\n".getBytes(StandardCharsets.UTF_8));
                 InputStream replies = socket.getInputStream();
                 assertThat(new String(replies.readAllBytes(), StandardCharsets.UTF_8))

@@ -53,6 +53,7 @@ class TrialTest {
 
     /** The services.yml that was last applied. */
     private final StringBuilder inEffect = new StringBuilder();
+
     private Path folder;
     private Device device;
     private Aionctl aionctl;
@@ -240,7 +241,8 @@ class TrialTest {
         List<String> next = new ArrayList<>();
         // An alarm's outputs are too rare to feed a window.
         for (int i = 0; depth > 1 && kind != 1 && i < 1 + random.nextInt(2); i++) {
-            next.add("{name: " + addRandomRule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file) + "}");
+            next.add("{name: " + addRandomRule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file)
+                    + "}");
         }
         String key = kind == 0 && depth == 2 && behindWindow ? "high: [], default" : "default";
         file.append("  %s: {readyMade: {%s}, nextService: {%s: %s}}\n".formatted(name, settings, key, next));

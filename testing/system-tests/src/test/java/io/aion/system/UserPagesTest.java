@@ -81,7 +81,8 @@ class UserPagesTest {
                     .isEqualTo(404);
 
             // The key "silent" makes the service drop the kanban.
-            assertThat(sendAndAwaitAnswer(browser, "{'metadata':{'key':'silent'}}").has("kanban"))
+            assertThat(sendAndAwaitAnswer(browser, "{'metadata':{'key':'silent'}}")
+                            .has("kanban"))
                     .isFalse();
 
             stranger.want("{'flows':['%s'],'services':['front']}"
@@ -96,8 +97,9 @@ class UserPagesTest {
     void auditLogRecordsWhatAPageSendsWithValuesOnlyForMachineWrites() throws Exception {
         try (PageBrowser browser = new PageBrowser(deskPort)) {
             browser.call("POST", "/aion/send/press", "{'metadata':{'speed':1234}}");
-            String flow =
-                    sendAndAwaitAnswer(browser, "{'metadata':{'name':'Kim'}}").path("flow").asString();
+            String flow = sendAndAwaitAnswer(browser, "{'metadata':{'name':'Kim'}}")
+                    .path("flow")
+                    .asString();
             assertThat(device.change("GET", "/api/audit", "").findValuesAsString("subject"))
                     .contains("front 1, flow " + flow)
                     .anyMatch(subject -> subject.matches("press 1, flow .*: speed=1234"));
@@ -170,7 +172,8 @@ class UserPagesTest {
         String metadata = "{'name':'Kim \\ud83d','rest':'\\ude00','aionPage':{'name':'office','user':'otto'}}";
         JsonNode withRealSender = json(metadata.replace("office", "desk").replace("otto", ""));
         try (PageBrowser browser = new PageBrowser(deskPort)) {
-            assertThat(sendAndAwaitAnswer(browser, "{'metadata':" + metadata + "}").at("/kanban/metadata"))
+            assertThat(sendAndAwaitAnswer(browser, "{'metadata':" + metadata + "}")
+                            .at("/kanban/metadata"))
                     .isEqualTo(withRealSender);
             assertThat(browser.call("POST", "/aion/static/guests", "{'\\ude00':1}")
                             .statusCode())

@@ -52,7 +52,8 @@ class WorkersTest {
     @Test
     void oneFileRunsOnThreeDevices() throws Exception {
         int portOfPress2 = FreePorts.next();
-        String file = FILE.formatted(portOfPress2, Programs.part("Middle"), Programs.part("Sink"), Programs.part("Moody"));
+        String file =
+                FILE.formatted(portOfPress2, Programs.part("Middle"), Programs.part("Sink"), Programs.part("Moody"));
         try (Device master = device("master", FreePorts.next());
                 Device press1 = device("press-1", FreePorts.next());
                 Device press2 = device("press-2", portOfPress2)) {
@@ -78,11 +79,13 @@ class WorkersTest {
             aChangeReachesOnlyItsWorker(master, press1, press2, changed);
             aHeldWorkerKeepsItsPart(master, press2, changed);
             aManualChangeOnAWorkerIsUndone(master, press1);
-            aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(master, press1, changed.replace("10.0.4.1", "10.0.4.8"));
+            aReconnectedWorkerGetsItsPartOnlyIfItAllowsManagement(
+                    master, press1, changed.replace("10.0.4.1", "10.0.4.8"));
         }
     }
 
-    private void aMissingSecretChangesNoDevice(Device master, Device press1, Device press2, String file) throws IOException {
+    private void aMissingSecretChangesNoDevice(Device master, Device press1, Device press2, String file)
+            throws IOException {
         writeSecret(press1);
         soon().untilAsserted(() -> assertThat(apply(master, file).exits(3).err())
                 .contains("'press-2' has no secret 'plc'")
@@ -163,7 +166,8 @@ class WorkersTest {
         assertThat(revisions(press1).size() + revisions(press2).size()).isEqualTo(revisions + 2);
     }
 
-    private void aChangeReachesOnlyItsWorker(Device master, Device press1, Device press2, String file) throws IOException {
+    private void aChangeReachesOnlyItsWorker(Device master, Device press1, Device press2, String file)
+            throws IOException {
         JsonNode before = revisions(press1);
         assertThat(apply(master, file).exits(0).out())
                 .isEqualTo("on press-2:\n  ~ microservice gauge env.PLC: 10.0.4.2 -> 10.0.4.9\n");

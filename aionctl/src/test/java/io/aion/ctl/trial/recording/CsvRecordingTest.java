@@ -66,6 +66,7 @@ class CsvRecordingTest {
             "metadata",
             "metadata.at",
             "left");
+
     private static final List<String> NON_TEXT_VALUES =
             List.of("0", "-1", "12.0", "0.1", "1E+30", "18446744073709551615", "true", "false", "null", "[]", "{}");
     private static final Json ENTRY = JsonReader.read("""

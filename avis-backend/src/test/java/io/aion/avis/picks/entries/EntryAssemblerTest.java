@@ -110,8 +110,11 @@ class EntryAssemblerTest {
     /** Interleaves both streams of two instances, line by line. */
     @Test
     void interleavedStreamsKeepTheirTracesApart() throws IOException {
-        List<List<String>> traces =
-                List.of(sampleTrace("java-caused"), sampleTrace("python-chained"), sampleTrace("go-panic"), sampleTrace("node-cause"));
+        List<List<String>> traces = List.of(
+                sampleTrace("java-caused"),
+                sampleTrace("python-chained"),
+                sampleTrace("go-panic"),
+                sampleTrace("node-cause"));
         StreamAssemblers outputs = new StreamAssemblers(entries::add);
         for (int i = 0; i < 40; i++) {
             for (int from = 0; from < traces.size(); from++) {
@@ -322,7 +325,9 @@ class EntryAssemblerTest {
     @Test
     void incompleteTraceSurvivesAShortPauseButNotALongOne() throws IOException {
         EntryAssembler assembler = new EntryAssembler(entries::add);
-        sampleTrace("python-logged").subList(0, 4).forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
+        sampleTrace("python-logged")
+                .subList(0, 4)
+                .forEach(text -> assembler.add(line(1, StandardStream.ERR, text), ""));
         assembler.onPause(false);
         assertThat(entries).isEmpty();
         assembler.onPause(true);

@@ -94,8 +94,8 @@ class MessageGroupsTest {
 
     private static void pick(MessageGroup group, int instanceNumber, long now) {
         PickReason reason = new PickReason(PickReason.ReasonCode.ERROR, Map.of());
-        group.pick(
-                new Pick(PickSeverity.ERROR, reason, List.of(instanceNumber), now, now, "", List.of(), "", Map.of(), Map.of()));
+        group.pick(new Pick(
+                PickSeverity.ERROR, reason, List.of(instanceNumber), now, now, "", List.of(), "", Map.of(), Map.of()));
     }
 
     @Test

@@ -111,7 +111,8 @@ class AlarmHistoryTest {
                 .isEqualTo("HH 95 °C");
         assertThat(limitLabel(limits, "'side': 'low', 'low': 100.5")).isEqualTo("L 100.5 °C");
         assertThat(limitLabel(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
-        assertThat(limitLabel(limits, "'side': 'high', 'level': '= 99', 'high': 99")).isEqualTo("°C");
+        assertThat(limitLabel(limits, "'side': 'high', 'level': '= 99', 'high': 99"))
+                .isEqualTo("°C");
         assertThat(limitLabel("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
         // The limit has been raised since the alarm, so the current limit did not cause it.
         assertThat(limitLabel("when: heat > 120", "'heat': 99")).isEqualTo("°C");

@@ -84,9 +84,12 @@ class SeveralListenersTest {
                     KanbanTester aion = context.getBean(KanbanTester.class);
                     assertThat(producers(aion.handFrom("shop", withKey("order")).outputs()))
                             .containsExactly("both");
-                    assertThat(producers(aion.handFrom("erp", withKey("order")).outputs())).containsExactly("key");
-                    assertThat(producers(aion.handFrom("shop", withKey("")).outputs())).containsExactly("sender");
-                    assertThat(producers(aion.handFrom("erp", withKey("")).outputs())).containsExactly("rest");
+                    assertThat(producers(aion.handFrom("erp", withKey("order")).outputs()))
+                            .containsExactly("key");
+                    assertThat(producers(aion.handFrom("shop", withKey("")).outputs()))
+                            .containsExactly("sender");
+                    assertThat(producers(aion.handFrom("erp", withKey("")).outputs()))
+                            .containsExactly("rest");
                 });
     }
 

@@ -140,7 +140,8 @@ class StarterTest {
     void giveUpDeadLettersTheKanbanWithItsReason() {
         application.withUserConfiguration(Refuses.class).run(_ -> {
             publishInput("k1", 1);
-            assertThat(String.valueOf(awaitMessage("dead").getProps().getHeaders().get("aion-dead-reason")))
+            assertThat(String.valueOf(
+                            awaitMessage("dead").getProps().getHeaders().get("aion-dead-reason")))
                     .isEqualTo("no such machine");
         });
     }
@@ -219,7 +220,8 @@ class StarterTest {
                         return client.send(Kanban.of(Map.of("listening", client.isConnected())));
                     });
                 });
-        assertThat(KanbanCodec.fromJson(awaitMessage("out").getBody()).metadata()).containsEntry("listening", false);
+        assertThat(KanbanCodec.fromJson(awaitMessage("out").getBody()).metadata())
+                .containsEntry("listening", false);
     }
 
     @Test

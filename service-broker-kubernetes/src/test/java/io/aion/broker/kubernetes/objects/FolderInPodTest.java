@@ -32,7 +32,8 @@ class FolderInPodTest {
         assertThat(mountedReadOnly("command: [./camera/run]")).isEmpty();
         assertThat(mountedReadOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
                 .isEmpty();
-        assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}")).isEmpty();
+        assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}"))
+                .isEmpty();
         assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:$(AION_SERVICES_DIR)/a.db', table: t}}"))
                 .contains(false);
         assertThat(mountedReadOnly(PLC)).contains(true);

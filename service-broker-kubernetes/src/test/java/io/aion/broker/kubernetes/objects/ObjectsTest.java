@@ -73,7 +73,8 @@ class ObjectsTest {
 
     @Test
     void secretsAreInOneSecret() throws IOException {
-        assertMatchesGoldenFile("secret", Workloads.secret(Compiled.launch(MANY_KEYS).secretData(), "prj"));
+        assertMatchesGoldenFile(
+                "secret", Workloads.secret(Compiled.launch(MANY_KEYS).secretData(), "prj"));
     }
 
     @Test

@@ -171,11 +171,13 @@ class DataControllerTest {
     void onlyAValidSignedLinkGivesAccess() throws Exception {
         Files.writeString(data.resolve("camera_1/other"), "other");
         String path = "camera_1/other";
-        DataLinks signedWithAnotherToken = new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
+        DataLinks signedWithAnotherToken =
+                new DataLinks(ApiToken.readOrCreate(new AionHome(elsewhere)), Clock.systemUTC());
         DataLinks expiredLinks =
                 new DataLinks(ApiToken.readOrCreate(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         assertThat(send(request(links.urlFor(path))).statusCode()).isEqualTo(200);
-        assertThat(send(request(signedWithAnotherToken.urlFor(path))).statusCode()).isEqualTo(404);
+        assertThat(send(request(signedWithAnotherToken.urlFor(path))).statusCode())
+                .isEqualTo(404);
         assertThat(send(request(expiredLinks.urlFor(path))).statusCode()).isEqualTo(404);
         assertThat(send(request(links.urlFor("camera_1/large").replace("large", "other")))
                         .statusCode())

@@ -206,7 +206,8 @@ class OriginalToolsTest {
                 .contains("microservices.a.nextService.default: error: ");
         assertThat(client.answer("Delete", message(1, entry("a", message()), 1, entry("b", message()))))
                 .startsWith("1 ");
-        assertThat(currentServicesYml()).isEqualTo("microservices:\n  c:\n    order: strict\n    env:\n      MODE: '010'\n");
+        assertThat(currentServicesYml())
+                .isEqualTo("microservices:\n  c:\n    order: strict\n    env:\n      MODE: '010'\n");
     }
 
     @Test
@@ -230,7 +231,9 @@ class OriginalToolsTest {
                         "edge/10.0.0.2",
                         "{\"camera\":true,\"store\":false}")));
 
-        apply(currentServicesYml().replace("60000", "70000").replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
+        apply(currentServicesYml()
+                .replace("60000", "70000")
+                .replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
         workers.deliverParts();
         apply("microservices: {report: {targetNode: edge}}");
         assertThat(map(edge.next(), 1)).containsOnlyKeys("report");

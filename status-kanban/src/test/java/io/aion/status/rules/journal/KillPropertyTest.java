@@ -144,6 +144,7 @@ class KillPropertyTest {
         final List<Message> sent = new ArrayList<>();
         /** The Redis hash of each rule. A power cut resets it to {@code synced}, the content on disk. */
         Map<Instance, Map<String, String>> store = new HashMap<>();
+
         private Map<Instance, Map<String, String>> synced = Map.of();
         private final Map<Instance, RuleJournal> journals = new HashMap<>();
         private final List<Message> queue;

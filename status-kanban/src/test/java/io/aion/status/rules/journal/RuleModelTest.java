@@ -79,6 +79,7 @@ class RuleModelTest {
         private final Random random;
         /** Whether windows without readings also produce a row. */
         private final boolean gapless;
+
         private final List<MeterModel> meters;
         private final SimulatedGroup group = new SimulatedGroup(START);
         private final List<List<RuleDefinition>> files = new ArrayList<>();
