@@ -88,7 +88,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     void alarmsContinueIfTheServiceBrokerNeverEndsThePause() throws Exception {
         try (Wires wires = new Wires("hot", "tell");
                 Running host = new Running(wires, TestRedis.get())) {
-            String raised = wires.tap("hot", "#");
+            String raised = wires.tap("hot", "raised.1");
             pauseForEdit(host);
             put(wires, "hot", 0, Map.of("n", 95));
 
