@@ -29,17 +29,20 @@ def planned_suites(changed=(), turn=0, suites=SUITES, times=TIMES):
 
 class Plan(unittest.TestCase):
     def test_suite_in_rotation_is_scheduled_before_changed_suites(self):
+        # 40 + 40 + 20 s use up the budget, so `go` is left out although it has changed.
         self.assertEqual(planned_suites(["run", "go/a"], turn=1), ["unit", "page", "package"])
 
     def test_changed_suites_are_scheduled_in_table_order(self):
+        # After `unit` and `package`, either changed suite would fit, but not both.
         self.assertEqual(planned_suites(["page/a", "go/a"], turn=2), ["unit", "package", "go"])
 
     def test_most_specific_suite_is_scheduled_first(self):
+        # The change matches both `go` and `go-cache`, and only one of them fits.
         suites = [*SUITES, Suite("go-cache", "", 40, paths=["go/cache/*"])]
         self.assertEqual(planned_suites(["go/cache/a", "docs/go.md"], turn=2, suites=suites), ["unit", "package", "go-cache"])
 
     def test_rotation_advances_by_one_per_submission_regardless_of_size_and_pause(self):
-        # The commit times of each submission, in seconds. A submission spans less than 10 s.
+        # A submission is a series of commits within 10 s. These are their commit times, in seconds.
         submissions = [[100], [110, 111, 112, 119], [5000, 5009], [5012, 5013, 5014]]
         self.assertEqual([rotation_number([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
 
@@ -95,6 +98,7 @@ class Run(unittest.TestCase):
         """Creates the project and runs CI. `go` and `page` are the TOML fields of its two suites. Returns the exit code and output."""
         self.project = project = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(HERE, project / ".ci")
+        # The installer fails for a suite that needs "gpu", so the machine cannot run that suite.
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
         (project / ".ci/suites.toml").write_text(f"""
             times = {{budget = 500, whole_run = 600, slack = 2}}
@@ -122,6 +126,7 @@ class Run(unittest.TestCase):
         self.assertRegex(output, "FAILED page ended with 7 .* passed go")
 
     def test_output_of_a_failed_suite_is_repeated_before_the_table(self):
+        # The shell computes 42, so that only the suite's output matches, not its command.
         _, output = self.run_ci('command = "echo all is well"', 'command = "echo broken $((6 * 7)) >&2; exit 7"', "--all")
         self.assertRegex(output, r"broken 42 .* the last output of page: broken 42 \[ci\] after")
 
@@ -130,12 +135,12 @@ class Run(unittest.TestCase):
         self.assertEqual(code, 1, output)
         self.assertIn("FAILED page cut off", output)
 
-    def test_a_suite_that_the_machine_cannot_run_is_named(self):
+    def test_a_suite_that_the_machine_cannot_run_is_listed_as_left_out(self):
         code, output = self.run_ci('command = "true"', 'command = "false", needs = ["gpu"], always = true')
         self.assertEqual(code, 0, output)
         self.assertIn("left out page this machine can't run it", output)
 
-    def test_a_suite_that_cannot_run_fails_only_if_it_was_named(self):
+    def test_a_suite_that_cannot_run_fails_only_if_an_argument_requests_it(self):
         for page in ('command = "true", needs = ["gpu"]', 'command = "exit 77"'):
             self.assertEqual(self.run_ci('command = "true"', page)[0], 0)
             code, output = self.run_ci('command = "true"', page, "page")
@@ -155,6 +160,7 @@ class Run(unittest.TestCase):
         code, output = self.run_again("--all")
         self.assertEqual(code, 0, output)
         self.assertRegex(output, r"passed page \d+ s .* passed go \d+ s .* 2 passed, 0 failed")
+        # `page` had passed before the interruption, so it ran only once.
         self.assertEqual((self.project / ".run/page").read_text(), "ran\n")
 
     def test_the_gate_shows_that_a_suite_passed_only_the_second_time(self):
@@ -164,6 +170,7 @@ class Run(unittest.TestCase):
         self.assertRegex(output, "passed go .* earlier failures on this commit: 1")
 
     def test_results_do_not_count_for_changed_files_or_another_commit(self):
+        # The suite passes only while the file `go` is empty, so a failure below shows that it ran again.
         self.assertEqual(self.run_ci('command = "test ! -s go"', 'command = "true"', "--all")[0], 0)
         (self.project / "go").write_text("changed")
         self.assertEqual(self.run_again("--all")[0], 1)

@@ -46,6 +46,7 @@ test("invites a device, changes its permissions, and removes it", async ({ page 
     await expect(other).toContainText("This device may send kanban to camera, recorder.");
     await other.getByRole("button", { name: "Change" }).click();
     await other.getByRole("button", { name: "Remove" }).click();
+    // The second click confirms.
     await other.getByRole("button", { name: "Remove" }).click();
     await expect(page.getByText("packing-line is no longer trusted here.")).toBeVisible();
     await expect(other).toHaveCount(0);
@@ -117,6 +118,7 @@ test("fits 40 devices with long names and 200 transfers", async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await page.goto("./#devices");
     await expect(page.locator(".peers > li")).toHaveCount(40);
+    // The page does not scroll sideways.
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   }
   await page.getByRole("button", { name: "Show all 200" }).click();

@@ -87,6 +87,7 @@ test("refreshes the deletion plan, and shows its time", async ({ page }) => {
   await expect(deletionPlan).toContainText(/This list is as of \d\d:\d\d:\d\d\./);
   const before = await deletionPlan.getByText("This list is as of").textContent();
   const asked = page.waitForRequest("**/api/sweeps/plan");
+  // Advances the page's clock by 11 minutes.
   await page.clock.fastForward("11:00");
   await asked;
   await expect(deletionPlan.getByText("This list is as of")).not.toHaveText(before ?? "");
@@ -99,6 +100,7 @@ test("warns on the pipeline page before the disk is full", async ({ page }) => {
   await page.goto("./");
   await expect(headline(page)).toContainText("The disk will be full in 5 h.");
   await page.goto("./#disk");
+  // 16 of 64 GB are free.
   await expect(headline(page)).toContainText("The disk will be full in 5 h. The disk is 75 % full.");
 });
 

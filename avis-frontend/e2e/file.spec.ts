@@ -52,6 +52,7 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
   await expect(headline(page)).toContainText("The text has an error.");
   await expect(page.locator(".cm-line.error")).toContainText("scale: none");
   await expect(button(page, "Apply")).toBeDisabled();
+  // The error message leads back to its line in the editor.
   await page.getByRole("button", { name: /^Line \d+: / }).focus();
   await page.keyboard.press("Enter");
   await expect(field(page)).toBeFocused();
@@ -68,6 +69,7 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
   await expect(headline(page)).toContainText("1 change.");
   await accessible(page);
 
+  // Escape leaves the editor, so that Tab can reach the buttons.
   await field(page).focus();
   await page.keyboard.press("Escape");
   await expect(field(page)).not.toBeFocused();
@@ -82,9 +84,11 @@ test("edits a microservice by keyboard: completion, error, diff and apply", asyn
 test("shows a difference as a graph", async ({ page }) => {
   await signIn(page);
   await page.goto("./#file/alert-report");
+  // This is the default value, so it changes nothing.
   await typeAfterLine(page, "alert-report:", "\n  withoutKanban: no");
   await expect(headline(page)).toContainText("Only the text differs.");
   await page.keyboard.press("Control+a");
+  // Renames a service, which appears as one removed and one new.
   await page.keyboard.insertText(original.replaceAll("alert-report", "text-message").replace("deviceName:", "debug: no\ndeviceName:"));
   const graph = page.getByRole("region", { name: "The pipeline after the change" });
   await expect(graph).toContainText("text-message+new");
@@ -113,6 +117,7 @@ test("does not overwrite a concurrent change, and compares both texts", async ({
   await expect(field(page)).toContainText("press-line-3");
   await button(page, "Apply").click();
   await expect(page.getByText(/In effect since/)).toBeVisible();
+  // The file has both changes.
   expect(readFileSync(onDevice, "utf8")).toMatch(/press-line-3[^]*recorder:\n {4}scale: 2/);
 });
 
@@ -124,6 +129,7 @@ test("keeps the scroll position when the file changes", async ({ page, request }
   await text.evaluate((scroller) => (scroller.scrollTop = 400));
   const read = field(page).getByText("recorder:", { exact: true });
   const before = (await read.boundingBox())?.y ?? 0;
+  // Inserts a line above the visible part. The changed interval shows when the new text has arrived.
   await put(request, original.replace("deviceName: press-line-2", "deviceName: press-line-2\ndebug: no").replace("interval: 600000", "interval: 700000"));
   await expect(field(page)).toContainText("interval: 700000");
   await expect.poll(async () => Math.round(((await read.boundingBox())?.y ?? 0) - before)).toBe(0);
@@ -177,6 +183,7 @@ test("opens the file on the device even if it has errors", async ({ page }) => {
   writeFileSync(onDevice, original.replace("startup: yes", "start-up: yes"));
   await expect(headline(page)).toContainText("The file on the device has errors. The last valid file stays in effect.");
   await expect(page.getByRole("button", { name: /^Line \d+: .*startup/ })).toBeVisible();
+  // A lost connection takes precedence in the headline.
   await page.context().setOffline(true);
   await expect(headline(page)).toContainText(/AION is not responding|No updates since/);
 });
@@ -191,6 +198,7 @@ inEveryLook("is accessible", async (page) => {
   await page.keyboard.type("2");
   await expect(page.locator(".changes")).toBeVisible();
   await accessible(page);
+  // Discards the draft, and confirms the browser's warning about unsaved changes.
   page.once("dialog", (dialog) => void dialog.accept());
   await page.reload();
 });

@@ -8,6 +8,7 @@ import { accessible, answerWith, box, inEveryLook, picture } from "./aion";
 // screenshot.
 
 const headline = (page: Page) => page.getByRole("status").first();
+/** The cards of the unhealthy workers. */
 const boxes = (page: Page) => page.locator(".worst > li");
 
 /**
@@ -50,6 +51,7 @@ test("shows the unhealthiest of sixty workers first, each with the age of its st
     /38 waiting.*press-22.*4 min ago/,
   ]);
   await expect(page.locator(".cells a")).toHaveCount(60);
+  // The grid of all workers shows an age only for the outdated reports: those of press-09, press-22 and shop-03.
   await expect(page.locator(".cells small:not(:empty)")).toHaveText(["20 s", "4 min", "12 h"]);
 });
 
@@ -61,6 +63,7 @@ test("keeps each worker in place when alerts end, and says when updates stop", a
   answers.workers = plant();
   await expect(headline(page)).toHaveText("Everything is healthy. All 60 workers are connected.");
   expect(await place()).toBe(before);
+  // The stubbed API stops returning the workers.
   delete answers.workers;
   await expect(headline(page)).toContainText("No updates since");
 });

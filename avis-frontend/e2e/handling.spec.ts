@@ -68,6 +68,7 @@ test("saves what a search finds as a file", async ({ page }) => {
     await page.getByRole("button", { name: "Save as file" }).click();
     return (await readFile(await (await download).path(), "utf8")).trimEnd().split("\n");
   };
+  // Each line starts with its time, which the comparison removes.
   const lines = await saved("#logs?service=label-reader&level=error");
   expect(new Set(lines.map((line) => line.replace(/^\S+ /, "")))).toEqual(new Set(["label-reader 1 error ERROR no such file: /models/labels.onnx"]));
   const kanban = (await saved("#kanban?service=host-sensor")).map((line) => JSON.parse(line) as { service: string; at: string });

@@ -54,6 +54,7 @@ test("works with only the keyboard", async ({ page }) => {
   await page.keyboard.press("/");
   await page.keyboard.type(bottle);
   await page.keyboard.press("Enter");
+  // The request and the camera's output both name the bottle.
   await expect(rows(page)).toHaveCount(2);
   await rows(page).last().getByRole("link").focus();
   await page.keyboard.press("Enter");
@@ -75,6 +76,7 @@ test("shows older kanban on scrolling", async ({ page }) => {
 
 test("sends a kanban and opens its flow", async ({ page }) => {
   await page.goto("./#send");
+  // A viewer cannot send. Storing the token signs in.
   await expect(page.getByRole("button", { name: "Send" })).toHaveCount(0);
   await page.evaluate((own) => sessionStorage.setItem("aion.token", own), token());
   await page.reload();
@@ -88,6 +90,7 @@ test("sends a kanban and opens its flow", async ({ page }) => {
   await page.getByRole("link", { name: "Pipeline", exact: true }).click();
   await page.goBack();
   await expect(page.getByRole("combobox", { name: "To" })).toHaveValue("camera");
+  // Escape does not discard the draft either.
   await metadata.press("Escape");
   await expect(metadata).toHaveValue(/<b>text/);
   await metadata.press("Control+Enter");
@@ -107,7 +110,7 @@ test("leads from the pipeline to the flow", async ({ page }) => {
   await expect(headline(page)).toContainText(/The flow finished|on its way/);
 });
 
-test("shows the newest picture of a microservice and of its outgoing edge", async ({ page }) => {
+test("shows the newest picture of a microservice and of its route to the next one", async ({ page }) => {
   const flow = await takePicture({ bottle: 7 });
   for (const [address, panel] of [["#edge/camera/recorder", "camera → recorder"], ["#service/camera", "camera"]] as const) {
     await page.goto(`./${address}`);

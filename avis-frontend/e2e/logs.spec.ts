@@ -54,12 +54,15 @@ test("shows new lines immediately as plain text, and keeps the scroll position",
   await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto("./#logs?service=camera");
   const first = `${Date.now()}`;
+  // Colour codes are removed, HTML stays text, and a control character is shown as its code.
   await write(`${first} \u001b[31m<b>red</b>\u001b[0m\u0000`);
   await expect(lines(page).last()).toContainText(`picture of ${first} <b>red</b><U+0000>`);
+  // The view follows new lines while it is at the bottom.
   for (let bottle = 0; bottle < 20; bottle++) await write(`${first}.${bottle}`);
   await expect(lines(page).last()).toContainText(`${first}.19`);
   await expect(lines(page).last()).toBeInViewport();
 
+  // After the user scrolls up, a new line only shows a button.
   await log(page).hover();
   await page.mouse.wheel(0, -200);
   await expect(lines(page).last()).not.toBeInViewport();

@@ -56,6 +56,7 @@ test("removes the sign-in code from the URL", async ({ page }) => {
   await page.goto("./#code=not-a-code");
   expect((await asked).postDataJSON()).toEqual({ code: "not-a-code" });
   expect(page.url()).not.toContain("code");
+  // The code is invalid, so the page stays read-only.
   await expect(page.getByText("no longer allows changes")).toBeVisible();
 });
 
@@ -126,6 +127,7 @@ test("keeps the output still while the user has scrolled up", async ({ page }) =
 
 test("finds the latest kanban of an edge even far back in the log", async ({ page }) => {
   const kanban = { id: "rare", flow: "rare", service: "load-watch", number: 1, key: "alert", at: "2026-01-02T03:04:05Z", toDevice: "", fileList: [], metadata: { load: "high" }, size: 1, bad: "" };
+  // Only a search by the edge's routing key finds the kanban, as if it were too old to be among the latest ones.
   await page.route("**/api/kanban?**", (route) => {
     const asked = new URL(route.request().url()).searchParams;
     return route.fulfill({ json: { kanban: asked.get("key") === "alert" ? [kanban] : [], next: null, reached: null } });
@@ -145,6 +147,7 @@ test("stays on the selected pipeline when there are several", async ({ page }) =
     Array.from({ length }, (_, index) => service(`${name}-${index}`, index + 1 < length ? [`${name}-${index + 1}`] : []));
   await page.route("**/api/services", (route) => route.fulfill({ json: [...chain("large", 20), ...chain("small", 6)] }));
   await page.goto("./");
+  // The page shows one pipeline at a time, and names it after its first service.
   await expect(page.locator(".group-name")).toHaveText("large-0");
   await page.keyboard.press("/");
   await page.keyboard.type("small-3");
@@ -179,6 +182,7 @@ for (const colorScheme of ["light", "dark"] as const) {
         await page.setViewportSize({ width: 390, height: 844 });
         await page.goto("./");
         await expect(page.locator(".list li")).toHaveCount(8);
+        // Matches both "Exited" and "exited".
         await expect(page.locator(".trouble")).toContainText("xited 1");
         await accessible(page);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);

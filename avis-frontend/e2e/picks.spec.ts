@@ -14,6 +14,7 @@ test("opens with the important lines and their reasons, and links to their conte
   await page.getByRole("link", { name: "Logs" }).click();
   await expect(crashPick(page)).toContainText("The last line before the service exited");
   await expect(headline(page)).toContainText(/\d+ things? to read out of [\d,]+ lines? since/);
+  // The column header is aligned with the messages.
   const left = (one: Locator) => one.evaluate((element) => Math.round(element.getBoundingClientRect().left));
   expect(await left(page.getByText("Message", { exact: true }))).toBe(await left(crashPick(page).getByRole("heading")));
   // A viewer can open a pick, but cannot change anything.
@@ -106,6 +107,7 @@ test("validates, tries and saves a rule, whose picks appear immediately and can 
   await dirty.getByRole("button", { name: "Mark as read" }).click();
   await expect(pick(page, "camera: marked as read")).toBeVisible();
   await expect(dirty).toHaveCount(0);
+  // The pick returns when its line recurs.
   await send("camera", 1, { bottle: lens });
   await expect(dirty).toBeVisible();
 });
@@ -151,6 +153,7 @@ test("merges and splits groups, labels them, and undoes both", async ({ page }) 
   // Splits by the last word, because lines of other tests may have made AION treat "scratch" as variable too.
   await regroup("Split by", /\[<\*>]$/, "Split");
   await scratch();
+  // The original pick remains beside one for each number. Undoing the split adds up all four lines.
   await expect(picks).toHaveCount(3);
   await undoRegroup("Split by hand", "Undo split");
   await expect(picks.locator(".times")).toContainText(["4"]);

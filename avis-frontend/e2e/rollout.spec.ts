@@ -45,6 +45,7 @@ test("shows the progress and metrics of a roll-out, without buttons for a viewer
   await expect(page.getByRole("row", { name: /Time for a kanban/ }).getByRole("cell")).toHaveText(["61 ms", "83 ms", "84 ms"]);
   const panel = page.getByRole("region", { name: "What changes" });
   await expect(panel).toContainText("env.MODEL: die-7.onnx → die-8.onnx");
+  // The change to a single device's generated file, its "part", is not listed.
   await expect(panel).not.toContainText("part:");
   await expect(panel).toContainText("Unreachable: shop-03.");
   await expect(page.locator("main").getByRole("button")).toHaveCount(0);
@@ -71,6 +72,7 @@ test("pauses, resumes, and rolls back after confirmation", async ({ page }) => {
 
 test("promotes an untested change after confirmation", async ({ page }) => {
   await signIn(page);
+  // A "held" device is pinned to its revision.
   const answers = await stubMaster(page, rollout("running", ["running"], { untried: true, held: ["press-04"] }));
   await page.route("**/api/rollout/promote", (route) => {
     answers.rollout = rollout("done", ["skipped", "skipped", "skipped"]);

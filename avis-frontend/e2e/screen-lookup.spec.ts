@@ -13,7 +13,7 @@ const api = (method: string, path: string, body: string | null = null) => fetch(
 
 /**
  * Appended to services.yml. `pressed` and `tested` store a part's force (`kn`) and faults, and `find` looks them up.
- * `teach` echoes an order or a picture's verdict, but fails for bottle 2001.
+ * `count` returns the numbers 1 to 100,000. `teach` echoes an order or a picture's verdict, but fails for bottle 2001.
  */
 const LINE = `
   pressed:
@@ -69,6 +69,7 @@ test("a lookup's result appears only for its query, and only in the browser that
   await Promise.all([scan(page, "001002"), scan(other, "1002")]);
   await expect(other.getByText("Nothing found for 1002.")).toBeVisible();
   await expect(page.getByRole("cell")).toHaveText(["001002", "1250.125", "dent, <b>傷</b>", "Mar 4, 2026 09:30:00"]);
+  // Typing the next serial number replaces the last one, and hides its result.
   await page.keyboard.type("7");
   await expect(page.getByRole("table")).toBeHidden();
   await page.keyboard.press("Enter");
@@ -81,13 +82,16 @@ test("the table has the first rows, and the download all 100,000", async ({ page
   await expect(page.getByText("The first 200 rows.")).toBeVisible();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download CSV" }).last().click()]);
   const lines = readFileSync(await download.path(), "utf8").trim().split("\r\n");
+  // The file has a header line too.
   expect([download.suggestedFilename(), lines.length, lines.at(-1)]).toEqual(["count.csv", 100_001, "100000"]);
 });
 
 test("a picture's button sends the displayed picture, even if a newer one has arrived", async ({ page }) => {
   await page.goto(screen);
   await send("camera", 1, { bottle: 1001 });
+  // The caption has the bottle and the camera's score.
   await expect(page.locator(".picture dd")).toHaveText(["1001", "0.97313"]);
+  // Delays the button's request until the next picture is shown.
   await page.route("**/aion/show/*", async (route) => {
     await send("camera", 1, { bottle: 1002 });
     await expect(page.locator(".picture")).toContainText("1002");
@@ -95,6 +99,7 @@ test("a picture's button sends the displayed picture, even if a newer one has ar
   }, { times: 1 });
   await page.getByRole("button", { name: "This one was good" }).click();
   await expect(page.getByText("good 1001")).toBeVisible();
+  // The confirmation belongs to picture 1001, so it does not appear below 1002.
   await expect(page.getByText("Written at")).toBeHidden();
   await page.getByRole("button", { name: "This one was good" }).click();
   await expect(page.getByText("Written at")).toBeVisible();
@@ -112,6 +117,7 @@ test("a picture whose button was refused stays with the reason, even if a newer 
   await page.getByRole("button", { name: "This one was good" }).click();
   await expect(page.locator(".picture")).toContainText(/2001.*Refused at .*press again/);
   await expect(page.getByRole("button", { name: "This one was good" })).toBeEnabled();
+  // Deletes the failed message from the dead-letter queue, which other tests check.
   const dead = (await (await api("GET", "dead")).json()) as { id: string; service: string }[];
   for (const { id } of dead.filter(({ service }) => service === "teach")) await api("DELETE", `dead/${id}`);
 });

@@ -76,6 +76,7 @@ test("a tile opens with its own curve, and its control sends the tile's id", asy
   const sent = page.waitForRequest("**/aion/show/0");
   await page.getByRole("textbox", { name: "Fill" }).pressSequentially("300\n");
   await expect(page.getByRole("status")).toContainText("Written at");
+  // `valve` reports the type of the id, which must still be a number. The other tanks have no such value.
   await expect(page.getByRole("definition")).toContainText("number 300");
   await page.goBack();
   await expect(thing(page, "2").getByRole("definition")).toHaveText("–");
@@ -115,6 +116,7 @@ test("one button marks all alarms of a screen as seen, including a cleared one",
 test("an operator shelves an alarm and forgets a thing, on a screen and on AION's page", async ({ page, context }) => {
   await measure("spare", 0);
   await enterOffice(page);
+  // The tank with an alarm is listed first.
   await expect(page.getByRole("rowheader")).toHaveText(["spare", ODD_ID, "2", "10"]);
   await page.getByRole("link", { name: "spare", exact: true }).click();
   await page.getByRole("button", { name: "Shelve" }).click();
@@ -130,10 +132,12 @@ test("an operator shelves an alarm and forgets a thing, on a screen and on AION'
   await own.getByRole("link", { name: "Pipeline" }).click();
   await expect(box(own, "low")).toContainText("1 alarm");
 
+  // The second click confirms.
   await page.getByRole("button", { name: "Forget" }).click();
   await page.getByRole("button", { name: "Forget" }).click();
   await expect(page.getByRole("rowheader")).toHaveText([ODD_ID, "2", "10"]);
 
+  // AION's own page can also forget a thing, which then disappears from the screen.
   await own.getByRole("link", { name: "Alarms" }).click();
   await measure("sold", 50);
   await expect(thing(page, "sold")).toBeVisible();
@@ -164,12 +168,14 @@ test("a user with the role screen can shelve an alarm, but can't forget a thing"
 test("does not say 'No alarm' while the rule fails on all its input", async ({ page }) => {
   await page.goto(tiles);
   await expect(async () => {
+    // The rule cannot compare a text with a number.
     await measure(2, "broken");
     await expect(page.getByText("low can't evaluate its input")).toBeVisible({ timeout: 1_000 });
   }).toPass();
   await expect(headline(page)).toHaveText("AION can't tell whether an alarm is raised.");
   await measure(2, 50);
   await expect(headline(page)).toContainText("No alarm.");
+  // Deletes the failed messages from the dead-letter queue, which other tests check.
   const dead = (await (await api("GET", "dead")).json()) as { id: string; service: string }[];
   for (const { id } of dead.filter(({ service }) => service === "low")) await api("DELETE", `dead/${id}`);
 });
@@ -194,6 +200,7 @@ test("keeps up with 200 rows that change each second, and reports its limits", a
   await expect(page.locator(".thing")).toHaveCount(200);
   let round = 0;
   const source = setInterval(() => void report(200, ++round), 1_000);
+  // Measures the longest time between two frames. It is printed, but not asserted.
   const longest = await page.evaluate(async (length) => {
     const frames = [await new Promise(requestAnimationFrame)];
     for (const end = performance.now() + length; performance.now() < end; ) frames.push(await new Promise(requestAnimationFrame));
@@ -205,6 +212,7 @@ test("keeps up with 200 rows that change each second, and reports its limits", a
 
   await report(510, 0);
   await expect(page.getByText('A screen shows at most 500 values of "meter".')).toBeVisible();
+  // Opens meter 499 of the screen's first item. It is beyond the 200 things that get a chart.
   await page.goto(`${many}#0=499`);
   await expect(page.getByText("No chart is available. AION keeps at most 200")).toBeVisible();
 });

@@ -12,6 +12,7 @@ const [plant, plain] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 
 const api = (method: string, path: string, body: string | null = null, type = "text/plain") =>
   fetch(`${process.env.AION_URL}/api/${path}`, { method, body, headers: { Authorization: `Bearer ${token()}`, "Content-Type": type } });
 
+/** The screen `plant` has the item `tags`, which lets it read all values of `plcs`. The screen `plain` does not. */
 const PLANT = `
   plcs:
     readyMade: {compute: {where: "true"}}
@@ -69,6 +70,7 @@ test("a screen without `tags` reveals no other fields", async ({ page }) => {
   await expect(page.locator(".past-alarms")).toContainText("current17 is above 75");
   expect(await (await fetch(`${plain}aion/alarms`)).text()).not.toContain("90.5");
   expect((await fetch(`${plain}aion/trend/plcs?field=current17&thing=plc-01`)).status).toBe(403);
+  // Even with `tags`, the fields below `machine` are not readable.
   expect((await fetch(`${plant}aion/trend/plcs?field=machine.minor.current17`)).status).toBe(403);
   for (const call of ["trend", "tags"]) expect((await fetch(`${plain}aion/${call}/plcs?field=current1&thing=plc-01`)).status).toBe(403);
 });
@@ -81,6 +83,7 @@ test("one tap leads from an alarm to its trend, which a user can extend, downloa
   await expectChart(page, "current17: between 40 and 90.5");
   await page.getByRole("button", { name: "Seen" }).click();
   await expect(page.getByText("Seen at").first()).toBeVisible();
+  // This reading clears the alarm.
   await report("plc-01", 42, { current3: null });
   await page.getByLabel("Add a tag").selectOption("current2");
   await expect(page.locator(".past-alarms a", { hasText: "current17" })).toHaveText(/ [\d:]+ to [\d:]+\. Seen at [\d:]+\. Measured 90\.5 A\.$/);
@@ -93,9 +96,11 @@ test("one tap leads from an alarm to its trend, which a user can extend, downloa
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download CSV" }).click();
   const rows = readFileSync(await (await download).path(), "utf8").trim().split("\n");
+  // Column 3 has the values of the three readings, alternately for current17 and current2.
   expect(rows.map((row) => row.split(",")[3])).toEqual(["value", "40", "40", "90.5", "41", "42", "42"]);
   expect(rows[1]).toContain("+09:00,");
 
+  // Dragging the plot (`.pointing`) leads to a past range without readings.
   await page.locator(".pointing").dragTo(page.locator(".pointing"), { sourcePosition: { x: 20, y: 50 }, targetPosition: { x: 200, y: 50 } });
   await expectChart(page, "current17: No values in this time range.");
   await expect(page.locator("main")).toContainText("History, in Asia/Tokyo");
@@ -110,6 +115,7 @@ test("a zoomed trend follows the present in the plant's time, on a tablet with a
   await page.goto(`${plant}#trend?service=plcs&thing=plc-03&field=current1`);
   await expectChart(page, "current1: between 20 and 20");
   await page.locator(".pointing").hover();
+  // The wheel zooms to 15 minutes. A pinch from 100 to 300 px then zooms to 5 minutes.
   await page.mouse.wheel(0, -300);
   await expect(page).toHaveURL(/span=900000/);
   const touch = await page.context().newCDPSession(page);
@@ -124,7 +130,7 @@ test("a zoomed trend follows the present in the plant's time, on a tablet with a
 
 test("last night's shift, delivered late, is one tap from the alarm history", async ({ page }) => {
   test.slow();
-  // An 8-hour shift from 22:00 Tokyo time, with a gap after 3 hours and a peak of 94.9 A around minute 318.
+  // An 8-hour shift from 22:00 Tokyo time, with a gap after 3 hours and a peak of 96 A at minute 318.
   const start = Math.floor(Date.now() / 86_400_000 - 1) * 86_400_000 + 13 * 3_600_000;
   for (let minute = 0; minute < 480; minute += 3) {
     const peak = Math.exp(-(((minute - 318) / 20) ** 2));
@@ -138,6 +144,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await accessible(page);
   await expect(page.locator(".past-alarms")).toContainText(/H 75 · Measured [\d.]+ A/);
   await page.locator(".past-alarms a").click();
+  // The chart opens around the start of the alarm, and ends just before the peak.
   await expectChart(page, "and 94.9");
   await page.getByRole("button", { name: "Seen" }).click();
   await page.locator(".range").click();
@@ -153,6 +160,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
   await expect(page.locator(".outage")).toHaveCount(1);
   await expect(page.locator(".alarmed rect")).toHaveCount(1);
   await page.locator(".pointing").hover();
+  // The readout for the middle of the shift: time, current17, flow, pump and mode.
   await expect(page.locator(".pointing p")).toHaveText(/0[12]:[\d:]+40.\d A [\d.]+ +onautomatic/);
   await accessible(page);
   if (process.env.PICTURES === "yes") {
@@ -169,6 +177,7 @@ test("last night's shift, delivered late, is one tap from the alarm history", as
 test("the legend has the current value of a bit and of a list's element", async ({ page }) => {
   // Only bit 3 of `faults` is set.
   await report("plc-03", 30, { faults: 8, zones: [4, 5] });
+  // A partial reading omits unchanged tags, which keep their values. The tag `faults9` does not exist.
   await report("plc-03", 30, {}, { partial: true });
   await page.goto(`${plant}#trend?service=plcs&thing=plc-03&field=faults.3&second=faults bit 2&third=zones[1]&fourth=faults9`);
   await expect(page.locator(".trend td:first-of-type")).toHaveText([/^on/, /^off/, /^5/, /^–/]);
@@ -176,6 +185,7 @@ test("the legend has the current value of a bit and of a list's element", async 
 
 test("quick clicks keep one request in flight, and only the last range is loaded", async ({ page }) => {
   const held: (() => Promise<void>)[] = [];
+  // Holds back only the first request.
   await page.route("**/aion/trend/**", (route) => (held.push(() => route.continue()) > 1 ? route.continue() : undefined));
   await page.goto(`${plant}#trend?service=plcs&thing=plc-07&field=current17`);
   await expect.poll(() => held.length).toBe(1);
@@ -193,7 +203,9 @@ test("a machine's page lists its tags, and each opens its trend", async ({ page 
   await page.setViewportSize({ width: 390, height: 800 });
   await page.goto(`${plant}#0=plc-01`);
   await expect(page.locator(".tags .thing")).toHaveCount(20);
+  // An earlier test reported current3 as null.
   await expect(page.locator(".tags .thing", { hasText: "bad" })).toContainText("current3");
+  // Full-width digits match too. The row then reads "current17" and "42 A".
   await page.getByLabel("Filter").fill("１７");
   await expect(page.locator(".tags .thing")).toHaveText(/^current1742 A low 5, high 75/);
   await accessible(page);
@@ -209,22 +221,26 @@ test("AION's page draws one machine, filters alarms, and audits which one was se
   await page.getByRole("main").getByRole("link", { name: "is below 5" }).click();
   await expectChart(page, "current17: between 1 and 10");
   await accessible(page);
+  // A service's panel opens the same chart, and the alarm rule's panel links to the screen.
   await page.goto("./#service/plcs");
   await page.getByTitle("Curve of current17").click();
   await expectChart(page, "current17: between 1 and 10");
   await page.goto("./#service/limits");
   await expect(page.locator(".panel .alarm-line", { hasText: "current18" })).toContainText("Measured 2.");
   await expect(page.getByRole("link", { name: "Screen: Plant", exact: true })).toHaveAttribute("href", plant);
+  // The search finds the machine, with its tags and its two alarms.
   await page.getByLabel("Search").fill("PLC-02");
   await page.getByRole("link", { name: "plc-02 (plcs)" }).click();
   await expect(page.locator(".tags .thing")).toHaveCount(20);
   await page.getByRole("link", { name: "Alarm history" }).click();
   await expect(page.locator(".past-alarms a[href]")).toHaveCount(2);
+  // The list of messages names the machine too.
   await page.goto("./#kanban?service=plcs");
   await expect(page.locator(".found b").first()).toHaveText("plcs plc-02");
 
   await api("POST", "board/alarms/seen", JSON.stringify({ service: "limits", value: "plc-02, current17" }), "application/json");
   expect(await (await api("GET", "audit?action=seen")).text()).toContain("limits plc-02, current17");
+  // The limits file is also audited.
   expect(await (await api("GET", "audit?action=limit")).text()).toContain("limits.csv");
 });
 
@@ -265,6 +281,7 @@ test("the history has a row for each machine's alarm, even if it began before th
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download CSV" }).click();
   const rows = readFileSync(await (await download).path(), "utf8").trim().split("\n").slice(1);
+  // The columns are machine, text and state. The apostrophe keeps a spreadsheet from reading "=Too hot" as a formula.
   expect(rows.map((line) => line.split(",")).map((cells) => [cells[1], cells[2], cells[8]].join(" ")).sort()).toEqual([`"oven-1" "'=Too hot" cleared`, `"oven-2" "'=Too hot" raised`, `"oven-3" "'=Too hot" raised`]);
 
   // Without any logged event, as after the log's retention, the raised alarms remain.
@@ -293,6 +310,7 @@ test("500 alarms leave 8 PLCs in view, and are all marked as seen even if the ta
   // 25 PLCs with 20 tags each, all above the high limit.
   for (let plc = 1; plc <= 25; plc++) await report(`plc-${String(plc).padStart(2, "0")}`, 99);
   await page.goto(plant);
+  // Each row shows one of its 20 alarms. In limits.csv, current6 has a high priority.
   await expect(page.getByText("+19 more")).toHaveCount(25);
   await expect(page.locator(".thing").first()).toContainText("current6 is above 75");
   await expect(page.locator(".thing").nth(7)).toBeInViewport({ ratio: 1 });

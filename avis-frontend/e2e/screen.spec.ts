@@ -83,6 +83,7 @@ test.beforeAll(async () => {
     await measure(150);
     expect((await ask<{ points?: unknown[] }>("curve?service=press&field=bar")).points?.length).toBeGreaterThan(0);
   }).toPass();
+  // A week with a value every 10 minutes, and then the last hour with one every 2.5 s. Two gaps remain.
   await replay(7 * 24 * 60, 80, 10);
   await replay(60, 38, 1 / 24);
   await replay(35, 0, 1 / 24);
@@ -108,6 +109,7 @@ test("draws a curve of 7 days, and shows only what `show` names", async ({ page,
   await expect(headline(page)).toHaveText("No alarm.");
   await expect(page.getByRole("definition").first()).toContainText("<b>4711-020</b>");
   await expect(page.getByRole("definition").last()).toContainText("no value");
+  // The readings' field `password` never reaches the browser, and the screen cannot send arbitrary messages.
   expect(frames.join()).not.toContain("not shown");
   expect((await page.request.post(`${screen}aion/send/drive`, { data: { metadata: { speed: 9_999 } } })).status()).toBe(403);
 });
@@ -117,6 +119,7 @@ test("a control says whether its write arrived, without a mouse", async ({ page 
   const [speed, lamp] = [page.getByRole("status").first(), page.getByRole("status").last()];
   await page.getByRole("textbox", { name: "Speed" }).pressSequentially("1,500\n");
   await expect(speed).toHaveText("Type a number, without separators.");
+  // Full-width digits are accepted.
   await page.getByRole("textbox", { name: "Speed" }).fill("９００");
   await page.keyboard.press("Enter");
   await expect(speed).toHaveText(/^Written at \d\d:\d\d:\d\d$/);
@@ -124,6 +127,7 @@ test("a control says whether its write arrived, without a mouse", async ({ page 
   await expect(page.getByRole("definition").last()).toContainText("1,800");
   for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   await expect(lamp).toHaveText(/^Refused at .*speed/);
+  // Deletes the failed message from the dead-letter queue, which other tests check.
   const [refused] = (await ask<{ id: string; service: string }[]>("dead")).filter(({ service }) => service === "drive");
   await fetch(`${url}/api/dead/${refused?.id}`, { method: "DELETE", headers: authorized() });
 });
@@ -195,11 +199,12 @@ test("a control is disabled while its microservice is down, and the headline rep
   await expect(sentence).toContainText(/The page wall can't be served\. Its folder .*missing does not exist/);
   for (const width of [1280, 800]) {
     await own.setViewportSize({ width, height: 800 });
-    await expect.poll(() => sentence.evaluate((text) => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight + 4), "none of it is cut off").toBe(true);
+    await expect.poll(() => sentence.evaluate((text) => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight + 4), "the headline fits").toBe(true);
   }
 });
 
 test("seven windows of AION's page all load and stay live", async ({ context }) => {
+  // A browser opens at most six HTTP/1.1 connections to one host.
   const windows = [];
   for (let count = 0; count < 7; count++) {
     const page = await context.newPage();

@@ -56,6 +56,7 @@ test("lets an operator send a kanban, even after a sign-in in another tab", asyn
   await page.goto("./#send/host-sensor");
   await signIn(page, "otto");
   await expect(page.getByText("Signed in as otto.")).toBeVisible();
+  // The second sign-in replaces the session, so the first tab's CSRF token is outdated.
   const other = await context.newPage();
   await other.goto("./");
   await other.evaluate(

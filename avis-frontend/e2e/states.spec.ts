@@ -128,6 +128,7 @@ test("each page shows HTML in untrusted text as plain text", async ({ page }) =>
     await page.goto("about:blank");
     await page.goto(`./${address}`);
     await expect(headline(page)).not.toContainText(/^(Connecting|Searching|Loading|Checking)/);
+    // These pages are certain to show such text, which proves that the injection works.
     if (["#", "#kanban", "#logs", "#logs/all"].includes(address)) await expect(page.locator("main").getByText("<b>bold</b>").first()).toBeAttached();
     await expect(page.locator('#page img[src="x"], #page b:text-is("bold")')).toHaveCount(0);
     expect(await page.title()).not.toBe("hurt");

@@ -63,7 +63,8 @@ test.beforeAll(async ({ request }) => {
 });
 test.afterAll(async ({ request }) => applyFile(request, readFileSync("e2e/services.yml", "utf8")));
 
-test("reports kanban that would fail first, and returns to the editor", async ({ page }) => {
+test("names a failure in the headline, lists the other differences, and returns to the editor", async ({ page }) => {
+  // Without the filter, to-bar fails on the null reading.
   await tryFile(page, FILE.replace("where: raw != null, ", "").replace("180", "170"));
   await expect(headline(page)).toContainText("With this change, to-bar would have failed on 1 kanban. Nothing is applied.", LONG_TIMEOUT);
   await expect(row(page, "too-high")).toContainText("2 more raised");

@@ -83,6 +83,7 @@ test("does not report a healthy state while the queue lengths are unknown", asyn
   await stubPipeline(page, { totals: { lost: 0, dead: null, unrouted: null } });
   await page.goto("./#service/label-reader");
   await expect(headline(page)).toHaveText("RabbitMQ is not responding. The queue lengths are unknown.");
+  // The label "Waiting" is directly followed by its value.
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("Waitingnot known");
 });
 
@@ -132,6 +133,7 @@ test("resends all dead letters of a microservice after confirmation", async ({ p
   await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
   await page.route("**/api/dead/*/resend", (route) => {
     const id = new URL(route.request().url()).pathname.split("/").at(-2);
+    // One resend is refused, so that dead letter remains.
     if (id === "uploader-7") return route.fulfill({ status: 409, json: { detail: "before.uploader.001 is full; try again when it has room" } });
     parked = parked.filter((one) => one.id !== id);
     return route.fulfill({ json: { id, to: "before.uploader.001" } });
@@ -177,6 +179,7 @@ test("stops resending when the user cancels, and shows the error that stopped it
   const list = page.getByRole("region", { name: "Dead" });
   const all = list.getByRole("button", { name: "Send all again" });
   await list.getByLabel("Service").selectOption("uploader");
+  // Holds back the first response until the user has cancelled. That resend still completes.
   let answer = () => {};
   answered = new Promise((resolve) => (answer = resolve));
   await all.click();

@@ -69,6 +69,7 @@ class BackupTest extends CommandTest {
         // A named pipe blocks the backup after it has listed the revisions and before it reads the oldest.
         String pipe = oldest.resolveSibling("2.yml").toString();
         assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+        // Acts as a concurrent apply: once the backup opens the pipe, the shell deletes both revisions.
         Process apply = new ProcessBuilder("sh", "-c", "rm \"$0\" \"$1\" >\"$1\"", oldest.toString(), pipe).start();
 
         CommandResult backup = runWithInput(PASSPHRASE, "backup", other.toString());
@@ -81,6 +82,7 @@ class BackupTest extends CommandTest {
     /** An erasure is a request to delete personal data. A restore must not bring that data back. */
     @Test
     void restoreOnTheSameDeviceKeepsNewerErasuresAndRepeatsThem() throws Exception {
+        // The same token in the backup and in the target marks both as the same device.
         write("token", "the token");
         Path backup = Path.of(
                 runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
@@ -112,6 +114,7 @@ class BackupTest extends CommandTest {
                 runWithInput(PASSPHRASE, "backup", other.toString()).out().strip());
         Path audit = Files.createDirectories(other.resolve("state/home/audit"));
         Files.writeString(audit.resolveSibling("token"), "the token");
+        // On the device, August is truncated, September has grown since the backup, and October is new.
         Files.writeString(audit.resolve("2026-08.jsonl"), "comp");
         Files.writeString(audit.resolve("2026-09.jsonl"), "before\nafter\n");
         Files.writeString(audit.resolve("2026-10.jsonl"), "later\n");
@@ -132,6 +135,7 @@ class BackupTest extends CommandTest {
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-x---"));
         Files.createSymbolicLink(program.resolveSibling("model"), Path.of("/mnt/model"));
         write("Data/rows_1/.state/journal", "sum");
+        // Of an instance's folder, only the hidden state and the SQLite database are backed up.
         write("Data/rows_1/picture.jpg", "large");
         Files.setPosixFilePermissions(home.resolve("Data/rows_1"), PosixFilePermissions.fromString("rwx--x---"));
         // The process exits without closing the database, so the row is only in the write-ahead log.
@@ -139,10 +143,12 @@ class BackupTest extends CommandTest {
                 home,
                 "db.executescript('PRAGMA journal_mode=WAL; CREATE TABLE t(a); INSERT INTO t VALUES (7)'); os._exit(0)");
         try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
+            // Database 0 belongs to microservices. A key with an expiry there is a cache, which is not backed up.
             jedis.select(0);
             jedis.set("cached", "payload");
             jedis.expire("cached", 1000);
             jedis.rpush("own", "a", "b");
+            // Database 1 holds AION's own state, which is backed up even with an expiry.
             jedis.select(1);
             jedis.hset("alarm", "圧力", "raised\r\n\0");
             jedis.zadd("due", 0.1, "timer");
@@ -151,6 +157,7 @@ class BackupTest extends CommandTest {
         CommandResult backup = runWithInput(PASSPHRASE, "backup", other.toString());
         assertThat(backup.err()).contains("leaves out", "kanban in queues", "--with-log", "/mnt/model");
         Path restored = other.resolve("state/home");
+        // The restore must move this file of the target machine aside.
         Files.writeString(Files.createDirectories(restored.resolve("devices")).resolve("master"), "another");
 
         assertThat(restore(PASSPHRASE, Path.of(backup.out().strip())).code()).isZero();
@@ -164,6 +171,7 @@ class BackupTest extends CommandTest {
         assertThat(restored.resolve("Runtime/press 2/model")).isSymbolicLink();
         assertThat(restored.resolve("Data/rows_1/.state/journal")).hasContent("sum");
         assertThat(restored.resolve("Data/rows_1/picture.jpg")).doesNotExist();
+        // The restore itself is audited.
         assertThat(restored.resolve("audit/2026-11.jsonl")).content().contains("\"restore\"");
         python(restored, "assert db.execute('SELECT a FROM t').fetchall() == [(7,)]");
         assertThat(mode(restored.resolve("Data/rows_1"))).isEqualTo("rwx--x---");
@@ -199,6 +207,7 @@ class BackupTest extends CommandTest {
             for (int database : List.of(0, 1, 3)) {
                 jedis.select(database);
                 jedis.set("payroll", "of another team");
+                // The state of the rule "sum" in the namespace "prj". Its value tells which database was read.
                 jedis.hset("aion:{rules:prj}:sum-001", "database", "" + database);
             }
         }
@@ -213,6 +222,7 @@ class BackupTest extends CommandTest {
         assertThat(backup.err()).contains("external Redis");
         assertThat(restore(PASSPHRASE, Path.of(backup.out().strip())).code()).isZero();
         withRedisStartedFrom("state/redis", jedis -> {
+            // Outside Kubernetes, AION's keys are in database 1 and in the namespace "default".
             assertThat(jedis.keys("*")).isEmpty();
             jedis.select(1);
             assertThat(jedis.keys("*")).containsExactly("aion:{rules:default}:sum-001");
@@ -226,6 +236,7 @@ class BackupTest extends CommandTest {
         write("volumes/rabbitmq/queue", "kanban");
         try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
             jedis.select(1);
+            // The keys contain the namespace "prj". The backup reads 700 entries in many batches.
             for (int i = 0; i < 700; i++) {
                 jedis.hset("aion:{rules:prj}:prj.001", "entry:" + i, "raised");
                 jedis.hset("aion:history:prj", "" + i, "");
@@ -242,13 +253,16 @@ class BackupTest extends CommandTest {
         Path cluster = other.resolve("edge");
         variables.putAll(Map.of("AION_POD_NAMESPACE", "edge", "AION_HOME", cluster.toString()));
 
+        // Restores into the Kubernetes namespace "edge", and then outside Kubernetes, into the namespace "default".
         assertThat(runWithInput(PASSPHRASE, "restore", file).code()).isZero();
         variables.remove("AION_POD_NAMESPACE");
         assertThat(restore(PASSPHRASE, Path.of(file)).code()).isZero();
 
+        // Pods get the folders that they mount, and write access through the group. Queues are not restored.
         assertThat(cluster.resolve("web")).isDirectory();
         assertThat(cluster.resolve("volumes/rabbitmq")).doesNotExist();
         assertThat(mode(cluster.resolve("Data/rows_1/.state/journal"))).startsWith("rw-rw-");
+        // Each namespace, with the folder of its Redis.
         for (var place :
                 Map.of("edge", "edge/volumes/redis", "default", "state/redis").entrySet()) {
             withRedisStartedFrom(place.getValue(), jedis -> {
@@ -266,11 +280,13 @@ class BackupTest extends CommandTest {
 
     @Test
     void backupUsesRevisionsToFindDatabasesAndAionArchivesIfServicesYmlIsInvalid() throws IOException {
+        // Revision 1 names a folder of AION's release archives, which backups omit. Revision 2 names the database.
         String id = "a".repeat(64);
         write("config/revisions/1.yml", "aionArchives: v2\nmicroservices: {}\n# program " + id + " ./v2\n");
         Files.move(home.resolve("config/services.yml"), home.resolve("config/revisions/2.yml"));
         write("config/services.yml", "microservices: [");
         write("Data/rows_1/plant.db", "");
+        // The program store has a copy of the archive under the hash b7. The file c8 is unrelated.
         write("programs/manifests/" + id, "b7 4 - aion.tar.gz\n");
         write("programs/files/c8", "a program");
         List<String> archives =
@@ -325,6 +341,7 @@ class BackupTest extends CommandTest {
             // Exit code 3: the file is invalid.
             assertThat(restore(PASSPHRASE, Files.write(file, damaged)).code()).isEqualTo(3);
         }
+        // The current format is version 1.
         assertThat(restore(PASSPHRASE, Files.writeString(file, "AION backup 2\n"))
                         .err())
                 .contains("newer");
@@ -333,6 +350,7 @@ class BackupTest extends CommandTest {
 
     @Test
     void regularBackupsKeepTheNewestFilesAndReportAFailure() throws IOException {
+        // The passphrase comes from a file, saved on Windows with a byte order mark.
         write("secrets/backup-passphrase", "\uFEFF" + PASSPHRASE + "\r\n");
         // Exit code 6: the command failed.
         assertThat(run("backup", other.resolve("unmounted").toString(), "--keep", "2")
@@ -350,6 +368,7 @@ class BackupTest extends CommandTest {
         run("backup", other.toString(), "--keep", "2");
 
         try (Stream<Path> files = Files.list(other)) {
+            // The backup that was just made always stays, and counts as one of the two.
             assertThat(files).containsExactlyInAnyOrder(Path.of(today), last, neighbours);
         }
         assertThat(runWithInput(PASSPHRASE, "restore", "--check", today).out()).contains("is intact");

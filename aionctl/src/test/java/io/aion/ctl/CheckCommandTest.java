@@ -21,7 +21,7 @@ class CheckCommandTest extends CommandTest {
             "microservices: {a: {readyMade: {modbus: {machines: plcs.csv, read: {n: holding 0}}}}}";
 
     /**
-     * A master with two workers (managed devices). {@code %s} is the name of the value of press-2, which must be "plc".
+     * A master with two workers (managed devices). {@code %s} is a key of press-2, which is valid only as "plc".
      */
     private static final String FLEET = """
             deviceName: office
@@ -38,6 +38,7 @@ class CheckCommandTest extends CommandTest {
 
     @Test
     void checkWorksOfflineAndListsTheChecksThatNeedARunningAion() throws IOException {
+        // The file is in UTF-16 with CRLF, as Windows may save it.
         Files.writeString(Path.of(file()), FLEET.formatted("plc").replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
         CommandResult result = run("check", home.toString());
@@ -95,6 +96,7 @@ class CheckCommandTest extends CommandTest {
 
     @Test
     void checkValidatesTheConfigurationOfEachWorker() throws IOException {
+        // The typo leaves press-2 without the value "plc", which line 8 uses.
         Files.writeString(Path.of(file()), FLEET.formatted("pcl"));
 
         CommandResult result = run("check", "-f", file());

@@ -72,6 +72,7 @@ class CommandAliasesTest extends CommandTest {
         }
         assertThat(run("describe", "service").err()).contains("the name is missing");
         assertThat(run("describe").code()).isEqualTo(2);
+        // "explain" accepts the same forms.
         assertThat(run("explain", "service/watch").code()).isZero();
         assertThat(run("explain", "service", "watch").code()).isZero();
     }
@@ -88,7 +89,7 @@ class CommandAliasesTest extends CommandTest {
     }
 
     @Test
-    void commandsOfOtherToolsMapToAionctlCommands() throws IOException {
+    void commandsAndOptionsOfOtherToolsWorkOrGetAdvice() throws IOException {
         for (String typed : new String[] {"ps", "status", "get all", "get po", "get pods"}) {
             assertThat(run(typed.split(" ")).out()).as(typed).contains("watch", "sensor");
         }
@@ -106,6 +107,7 @@ class CommandAliasesTest extends CommandTest {
         assertThat(run("apply", "-f=" + file, "--dry-run").code()).isZero();
         assertThat(run("apply", "-f" + file, "--dry-run").code()).isZero();
         assertThat(run("apply", "-h")).isEqualTo(run("apply", "--help"));
+        // These have no equivalent. The error has advice after a semicolon.
         for (String typed : new String[] {"delete watch", "scale watch", "edit"}) {
             assertThat(run(typed.split(" ")))
                     .as(typed)
@@ -125,6 +127,7 @@ class CommandAliasesTest extends CommandTest {
 
     @Test
     void logsAcceptsTheTailOption() {
+        // --tail=-1 means all lines, for which aionctl requests 10,000.
         aion.text("GET /api/services/watch/1/log?lines=5&follow=false", "one\n")
                 .text("GET /api/services/watch/1/log?lines=10000&follow=false", "all\n");
         assertThat(run("logs", "watch", "--tail", "5").out()).isEqualTo("one\n");
@@ -166,6 +169,7 @@ class CommandAliasesTest extends CommandTest {
         assertThat(run("send", "watch", "-m", "@" + card))
                 .isEqualTo(new CommandResult(
                         2, "", "aionctl: " + card + ":2: error: not UTF-8 (save the file as UTF-8)\n"));
+        // Java puts U+FFFD into an argument that it could not decode.
         assertThat(run("send", "watch", "-m", "{\"label\":\"f\uFFFDr\"}").err()).contains("is not UTF-8", "LC_ALL");
         assertThat(aion.calls()).hasSize(1);
     }

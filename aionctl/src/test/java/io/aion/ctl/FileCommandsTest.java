@@ -75,6 +75,7 @@ class FileCommandsTest extends CommandTest {
                         200,
                         "{\"faults\":[],\"changes\":[{\"kind\":\"REMOVED\",\"subject\":\"device\",\"name\":\"far\",\"key\":\"\",\"before\":\"\",\"after\":\"\"}]}")
                 .on("POST /api/file/diff", 200, "{\"faults\":[],\"changes\":[]}");
+        // "-f -" reads the file from standard input.
         CommandResult different = CommandResult.of(aion, variables, "microservices:\n", false, "diff", "-f", "-");
         assertThat(different.out()).isEqualTo("- device far\n");
         assertThat(different.code()).isEqualTo(1);
@@ -134,6 +135,7 @@ class FileCommandsTest extends CommandTest {
 
     @Test
     void rollbackAppliesOnlyARevisionThatMatchesUniquely() {
+        // One response for each of the four rollbacks below. The last finds no revisions.
         aion.on("GET /api/file/revisions", 200, REVISIONS)
                 .on("GET /api/file/revisions", 200, REVISIONS)
                 .on("GET /api/file/revisions", 200, REVISIONS)

@@ -35,6 +35,7 @@ class KanbanCommandsTest extends CommandTest {
                 "GET /api/kanban?limit=50",
                 200,
                 "{\"kanban\":[],\"complete\":true,\"oldest\":\"2026-11-16T11:00:00Z\"}");
+        // The test clock is fixed at 2026-11-22T12:00:00Z.
         assertThat(run("get", "kanban").err()).matches("the log reaches back 6d.*, to 2026-11-16T11:00:00Z\n");
     }
 
@@ -47,7 +48,9 @@ class KanbanCommandsTest extends CommandTest {
             """);
         assertThat(run("trace", "f1").out().lines().map(line -> line.substring(0, 10)))
                 .containsExactly("SERVICE   ", "sensor    ", "  watch   ", "    report");
+        // An unknown flow is not found.
         assertThat(run("trace", "other").code()).isEqualTo(5);
+        // A hop to another device names that device.
         aion.on("GET /api/trace/f2", 200, """
             {"flow":"f2","hops":[{"id":"a","parents":[],"service":"watch","number":1,"key":"alert","toDevice":"edge-2","sent":"t1","metadata":{}}]}\
             """);
@@ -68,6 +71,7 @@ class KanbanCommandsTest extends CommandTest {
     /** {@code drain} empties the input queues of a microservice, which are named {@code before.SERVICE.INSTANCE}. */
     @Test
     void drainRepeatsWhileKanbanAreStillMoving() {
+        // A "trouble" says why a queue is not empty yet. aionctl asks again while the responses show progress.
         aion.on("POST /api/services/old/drain", 200, """
             {"queues":[{"queue":"before.old.001","to":"dead","moved":500,"trouble":"is being moved"},
               {"queue":"before.old.002","to":"dead","moved":0,"trouble":""}]}\
@@ -83,6 +87,7 @@ class KanbanCommandsTest extends CommandTest {
         assertThat(run.out()).isEqualTo("507 moved from before.old.001 to dead\n0 moved from before.old.002 to dead\n");
         assertThat(run.err()).isEmpty();
         assertThat(run.code()).isZero();
+        // A trouble without progress ends the command.
         assertThat(run("drain", "old", "--to", "new"))
                 .isEqualTo(new CommandResult(5, "0 moved from before.old.001 to before.new 1\n", "it has a reader\n"));
         assertThat(run("drain", "nobody").code()).isEqualTo(5);
@@ -105,6 +110,7 @@ class KanbanCommandsTest extends CommandTest {
                   {"id":"c","number":2,"text":"another instance"},{"id":"d","number":1,"text":"Locked"},
                   {"id":"e","number":1,"text":"kanban k1 of flow f moves"}]}""");
 
+        // A plain-text trace has only the lines of instance 1, and ends before the next line that names the kanban.
         assertThat(run("dead", "show", "k1").out()).endsWith("\n\nfailed\nLocked\n\tat Stock\n");
         assertThat(run("dead", "show", "k1").out()).endsWith("\n\nfailed on kanban k1 of flow f\nLocked\n");
         CommandResult withoutLogs = run("dead", "show", "k1");
@@ -138,7 +144,8 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
-    void resendAllContinuesAfterARefusalAndBeyondTheFirstPage() {
+    void onlyTheAllOptionContinuesAfterARefusalAndAnOutageStopsIt() {
+        // AION lists only the oldest dead letters, so aionctl asks again and finds d3. It tries each id once.
         aion.on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
                 .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d3\"},{\"id\":\"d2\"}]")
                 .on("POST /api/dead/d1/resend", 409, "{\"detail\":\"before.a.001 no longer exists\"}")
@@ -150,11 +157,12 @@ class KanbanCommandsTest extends CommandTest {
         assertThat(resent.out()).isEqualTo("d2 resent\nd3 resent\n");
         assertThat(resent.err()).contains("d1 refused: before.a.001 no longer exists\n", "1 of 3 kanban were refused");
         assertThat(resent.code()).isEqualTo(5);
+        // d1 is refused, and the outage at d3 stops the command before it reaches d2.
         CommandResult dropped = run("dead", "drop", "--all", "--queue", "dead");
-        assertThat(dropped.out()).as("whoever does not answer ends it").isEqualTo("");
+        assertThat(dropped.out()).as("nothing was dropped").isEqualTo("");
         assertThat(dropped.code()).isEqualTo(4);
         assertThat(run("dead", "resend", "d1", "d2"))
-                .as("the first id that is refused ends it")
+                .as("with explicit ids, the first refusal stops the command")
                 .extracting(CommandResult::code, CommandResult::out)
                 .containsExactly(5, "");
     }

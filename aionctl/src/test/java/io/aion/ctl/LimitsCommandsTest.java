@@ -59,6 +59,7 @@ class LimitsCommandsTest extends CommandTest {
         assertThat(result.code()).as(result.err()).isZero();
         assertThat(result.err()).contains("limits.csv:3: error: ");
 
+        // A newly invalid row blocks it.
         writeLimits(",Oil level,full\np1,heat,hot");
         assertThat(run("apply", "-f", file()).code()).isEqualTo(3);
     }
@@ -66,6 +67,7 @@ class LimitsCommandsTest extends CommandTest {
     @Test
     void applyReportsAnInvalidRowOfAFileWithoutMachinesAndGoesAhead() throws IOException {
         aion.on("PUT /api/file?dryRun=false", 200, "{}");
+        // Invalid rows block only a services.yml with the setting "machines", as earlier releases accepted any other.
         Files.writeString(Path.of(file()), "microservices: {a: {readyMade: {alarm: {limits: limits.csv}}}}");
         writeLimits(",heat,hot");
 
@@ -103,6 +105,7 @@ class LimitsCommandsTest extends CommandTest {
     @Test
     void checkOnlyWarnsIfATagListPreventsItsReaderFromStarting() throws IOException {
         writeLimits(",heat,80");
+        // An address with the letter O for 0, a list without rows, and a list without a header.
         for (String content : new String[] {"Name,Address\nheat,4OOO1\n", "Name,Address\n", "heat,40001\n"}) {
             Files.writeString(home.resolve("tags.csv"), content);
             var result = run("check", file());
@@ -132,6 +135,7 @@ class LimitsCommandsTest extends CommandTest {
     @Test
     void checkNamesSymbolicTagsAndTheAlarmsThatDependOnThem() throws IOException {
         Files.writeString(Path.of(file()), Files.readString(Path.of(file())).replace("modbus", "s7"));
+        // A symbolic tag, such as "Faults", has no address, so the S7 connector cannot read it.
         Files.writeString(home.resolve("tags.csv"), "Name,DataType,Address\nSpeed,Int,%MW10\nFaults,UInt,<No Value>\n");
         Files.writeString(home.resolve("limits.csv"), "Alarm text,Trigger tag,Trigger bit\nStop,Faults,0\n");
 
@@ -196,6 +200,8 @@ class LimitsCommandsTest extends CommandTest {
                 2026-11-22T10:00:10Z,plcs,p1,50
                 2026-11-22T10:00:20Z,plcs,p1,50
                 """);
+        // No reading exceeds the limit of 80, so nothing differs. With a limit of 60, the first reading raises an
+        // alarm.
         assertThat(run("try", "-f", file(), "--recording", day.toString()).code())
                 .isZero();
 

@@ -53,6 +53,7 @@ class LogStreamTest {
         shown.await("before\n");
         killed.stop(0);
         HttpServer started = serve(killed.getAddress().getPort(), exchange -> {
+            // If aionctl asked for old lines again, "before" would appear twice.
             boolean onlyNew = exchange.getRequestURI().getQuery().equals("lines=0&follow=true");
             write(exchange, onlyNew ? "after\n" : "before\nafter\n");
         });

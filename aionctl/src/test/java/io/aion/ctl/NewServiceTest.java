@@ -115,7 +115,7 @@ class NewServiceTest {
             assertThat(service.command()).containsExactly("./watch-go/run");
             assertThat(service.always()).isTrue();
             assertThat(service.startup())
-                    .as("prepares itself before the first kanban comes")
+                    .as("starts without waiting for its first message")
                     .isTrue();
         });
         assertThat(createdFiles())
@@ -129,6 +129,7 @@ class NewServiceTest {
     @Test
     void allPlaceholdersAreReplaced() throws IOException {
         for (String language : LANGUAGES) {
+            // Names that are awkward as identifiers: punctuation and a leading digit, keywords, and a single letter.
             for (String name : List.of("3d.Scan-a_B", "class", "on", "x")) {
                 assertThat(createService(name + "-" + language, language).err()).contains("was created");
             }
@@ -140,6 +141,7 @@ class NewServiceTest {
         assertThat(createdFiles()).contains("3d.Scan-a_B-python/ms_3d_scan_a_b_python_service.py");
         assertThat(folder.resolve("3d.Scan-a_B-java/src/main/java/microservice/Ms3dScanABJavaService.java"))
                 .exists();
+        // The version of the fake client library.
         assertThat(folder.resolve("x-python/requirements.txt")).content().contains("-1.2.3-");
     }
 
@@ -164,6 +166,7 @@ class NewServiceTest {
 
     @Test
     void printsTheEntryIfItCannotBeAppended() throws IOException {
+        // "microservices" is not the last key, so the entry cannot go at the end.
         String before = "microservices:\n  a:\ndeviceName: d\n";
         Files.writeString(folder.resolve("services.yml"), before);
         CommandResult run = createService("watch", "java");
@@ -189,11 +192,13 @@ class NewServiceTest {
                 .contains("did you mean python?", "python, go, node, java")
                 .contains(folder.resolve("watch") + " already exists")
                 .contains("services.yml already has a microservice 'watch'");
+        // An invalid name, and an unsupported language.
         run = run(Map.of(), "-watch", "rust");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .contains(
                         "letters, digits, '-', '_' and '.'", "no client library for the language 'rust'; --lang takes");
+        // No client libraries, then a library without its VERSION file, and then the name of an existing file.
         run = run(Map.of(), "other", "java");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("AION_CLIENTS", "scripts/clients pack java");
@@ -215,8 +220,9 @@ class NewServiceTest {
         assertThat(run(variables, "watch", "go").err())
                 .contains("already exists")
                 .doesNotContain("no client");
-        assertThat(dist.resolve("go")).as("built although the name is taken").doesNotExist();
+        assertThat(dist.resolve("go")).as("no build if the name is taken").doesNotExist();
 
+        // A failed build creates no project.
         Files.writeString(script, "#!/bin/sh\nexit 1\n");
         CommandResult failed = run(variables, "other", "go");
         assertThat(failed.code()).isEqualTo(5);
@@ -284,6 +290,7 @@ class NewServiceTest {
         String listed = "microservices:\n  inbox:\n    readyMade: {folder: {path: /mnt/scanner}}\n";
         Files.writeString(folder.resolve("services.yml"), listed);
 
+        // For a microservice that services.yml already lists, aionctl only prints the line to add.
         CommandResult run = command(variables, "inbox", "--from", "folder");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).isEqualTo("command: [./inbox/run]\n");
@@ -327,6 +334,7 @@ class NewServiceTest {
         run = command(variables, "watch", "--lang", "go", "--template", "detector");
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains("is only available in python; omit --lang");
+        // The template copies from the examples, which the fake installation lacks.
         run = command(variables, "watch", "--template", "detector");
         assertThat(run.code()).isEqualTo(5);
         assertThat(run.err()).contains("needs examples/camera-watch").contains(clients.toString());

@@ -61,6 +61,7 @@ class OtherToolsTest extends CommandTest {
     @Test
     void checkAndValidateDoNotApplyTheFile() {
         aion.on("PUT /api/file?dryRun=true", 200, "{\"faults\":[],\"changes\":[]}");
+        // With --url, "check" asks the server instead of working offline.
         assertThat(run("check", file(), "--url", aion.url()).code()).isZero();
         assertThat(run("validate", "-f", file()).code()).isZero();
         assertThat(run("apply", "--dry-run=server", file()).code()).isZero();
@@ -69,6 +70,7 @@ class OtherToolsTest extends CommandTest {
 
     @Test
     void destructiveCommandsAreNeverSuggestedOrRunForATypo() {
+        // Each line resembles a risky command or option. For example, "train" is close to drain, and "ease" to erase.
         for (String line : List.of(
                 "kill reader",
                 "roll",
@@ -107,6 +109,7 @@ class OtherToolsTest extends CommandTest {
         assertThat(runLine("kill reader").err()).contains("aionctl restart NAME");
         assertThat(runLine("rm reader").err()).contains("remove it in services.yml");
         assertThat(runLine("get pods --context edge").err()).contains("current context");
+        // Docker's -n is a number of lines, but aionctl's is an instance number.
         assertThat(runLine("logs -n 20 reader").err()).contains("--tail is the number of lines");
         aion.on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]");
         assertThat(runLine("rollout undo deployment/reader").err()).contains("the whole services.yml");
@@ -116,6 +119,7 @@ class OtherToolsTest extends CommandTest {
     void logsOfThePreviousRunAreShown() {
         aion.text("GET /api/services/reader/2/log/previous?lines=100", "it crashed\n");
         assertThat(runLine("logs -p -n 2 reader").out()).isEqualTo("it crashed\n");
+        // A finished run cannot be followed.
         assertThat(runLine("logs reader --previous -f").code()).isEqualTo(2);
     }
 
@@ -126,12 +130,14 @@ class OtherToolsTest extends CommandTest {
                 .text("GET /api/services/reader-1/1/log?lines=100&follow=false", "another service\n");
         assertThat(runLine("logs reader-002").out()).isEqualTo("second\n");
         assertThat(runLine("logs pod/reader-2").out()).isEqualTo("second\n");
+        // A microservice that is itself named "reader-1" takes precedence over instance 1 of "reader".
         assertThat(runLine("logs reader-1").out()).isEqualTo("another service\n");
         assertThat(runLine("logs raeder-001").err()).contains("raeder-001");
     }
 
     @Test
     void logsSincePrintsAllPagesOldestFirst() {
+        // The API returns the newest lines first, and "next" is the cursor of the following page.
         String query = "GET /api/logs?service=reader&from=15m&limit=1000";
         aion.on(query, 200, "{\"lines\":[{\"number\":2,\"text\":\"c\"},{\"number\":1,\"text\":\"b\"}],\"next\":\"7\"}")
                 .on(query + "&page=7", 200, "{\"lines\":[{\"number\":1,\"text\":\"a\"}],\"next\":null}")
@@ -142,6 +148,7 @@ class OtherToolsTest extends CommandTest {
                 .on("GET /api/logs?service=gone&from=1h&limit=1000", 200, "{\"lines\":[{\"text\":\"last words\"}]}");
         assertThat(runLine("logs reader --since=15m").out()).isEqualTo("reader-1 | a\nreader-1 | b\nreader-2 | c\n");
         assertThat(runLine("logs reader-002 --since 1h --tail 1").out()).isEqualTo("c\n");
+        // The stored lines of a removed microservice are still found.
         assertThat(runLine("logs gone --since 1h").out()).isEqualTo("last words\n");
         assertThat(runLine("logs reader --since yesterday").err()).contains("--since must be an age (90s");
     }
@@ -158,6 +165,7 @@ class OtherToolsTest extends CommandTest {
 
     @Test
     void invalidJsonErrorDoesNotMentionParserSettings() {
+        // Jackson's own message suggests enabling a parser "Feature", which a user cannot do.
         assertThat(run("send", "reader", "-m", "{\"load\": NaN}").err())
                 .contains("'NaN'", "column")
                 .doesNotContain("Feature");

@@ -72,6 +72,7 @@ class TestCommandTest extends CommandTest {
                     nextService: {default: [{name: report}]}
                   report: {always: yes}
                 """);
+        // Each meter is one series. The reading of b arrives 90 s late, but the sum must still be 10 + 20.
         Files.writeString(home.resolve("services.test.yml"), """
                 both:
                   start: 2026-03-02T08:10:00Z
@@ -91,6 +92,7 @@ class TestCommandTest extends CommandTest {
     void failureShowsExpectedAndReceivedKanbanAndTheirPath() throws Exception {
         Path junit = home.resolve("junit.xml");
 
+        // 200 bar raises the alarm, and nothing clears it. The test's name needs escaping in the JUnit report.
         CommandResult result = test("""
                 a <peak> & "more":
                   given: [{from: press, metadata: {raw: 20000}, every: 1s, for: 5s}]
@@ -135,6 +137,7 @@ class TestCommandTest extends CommandTest {
 
     @Test
     void connectorDoesNotRunButItsResponseCanBeStubbed() throws IOException {
+        // "answers" stubs the SQL connector. The schedule fires twice, at 06:00 in Tokyo, which is 21:00 UTC.
         CommandResult result = test("""
                 with:
                   start: 2026-03-01T05:59:00+09:00
@@ -174,6 +177,7 @@ class TestCommandTest extends CommandTest {
           expect: {both: [{from: per-minute}, {from: shift-end}]}
         """);
 
+        // The window closes 20 s after its minute ends. A schedule that waits 5 s is too early, and 30 s is enough.
         Files.writeString(Path.of(file()), file.formatted("5s"));
         assertThat(run("test", file()).out())
                 .contains(

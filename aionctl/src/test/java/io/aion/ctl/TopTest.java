@@ -41,6 +41,7 @@ class TopTest {
              {"name":"watch","instances":[{"number":1,"state":"running","reason":""},{"number":2,"state":"backing-off","reason":"exited 1, next try in 8 s"}]},
              {"name":"report","instances":[{"number":1,"state":"no-command","reason":"nothing to run"}]}]""";
 
+    /** Queues with user-defined names. The view omits the last two: a helper queue of AION, and an unused one. */
     private static final String QUEUES = """
             [{"virtualHost":"vision","queue":"register-queue","writers":["identify"],"readers":["register"],"messages":3,"publishRate":1.23,"deliverRate":1,"state":"ok","reason":""},
              {"virtualHost":"vision","queue":"log-queue","writers":["identify"],"readers":[],"messages":7,"publishRate":null,"deliverRate":null,"state":"unread","reason":""},
@@ -76,11 +77,12 @@ class TopTest {
     }
 
     @Test
-    void namedQueuesAreShownAsEdges() {
+    void namedQueuesAreShownFromWriterToReaderAndFitTheTerminal() {
         List<String> lines = BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 30), false);
         assertThat(String.join("\n", lines.subList(5, 7))).isEqualTo("""
                 identify -> register  by register-queue (vision), waiting 3, 1.2/s in, 1.0/s out
                 identify -> nobody  by log-queue (vision), waiting 7, unread""");
+        // A terminal of 11 lines has no space for the queues.
         List<String> low = BoardView.render(json(BOARD), json(SERVICES), json(QUEUES), "", new Size(120, 11), false);
         assertThat(low).hasSizeLessThanOrEqualTo(11).contains("… and 2 more queues");
         for (int width = 20; width < 130; width++) {
@@ -115,7 +117,7 @@ class TopTest {
     }
 
     @Test
-    void aTimedRunFailsOnlyForAnInstanceThatNeverWorked() throws Exception {
+    void requireStartedFailsOnlyForAFailingInstanceThatHandledNoKanban() throws Exception {
         String failing = """
                 [{"instances":[{"name":"%s","number":1,"state":"backing-off","failures":3,"reason":"no venv"}]},
                  {"instances":[{"name":"outside","number":1,"state":"no-command","failures":0,"reason":"none"}]}]""";
@@ -137,12 +139,14 @@ class TopTest {
     @Test
     void failingInstancesAreRed() {
         List<String> lines = BoardView.render(json(BOARD), json(SERVICES), Json.NULL, "", new Size(120, 30), true);
+        // Line 4 is the instance that is backing off. The ANSI code 31m means red.
         assertThat(lines.get(4)).startsWith("\u001B[31mwatch").endsWith("\u001B[0m");
         assertThat(lines.get(2)).startsWith("sensor");
     }
 
     @Test
     void theSummaryAddsUpInstances() {
+        // The counts of the two instances of "watch" are added. Of their percentiles, the higher one is kept.
         assertThat(JsonWriter.compact(TopSummary.of(json(BOARD))))
                 .isEqualTo(
                         "{\"kanban\":2399,\"lost\":0,\"hop_p50_ms\":0.75,\"hop_p99_ms\":3,\"waiting\":3,\"dead\":1,\"unrouted\":null,"
@@ -165,6 +169,7 @@ class TopTest {
                     .contains("12:00:01  kanban 2399")
                     .doesNotContain("\u001B");
 
+            // In a terminal, top redraws in place, and also shows the text of the --note file.
             Path note = Files.writeString(folder.resolve("note"), "mine.yml:1:1: error\u0007\n");
             CommandResult terminal = CommandResult.of(
                     aion, Map.of("NO_COLOR", "1"), "", true, "top", "--for", "600ms", "--note", note.toString());

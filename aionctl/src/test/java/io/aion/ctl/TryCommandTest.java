@@ -72,6 +72,7 @@ class TryCommandTest extends CommandTest {
                         "1 with another bar, first at 2026-11-22T10:00:30Z: 170 -> 212.5",
                         "finished 0, would finish 2: 1 more cleared, 1 more raised",
                         "foreman    would get 2 kanban instead of 0 (did not run)");
+        // The saved test passes with the changed formula, and fails with the original one.
         assertThat(run("test", file()).out()).contains("1 passed, 0 failed");
         Files.writeString(Path.of(file()), FILE.formatted("to-bar", "raw / 100", "too-high", ""));
         assertThat(run("test", file()).out()).contains("foreman received 0 kanban, expected 2");
@@ -99,6 +100,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void rejectedKanbanAreReportedWithTheReason() throws IOException {
+        // The misspelt field "rwa" makes the conversion fail on every kanban.
         assertThat(runTry("to-bar", "rwa / 100", "").out()).containsPattern("would reject 60: .*rwa");
     }
 
@@ -110,6 +112,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void payloadReferencesAreNotADifference() throws IOException {
+        // "aion-payloads" refers to data that is stored outside the kanban. Only the recorded inputs get it here.
         Path day = home.resolve("day.jsonl");
         Files.write(
                 day,
@@ -125,6 +128,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void emptyTimeRangeAndInvalidRecordingAreRejected() throws IOException {
+        // The test clock is at 12:00, two hours after the recording.
         assertThat(runTry("to-bar", "raw", "", "--since", "10m").err())
                 .contains("there is no kanban in this time range");
         Files.writeString(home.resolve("day.jsonl"), "at,service\n");
@@ -133,6 +137,7 @@ class TryCommandTest extends CommandTest {
 
     @Test
     void kanbanThatBothVersionsRejectAreNotADifference() throws IOException {
+        // Both the baseline, revision 7, and the changed file misspell the field "raw".
         aion.text("GET /api/file/revisions/7", FILE.formatted("to-bar", "rwa / 100", "too-high", ""));
         Files.write(home.resolve("day.jsonl"), List.of(entry(0, "press", "{\"raw\": 1}")));
 
@@ -143,7 +148,7 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
-    void eventsEndWithTheResultAndSayWhenTheOutputsDiffer() throws IOException {
+    void lastJsonEventHasATimelineThatLocatesTheDifference() throws IOException {
         String out = runTry("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--events")
                 .out();
 
@@ -151,6 +156,7 @@ class TryCommandTest extends CommandTest {
                 .at("result", "ran")
                 .items()
                 .getFirst();
+        // One bucket per second. Only the peak has an output that the recording lacks.
         assertThat(toBar.at("timeline").items())
                 .hasSize(60)
                 .filteredOn(mark -> mark.at("added").number(0) > 0)

@@ -85,6 +85,9 @@ class UntriedTest extends CommandTest {
     void testFailsIfItsExpectationsCannotBeChecked() throws IOException {
         Files.writeString(Path.of(file()), FILE);
         Files.writeString(home.resolve("day.csv"), DAY.replace(",press,,200", ",Press,,200"));
+        // a: the recording misspells its sender. b: the expectation depends on an SQL query, which does not run. c: the
+        // SQL connector would reject the kanban. d: a program does not run. e: passes with a warning, because it checks
+        // only what arrives.
         Files.writeString(home.resolve("services.test.yml"), """
                 a: {given: [{recording: day.csv}], expect: {foreman: []}}
                 b: {given: [{from: press, metadata: {bar: 1}}], expect: {report: []}}
@@ -110,6 +113,7 @@ class UntriedTest extends CommandTest {
 
     @Test
     void replayExplainsItsEffectOnRowsBeforePrompting() {
+        // The first replay sees a table without a key, so it adds rows. The second sees a key, so it overwrites them.
         aion.text("GET /api/file", FILE).text("GET /api/file", FILE.replace("table:", "key: [note], table:"));
         aion.on("GET /api/kanban/lag", 200, "{\"behind\": false, \"storedUntil\": \"2026-11-22T12:00:00Z\"}");
 

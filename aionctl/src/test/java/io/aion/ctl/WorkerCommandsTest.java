@@ -21,6 +21,7 @@ class WorkerCommandsTest extends CommandTest {
             [{"name":"press-1","state":"current","why":""},{"name":"press-2","state":"refused","why":"disk full"}]\
             """;
 
+    /** The last health report of an unreachable worker. */
     private static final String HEALTH = """
             {"severity":"ok","headline":"well","waiting":3,"dead":2,"services":[{"name":"press","state":"running","waiting":3}]}\
             """;
@@ -28,7 +29,7 @@ class WorkerCommandsTest extends CommandTest {
     private static final String SERVICES = "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"failed\"}]}]";
 
     @Test
-    void applyShowsEqualPlansOnceAndWaitsForTheWorkers(@TempDir Path folder) throws IOException {
+    void applyPrintsIdenticalChangesOnceAndWaitsForEachWorkersResult(@TempDir Path folder) throws IOException {
         String changes = "[{\"kind\":\"ADDED\",\"subject\":\"microservice\",\"name\":\"press\"}]";
         aion.on("PUT /api/file?dryRun=false", 200, """
                 {"changed":true,"changes":[{"kind":"ADDED","subject":"device","name":"press-1","key":"part"}],
@@ -138,6 +139,7 @@ class WorkerCommandsTest extends CommandTest {
                 .on("GET /api/workers", 200, "[]")
                 .on("GET /api/workers", 200, REFUSED);
 
+        // The list of workers is empty for the first call, so only the second runs on a master.
         CommandResult alone = run("get", "services");
         CommandResult master = run("get", "services");
 
@@ -148,6 +150,7 @@ class WorkerCommandsTest extends CommandTest {
 
     @Test
     void logsOfAllDevicesAreMergedByTime() {
+        // A line's id, time and text are the same number.
         String line = "{\"id\":\"%s\",\"at\":\"%1$s\",\"service\":\"press\",\"number\":1,\"text\":\"%1$s\"}";
         aion.on("GET /api/workers/*/api/services", 200, answers("[]", SERVICES))
                 .on(
@@ -170,10 +173,14 @@ class WorkerCommandsTest extends CommandTest {
                 .on("POST /api/workers/press-1/api/dead/k1/resend", 200, "{\"to\":\"there\"}");
 
         assertThat(run("dead", "resend", "k1").out()).contains("there");
+        // There is no worker press-3.
         assertThat(run("dead", "resend", "k1", "--device", "press-3").code()).isEqualTo(5);
     }
 
-    /** Returns the responses of the master, of press-1, and of the unreachable press-2. */
+    /**
+     * Returns the responses of the master, of press-1, and of the unreachable press-2. Replacing the first "200" with
+     * "404" makes the master answer "not found".
+     */
     private static String answers(String own, String ofWorker) {
         return """
                 [{"device":"office","status":200,"body":%s,"ageMs":0},{"device":"press-1","status":200,"body":%s,"ageMs":0},

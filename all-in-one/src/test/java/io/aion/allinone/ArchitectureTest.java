@@ -156,6 +156,7 @@ class ArchitectureTest {
                             .and(resideOutsideOfPackages(
                                     layers.subList(0, i + 1).toArray(String[]::new)))));
         }
+        // The source files must not form cycles either.
         assertRule(
                 slices().assignedFrom(new FilesOf("io.aion.messaging")).should().beFreeOfCycles());
     }

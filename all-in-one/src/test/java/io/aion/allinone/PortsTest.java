@@ -39,6 +39,7 @@ class PortsTest {
                 .flatMap(PortsTest::additionalPorts)
                 .sorted()
                 .collect(Collectors.joining(", "));
+        // The top-level "server" has the HTTP port, and the indented one, below "management", the Actuator's.
         row(table, "all-in-one", port(all, "(?m)^server:"), port(all, "(?m)^  server:"), additionalPorts);
         for (AionService service : AionService.all()) {
             row(
@@ -66,6 +67,7 @@ class PortsTest {
     }
 
     private static String serviceOf(JavaClass controller) {
+        // The third part of a package name identifies the service, as in io.aion.broker.
         String prefix = "io.aion." + controller.getPackageName().split("\\.")[2] + ".";
         return AionService.all().stream()
                 .filter(service -> service.configurationClass().startsWith(prefix))

@@ -27,7 +27,7 @@ class ServicesTest {
                 .distinct()
                 .toList();
         assertThat(missingEntries)
-                .as("docs/internals/new-service.md explains each of them")
+                .as("missing entries; see docs/internals/new-service.md")
                 .isEmpty();
     }
 
@@ -38,7 +38,7 @@ class ServicesTest {
         try (Stream<Path> modules = Files.list(PROJECT)) {
             assertThat(modules.filter(ServicesTest::isProgram)
                             .map(module -> module.getFileName().toString()))
-                    .as("modules with a program of Spring, which config/services.txt must list")
+                    .as("modules with a Spring Boot application, which config/services.txt must list")
                     .isSubsetOf(listed);
         }
     }

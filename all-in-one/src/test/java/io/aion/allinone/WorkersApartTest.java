@@ -78,8 +78,10 @@ class WorkersApartTest {
         Service masterLink = sendAnything(master.home(), master, office);
         Service workerLink = sendAnything(worker.home(), worker, press);
         joinAsWorker(masterLink, workerLink);
+        // The worker is "unused" until a microservice names it as its targetNode.
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"unused\"");
 
+        // This part exceeds the worker's limit of 1200 bytes.
         call(master, "PUT", "/api/file", FILE.formatted("x".repeat(1200)));
         await(() -> call(master, "GET", "/api/workers", ""), "has more than 1200 bytes");
         assertThat(call(worker, "GET", "/api/file", "")).doesNotContain("press:");
@@ -87,18 +89,19 @@ class WorkersApartTest {
         call(master, "PUT", "/api/file", FILE.formatted("short"));
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"current\"");
         assertThat(call(worker, "GET", "/api/file", "")).contains("NOTE: short");
+        // The part allows the master to send kanban (messages) to "press".
         await(() -> call(workerLink, "GET", "/api/trust", ""), "\"allowed\":[\"press\"]");
-        // The master has no address for the worker. It sends kanban over the connection that the worker opens for its
-        // part of the file.
+        // The master has no address for the worker, so it uses the connection that the worker has opened. "idle" means
+        // connected, with nothing to send.
         await(() -> call(masterLink, "GET", "/api/transfers", ""), "\"state\":\"idle\"");
 
-        // Only the broker serves api-url here, so the health report is marked as incomplete.
+        // The worker's health report is incomplete, because only service-broker runs behind its api-url.
         await(() -> call(master, "GET", "/api/workers", ""), "\"services\":[{\"name\":\"press\"");
         assertThat(call(master, "GET", "/api/workers", "")).contains("\"complete\":false");
         assertProgramIsDistributedToTheWorker(master, worker);
         assertMasterForwardsCallsWithTheCallersRights(masterLink, workerLink);
 
-        // A clone of the worker, with the same name and key.
+        // A clone of the worker, with the same name and key, is refused and reported.
         Path copy = folder.resolve("copy");
         Files.createDirectories(copy.resolve("devices"));
         for (String file : List.of("token", "devices/key", "devices/trusted", "devices/master")) {
@@ -108,6 +111,7 @@ class WorkersApartTest {
         await(() -> call(copyLink, "GET", "/api/trust", ""), "another device called 'press-1' is connected");
         await(() -> call(master, "GET", "/api/workers", ""), "a second device with this name and key");
 
+        // Both devices report that the master has removed the worker.
         call(masterLink, "DELETE", "/api/trust/press-1", "");
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"removed\"");
         await(() -> call(workerLink, "GET", "/api/trust", ""), "one has removed the other");
@@ -144,12 +148,14 @@ class WorkersApartTest {
         await(transfers, connected);
         call(master, "POST", "/api/workers/press/hold", "");
 
+        // "unconfirmed" lists the workers that may still trust the removed device.
         assertThat(call(masterLink, "DELETE", "/api/trust/archive", "")).isEqualTo("{\"unconfirmed\":[]}");
         await(transfers, "the devices have not joined");
 
         joinAsWorker(masterLink, archive);
         await(transfers, connected);
 
+        // While press does not let the master manage it, it misses the removal. It catches up afterwards.
         call(press, "PUT", "/api/trust/office", "{\"manage\":false}");
         assertThat(call(masterLink, "DELETE", "/api/trust/archive", "")).isEqualTo("{\"unconfirmed\":[\"press\"]}");
         call(press, "PUT", "/api/trust/office", "{\"manage\":true}");
@@ -169,21 +175,24 @@ class WorkersApartTest {
 
     private void assertMasterForwardsCallsWithTheCallersRights(Service master, Service worker) throws Exception {
         String file = "/api/workers/press-1/api/file";
+        // Only a caller with the token sees the password or may change the file.
         assertThat(call(master, "GET", file, "")).contains("sesame");
         assertThat(asViewer(master, "GET", file).body()).contains("NOTE: short").doesNotContain("sesame");
         assertThat(asViewer(master, "PUT", file).statusCode()).isEqualTo(401);
         assertThat(call(master, "PUT", file + "?dryRun=true", "microservices: {oven: {}}"))
                 .contains("\"name\":\"oven\"");
-        // On a busy machine, a call to all workers may time out.
+        // "*" calls all devices, and only press-1 runs "press". The call may time out on a busy machine.
         Callable<String> all = () -> call(master, "GET", "/api/workers/*/api/services/press", "");
         await(all, "{\"device\":\"office\",\"status\":404");
         await(all, "{\"device\":\"press-1\",\"status\":200");
         assertThat(asViewer(master, "GET", "/api/workers/press-9/api/file").body())
                 .contains("there is no worker 'press-9'");
+        // A forwarded call cannot be forwarded again.
         assertThat(asViewer(master, "GET", "/api/workers/*/api/workers/*/api/file")
                         .statusCode())
                 .isEqualTo(400);
 
+        // A worker that no longer lets the master manage it refuses the calls.
         call(worker, "PUT", "/api/trust/office", "{\"manage\":false}");
         assertThat(asViewer(master, "GET", file).statusCode()).isEqualTo(403);
     }
@@ -202,6 +211,7 @@ class WorkersApartTest {
                 + "  tool: {targetNode: press-1, command: [./tool/run], startup: yes, withoutKanban: yes}\n";
         Path tool = Files.createDirectories(master.home().resolve("config/tool/lib"))
                 .resolveSibling("run");
+        // The program copies its file "word" to "said", which shows the version that runs on the worker.
         Files.writeString(tool, "#!/bin/sh\ncd \"${0%/*}\" && cat word >\"$AION_HOME/said\"\n");
         Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwxr-xr-x"));
         byte[] model = "0123456789".repeat(120_000).getBytes(StandardCharsets.UTF_8);
@@ -211,20 +221,23 @@ class WorkersApartTest {
         Path word = Files.writeString(tool.resolveSibling("word"), "one");
         Path programOutput = Files.writeString(worker.home().resolve("said"), "");
 
-        // The worker cannot write to its store. An earlier fetch left the first bytes of the model there.
+        // An earlier fetch left the first bytes of the model in the worker's program store. A file in place of the
+        // folder "manifests" makes the next fetch fail.
         Path store = Files.createDirectories(worker.home().resolve("programs/files"));
         Files.write(store.resolve(stored.getFileName() + ".part"), Arrays.copyOf(model, 100_000));
         Path obstacle = Files.createFile(store.resolveSibling("manifests"));
         call(master, "PUT", "/api/file", file);
         await(() -> call(master, "GET", "/api/workers", ""), "could not fetch the folder ./tool");
 
-        // The master's copy of the model is now damaged at its start, so only a resumed fetch can complete it.
+        // Damages the first byte of two files on the master. The model still arrives intact, because its fetch resumes
+        // after that byte. "word" does not.
         damage(stored);
         damage(stored.resolveSibling(ContentHash.of(word)));
         Files.delete(obstacle);
         await(() -> call(master, "GET", "/api/workers", ""), "word arrived with a wrong hash");
         assertThat(call(worker, "GET", "/api/file", "")).doesNotContain("tool:");
 
+        // Applying the file again repairs the master's copy.
         call(master, "PUT", "/api/file", file);
         await(() -> Files.readString(programOutput), "one");
         String first = call(master, "GET", "/api/file", "");
@@ -233,7 +246,7 @@ class WorkersApartTest {
         assertThat(call(master, "PUT", "/api/file", file)).contains("program ./tool");
         await(() -> Files.readString(programOutput), "two");
 
-        // The worker still has all files of the first version.
+        // A rollback works without the master's program store, because the worker still has the first version.
         Files.move(master.home().resolve("programs"), master.home().resolve("gone"));
         call(master, "PUT", "/api/file?rollback=true", first);
         await(() -> Files.readString(programOutput), "one");

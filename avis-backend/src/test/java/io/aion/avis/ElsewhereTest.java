@@ -92,6 +92,7 @@ class ElsewhereTest {
     void withoutUsersRemoteCallersCanReadOnlyTheLegacyOpenPaths() throws Exception {
         assertThat(send(viaProxy("/api/services")).statusCode()).isEqualTo(200);
         assertThat(send(viaProxy("/")).statusCode()).isEqualTo(200);
+        // "obstacle" says why nobody can sign in.
         assertThat(json(send(viaProxy(SESSION))).path("obstacle").asString()).isEqualTo("no-users");
         assertProblem(send(viaProxy("/api/logs")), 401, "sign-in");
         assertProblem(send(viaProxy("/api/sweeps")), 401, "sign-in");
@@ -99,15 +100,16 @@ class ElsewhereTest {
             assertThat(send(viaProxy(disguised)).statusCode()).as(disguised).isNotEqualTo(200);
         }
         assertThat(service.get("/api/sweeps").statusCode())
-                .as("on the machine itself")
+                .as("a local caller needs no sign-in")
                 .isEqualTo(200);
 
+        // Once a user exists, remote callers need a sign-in or the token for those paths too.
         addUser("anna", "viewer");
         assertProblem(send(viaProxy("/api/services")), 401, "sign-in");
         assertThat(send(viaProxy("/api/services").header("Authorization", "Bearer " + service.token()))
                         .statusCode())
                 .isEqualTo(200);
-        // send-anything uses this header to call on behalf of a viewer on the master.
+        // The scheme "Viewer" gives read-only access. AION uses it to forward a viewer's call from another device.
         String asViewer = "Viewer " + service.token();
         assertThat(send(viaProxy("/api/services").header("Authorization", asViewer))
                         .statusCode())
@@ -119,6 +121,7 @@ class ElsewhereTest {
                         .statusCode())
                 .isIn(401, 403);
         assertThat(service.get("/api/services").statusCode()).isEqualTo(200);
+        // The file of users is private, and has no plain-text password.
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve("web/users"))))
                 .isEqualTo("rw-------");
         assertThat(Files.readString(home.resolve("web/users"))).doesNotContain(PASSWORD);
@@ -132,15 +135,17 @@ class ElsewhereTest {
         Visitor operator = signIn("otto", "198.51.100.1");
         // The fake server echoes the Authorization header that it gets, or Aion-User for /api/file/diff.
         assertThat(send(viewer.call("GET", "/api/file")).body()).isEqualTo("[null]");
+        // A name with an encoded percent sign, a space and Japanese must not be rejected.
         assertThat(send(viewer.call("GET", "/api/services/50%25%20%E6%97%A5%E6%9C%AC/explain"))
                         .statusCode())
                 .isEqualTo(200);
         assertThat(send(operator.call("GET", "/api/file")).body()).isEqualTo("[Bearer " + service.token() + "]");
         assertThat(send(operator.call("POST", "/api/file/diff").header("Aion-User", "anna"))
                         .body())
-                .as("a change has the operator's own name")
+                .as("the signed-in name replaces a forged Aion-User")
                 .isEqualTo("[otto]");
 
+        // Calls every documented endpoint, except those for sign-in, as an anonymous caller and with both roles.
         List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/reference/ports.md")))
                 .results()
                 .filter(call -> !call.group(2).matches("/api/(?:page/.*|session)"))
@@ -150,7 +155,7 @@ class ElsewhereTest {
             String path = call.group(2).replaceAll("\\{\\w+}", "x");
             boolean reads = call.group(1).equals("GET");
             assertThat(status(viaProxy(path).method(call.group(1), BodyPublishers.ofString("{}"))))
-                    .as("nobody " + call.group())
+                    .as("anonymous " + call.group())
                     .isEqualTo(401);
             int seen = status(viewer.call(call.group(1), path));
             assertThat(seen == 403).as("viewer " + call.group() + seen).isEqualTo(!reads);
@@ -188,7 +193,7 @@ class ElsewhereTest {
         HttpResponse<String> second =
                 send(credentials("anna", PASSWORD, "198.51.100.3").header("Cookie", visitor.cookie()));
         assertThat(status(visitor.call("GET", "/api/file")))
-                .as("the session before")
+                .as("a new sign-in ends the previous session")
                 .isEqualTo(401);
 
         Visitor next = Visitor.of(second);
@@ -217,6 +222,7 @@ class ElsewhereTest {
             assertThat(ends(events)).isTrue();
             assertThat(ends(pickEvents)).isTrue();
         }
+        // Removing the last user does not reopen the legacy open paths.
         assertProblem(send(withToken("DELETE", "/api/users/anna", "")), 404, "no user anna");
         assertProblem(send(viaProxy("/api/services")), 401, "sign-in");
     }
@@ -226,6 +232,7 @@ class ElsewhereTest {
     void screenUserCannotSignInAndIsNotStoredInTheFileThatOlderReleasesRead() throws Exception {
         addUser("otto", "operator");
         addUser("kim", "operator");
+        // Changing the role removes kim from web/users, the file that older releases read.
         addUser("kim", "screen");
         assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "pages defined in services.yml");
         assertThat(Files.readAllLines(home.resolve("web/users")))
@@ -240,6 +247,7 @@ class ElsewhereTest {
         addUser("vera", "viewer");
         send(signIn("vera", "198.51.100.22").call("PUT", "/api/file"));
         send(viaProxy("/api/users/vera").DELETE());
+        // Each entry is "action, user, request, result". The second caller is anonymous.
         assertThat(service.audit())
                 .contains(
                         "apply, vera, PUT /api/file, refused: status 403",
@@ -254,10 +262,12 @@ class ElsewhereTest {
         assertProblem(wrong, 403, "name or password is wrong");
         assertThat(unknown.body()).isEqualTo(wrong.body());
         assertProblem(send(credentials("a\r\nb", "wrong", "198.51.100.5")), 403, "name or password is wrong");
+        // After three failures, the configured limit, this address is refused even with the correct password.
         assertProblem(send(credentials("anna", PASSWORD, "198.51.100.5")), 429, "in 15 minutes");
         assertThat(signIn("anna", "198.51.100.6").csrf())
                 .as("from another address")
                 .isNotEmpty();
+        // The audit log omits a name that belongs to no user.
         List<String> recorded = new ArrayList<>();
         new AuditLog(new AionHome(home), Clock.systemUTC())
                 .read(Instant.EPOCH, one -> recorded.add(one.person() + ", " + one.source() + ", " + one.result()));
@@ -291,6 +301,7 @@ class ElsewhereTest {
                         .path("obstacle")
                         .asString())
                 .isEqualTo("plain-text");
+        // A local caller signs in with a link from "aionctl web", not with a password.
         assertProblem(send(service.post(SESSION, "{}")), 409, "aionctl web");
     }
 

@@ -94,6 +94,7 @@ class GatewayTest {
         HttpResponse<String> answer = service.get("/api/static/lamp");
         assertThat(header(answer, "Content-Security-Policy")).isEqualTo("sandbox");
         assertThat(header(answer, "X-Content-Type-Options")).isEqualTo("nosniff");
+        // HEAD reports the same length as GET, without a body.
         HttpResponse<String> head = send(service.request("/api/static/lamp").method("HEAD", BodyPublishers.noBody()));
         assertThat(header(head, "Content-Length")).isEqualTo(header(answer, "Content-Length"));
         assertThat(head.body()).isEmpty();
@@ -123,6 +124,7 @@ class GatewayTest {
         assertProblem(
                 service.get("/api/services"), 503, "service-broker does not answer at http://127.0.0.1:" + closedPort);
         assertProblem(service.get("/api/board/slow"), 503, "status-kanban does not answer in time");
+        // No service has this path.
         assertProblem(service.get("/api/nothing"), 404, "/api/nothing");
     }
 
@@ -133,6 +135,7 @@ class GatewayTest {
 
     @Test
     void callsOfAvisBackendItselfAreNotForwarded() throws Exception {
+        // avis-backend itself checks sign-in codes, and rejects this one.
         assertProblem(send(service.post("/api/page/sign-in", "{\"code\":\"x\"}")), 403, "this sign-in code");
     }
 
@@ -148,7 +151,7 @@ class GatewayTest {
         long startNanos = System.nanoTime();
         second.close();
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .as("Spring would wait 30 s")
+                .as("less than Spring's graceful shutdown timeout of 30 s")
                 .isLessThan(Duration.ofSeconds(20));
         events.body().close();
     }

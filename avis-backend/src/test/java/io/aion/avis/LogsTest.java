@@ -116,6 +116,7 @@ class LogsTest {
         } while (!page.isEmpty());
         // "warning" is the minimum level, so the errors 200, 210, ..., 290 and 20 match.
         assertThat(found).hasSize(11).startsWith("read Label 290").endsWith("read Label 200", "read Label 20");
+        // "to" is exclusive. A complete result has no next page.
         JsonNode range = get("/api/logs?service=reader&from=2026-01-31T10:00:05Z&to=2026-01-31T10:00:07Z");
         assertThat(texts(range)).containsExactly("read Label 6", "read Label 5");
         assertThat(range.path("next").isNull()).isTrue();
@@ -131,6 +132,7 @@ class LogsTest {
                 .containsExactly(
                         "read Label 148", "read Label 149", "read Label 150", "read Label 151", "read Label 152");
         assertThat(around.path("hit").stringValue()).isEqualTo(id);
+        // "older" and "newer" are cursors for more lines in each direction.
         JsonNode older =
                 get("/api/logs/" + id + "?lines=2&page=" + around.path("older").stringValue());
         assertThat(texts(older)).containsExactly("read Label 146", "read Label 147");
@@ -174,6 +176,7 @@ class LogsTest {
             assertThat(events.readLine()).isEqualTo("event: lines");
             JsonNode news = JsonMapper.shared().readTree(events.readLine().substring("data: ".length()));
             assertThat(texts(news)).containsExactly("<b>yes</b>\n\u0007");
+            // "left" counts the lines that were skipped because they arrived too fast.
             assertThat(news.path("left").intValue()).isZero();
         }
     }
@@ -195,6 +198,7 @@ class LogsTest {
         assertProblem(service.get("/api/logs?from=yesterday"), 400, "15m");
         assertProblem(service.get("/api/logs?limit=5000"), 400, "1 to 1000");
         assertProblem(service.get("/api/logs/events?from=1h"), 400, "from");
+        // A well-formed id of a line that is not stored.
         assertProblem(service.get("/api/logs/1-99999"), 404, "older than the retention period");
     }
 }

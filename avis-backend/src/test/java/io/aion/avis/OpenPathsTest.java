@@ -93,7 +93,7 @@ class OpenPathsTest {
     }
 
     @Test
-    void openPathsNeedASignInThroughAProxy() throws Exception {
+    void accessDependsOnWhereACallComesFromAndWhetherAUserExists() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 Service service =
                         new Service(BesideOthers.class, home, "--aion.mongodb.url=" + store.url() + "/open")) {
@@ -105,7 +105,7 @@ class OpenPathsTest {
             assertProblem(send(viaProxy(outputCall)), 401, "sign-in");
             for (HttpRequest.Builder call : staticKanbanCalls) {
                 assertThat(send(viaProxy(call)).statusCode())
-                        .as("until there is a user")
+                        .as("static kanban are open while no user exists")
                         .isEqualTo(200);
             }
 
@@ -120,7 +120,7 @@ class OpenPathsTest {
                         .isEqualTo(200);
                 assertThat(send(call).statusCode()).as("on the machine itself").isEqualTo(200);
                 assertThat(send(fromOtherMachine(call)).statusCode())
-                        .as("programs on other machines, which know no token")
+                        .as("a direct call from another machine needs no token")
                         .isEqualTo(200);
                 assertProblem(send(viaProxy(fromOtherMachine(call))), 401, "sign-in");
             }
@@ -128,6 +128,7 @@ class OpenPathsTest {
             assertThat(send(outputCall).statusCode())
                     .as("on the machine itself")
                     .isEqualTo(200);
+            // The sign-in endpoint stays reachable: it rejects the wrong code, not the caller.
             assertProblem(
                     send(viaProxy(service.post("/api/page/sign-in", "{\"code\":\"x\"}"))), 403, "this sign-in code");
         }

@@ -66,6 +66,7 @@ class PageFeedTest {
             long lastPosition;
             try (Service _ = new Service(Composed.class, home, "--aion.rabbitmq.url=" + host.amqp())) {
                 Browser browser = new Browser(SUBSCRIPTION_START + "'position':0}");
+                // Waits until AION reads the log.
                 browser.awaitOne(
                         "state", state -> state.at("/state/problem").asString().isEmpty());
                 // The name ends in an unpaired surrogate, which must arrive unchanged.
@@ -74,6 +75,7 @@ class PageFeedTest {
                 assertThat(kanban.at("/kanban/metadata/name").asString()).isEqualTo("Kim \ud83d");
                 lastPosition = kanban.path("position").asLong();
 
+                // A "show" message describes the dashboard. Its input has the range of the PLC's register.
                 JsonNode show =
                         browser.awaitOne("show", one -> isShown(one, "240")).path("show");
                 assertThat(show.at("/items/1/max").asString()).isEqualTo("1500");
@@ -83,6 +85,7 @@ class PageFeedTest {
                         400,
                         "between 0 and 1500");
             }
+            // AION is stopped while these two are sent.
             publishKanban(channel, "{'bar':90}");
             publishKanban(channel, "{'bar':120}");
 
@@ -90,13 +93,14 @@ class PageFeedTest {
                 new Browser(SUBSCRIPTION_START + "'position':" + lastPosition + "}")
                         .awaitOne(
                                 "kanban", one -> one.at("/kanban/metadata/bar").asInt() == 120);
+                // A reloaded page gets only the latest kanban, not the missed ones.
                 Browser reloaded = new Browser(SUBSCRIPTION_START + "'latest':['press']}");
                 reloaded.awaitOne(
                         "latest", one -> one.at("/kanban/metadata/bar").asInt() == 120);
                 reloaded.awaitOne("show", one -> isShown(one, "120"));
                 assertThat(reloaded.messages)
                         .noneMatch(one -> one.path("type").asString().equals("kanban"));
-                // The span is seven days, in milliseconds.
+                // The chart of the last seven days has the values from before and during the outage.
                 JsonNode curve = JsonMapper.shared()
                         .readTree(send(requestTo("/aion/history/press?field=bar&span=604800000"))
                                 .body());

@@ -85,6 +85,7 @@ class PageTest {
         assertThat(new GZIPInputStream(new ByteArrayInputStream(packed.body())).readAllBytes())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo(plain);
+        // q=0 means that the client refuses gzip.
         assertThat(header(
                         Service.send(service.request(SCRIPT).header("Accept-Encoding", "gzip;q=0")),
                         "Content-Encoding"))
@@ -106,6 +107,7 @@ class PageTest {
         }
         assertThat(service.get("/a".repeat(3_000)).statusCode()).isEqualTo(404);
         assertProblem(service.get("/api/board"), 404, "/api/board");
+        // The page itself exists, but does not accept POST.
         assertThat(Service.send(service.post("/", "{}").header("Authorization", "Bearer " + service.token()))
                         .statusCode())
                 .isEqualTo(405);
@@ -143,6 +145,7 @@ class PageTest {
             String html = Service.send(HttpRequest.newBuilder(page)).body();
             Matcher script = Pattern.compile("src=\"([^\"]+)\"").matcher(html);
             assertThat(script.find()).isTrue();
+            // The test page's script contains the word "kanban".
             assertThat(Service.send(HttpRequest.newBuilder(page.resolve(script.group(1))))
                             .body())
                     .contains("kanban");
@@ -158,6 +161,7 @@ class PageTest {
             assertThat(page.statusCode()).isEqualTo(200);
             assertThat(page.body()).contains("Node.js 18 or later", "apt-get install nodejs npm");
             assertThat(header(page, "Content-Security-Policy")).contains("default-src 'self'");
+            // Without a page, AION also issues no sign-in codes.
             assertProblem(
                     Service.send(
                             without.post("/api/page/codes", "").header("Authorization", "Bearer " + without.token())),

@@ -131,6 +131,7 @@ class PicksTest {
         assertThat(pick.path("text").stringValue()).isEqualTo("no such file: other.onnx");
         // A histogram with 60 bins.
         assertThat(pick.path("counts")).hasSize(60);
+        // The context ends with the picked line, which is "marked". Its id leads to the stored log.
         JsonNode line = pick.path("context").get(pick.path("context").size() - 1);
         assertThat(line.path("marked").booleanValue()).isTrue();
         assertThat(service.get("/api/logs/" + line.path("id").stringValue()).body())
@@ -149,6 +150,7 @@ class PicksTest {
         String id = pick("door").path("id").stringValue();
         change("POST", "/api/picks/" + id + "/acknowledge", "");
         assertThat(picks("door", "")).isEmpty();
+        // An acknowledgement can also be undone.
         change("DELETE", "/api/picks/" + id + "/acknowledge", "");
         assertThat(picks("door", "")).hasSize(1);
         change("POST", "/api/picks/" + id + "/acknowledge", "");
@@ -170,6 +172,7 @@ class PicksTest {
                         Instant.now().plus(23, ChronoUnit.HOURS), Instant.now().plus(24, ChronoUnit.HOURS));
         change("DELETE", "/api/picks/" + id + "/mute", "");
         assertThat(picks("fan", "")).hasSize(1);
+        // A mute without a duration is permanent.
         change("POST", "/api/picks/" + id + "/mute", "");
         assertThat(picks("fan", "")).isEmpty();
         assertThat(picks("fan", "?muted=true").getFirst().path("mutedUntil").isNull())
@@ -183,6 +186,7 @@ class PicksTest {
         await().until(() ->
                 picks("belt", "").size() == 1 && pick("belt").path("count").intValue() == 2);
         assertThat(pick("belt").path("numbers").toString()).isEqualTo("[1,3]");
+        // "number" is set only for a single instance.
         assertThat(pick("belt").path("number").isNull()).isTrue();
     }
 
@@ -232,11 +236,13 @@ class PicksTest {
         HttpResponse<String> answer =
                 send("POST", ErasureCriteria.LOG_LINES_PATH, JsonMapper.shared().writeValueAsString(wanted));
         assertThat(answer.body()).contains("\"gone\":2");
+        // The pick "no badge" is erased too, because its context has "anna came in".
         assertThat(pick("gate").path("text").stringValue()).isEqualTo("lost");
+        // A new pick must not get the erased lines as its context.
         write("gate", 1, "ERROR no badge");
         await().until(() -> picks("gate", "").size() == 2);
         assertThat(picks("gate", "?muted=true").toString()).doesNotContain("anna");
-        // Acts as if the clock had been set back by a day since the line was written.
+        // A line is erased despite colour codes around the name, and although the clock was set back by a day.
         Instant yesterday = Instant.now().minus(Duration.ofDays(1));
         write("gate", 1, "\u001B[1mben\u001B[0m came in");
         ErasureCriteria ahead =
@@ -250,7 +256,8 @@ class PicksTest {
     }
 
     @Test
-    void aLineThatArrivedBeforeTheRequestIsErasedWhateverItsDateAndEscapes() throws Exception {
+    void erasureUsesALinesArrivalTimeAndDecodesJsonEscapes() throws Exception {
+        // The sender's clock is 10 minutes ahead, and the name in its line is escaped.
         long ahead = System.currentTimeMillis() + Duration.ofMinutes(10).toMillis();
         service.bean(LogWriter.class)
                 .write(List.of(new LogLine(
@@ -275,6 +282,7 @@ class PicksTest {
         HttpResponse<InputStream> answer =
                 Service.HTTP.send(service.request("/api/picks/events").build(), BodyHandlers.ofInputStream());
         try (BufferedReader events = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8))) {
+            // The stream of server-sent events opens with an empty comment.
             assertThat(events.readLine()).isEqualTo(":");
             write("bell", 1, "ERROR silent");
             await().until(() -> events.readLine().equals("event: picks"));
@@ -289,7 +297,9 @@ class PicksTest {
         JsonNode tried = JsonMapper.shared()
                 .readTree(send("POST", "/api/picks/rules/try", rules).body());
         assertThat(tried.path("picks").get(0).path("text").stringValue()).isEqualTo("pressure 9");
+        // Trying rules creates no real pick.
         assertThat(picks("press", "")).isEmpty();
+        // A misspelt key on line 5 prevents saving.
         HttpResponse<String> wrong = send("PUT", "/api/picks/rules", rules + "    severty: error\n");
         assertThat(wrong.statusCode()).isEqualTo(422);
         assertThat(JsonMapper.shared()
@@ -321,6 +331,7 @@ class PicksTest {
         assertProblem(
                 send("POST", "/api/picks/groups/merge", "{\"groups\":[\"ab-1\"]}"), 400, "two or more existing groups");
         assertProblem(send("POST", "/api/picks/groups/ab-1/split", ""), 400, "there is no group ab-1");
+        // A change needs the token.
         assertThat(Service.send(service.post("/api/picks/ab-1/mute", "")).statusCode())
                 .isEqualTo(401);
     }

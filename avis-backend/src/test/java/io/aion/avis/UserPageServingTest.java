@@ -89,9 +89,11 @@ class UserPageServingTest {
         assertThat(header(send(requestTo(kiosk, "/sub/app.mjs")), "Content-Type"))
                 .contains("javascript");
         assertThat(header(send(requestTo(kiosk, "/sub")), "Location")).endsWith("/sub/");
+        // AION adds its own client library, as a classic script rather than a module.
         assertThat(send(requestTo(kiosk, "/aion/page.js")).body())
                 .contains("globalThis.aion = {")
                 .doesNotContain("\nexport ");
+        // A hidden file, a link out of the folder, a folder without an index, AION's API, and the parent folder.
         for (String path :
                 List.of("/.env", "/out.txt", "/sub/", "/api/file", "/../services.yml", "/%2e%2e/services.yml")) {
             assertThat(send(requestTo(kiosk, path)).statusCode()).as(path).isIn(400, 404);
@@ -101,6 +103,8 @@ class UserPageServingTest {
     @Test
     void servesRedirectsRouteFallbacksAndContentTypes() throws Exception {
         assertThat(header(send(requestTo(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
+        // A browser that navigates to an unknown route gets index.html, as single-page apps need. A missing file does
+        // not.
         String navigation = "text/html,*/*;q=0.8";
         for (String route : List.of("/orders/17", "/orders/", "/people/kim.sato")) {
             assertThat(send(requestTo(kiosk, route).header("Accept", navigation))
@@ -113,6 +117,7 @@ class UserPageServingTest {
                     .as(file)
                     .isEqualTo(404);
         }
+        // Each entry is "EXTENSION CONTENT-TYPE".
         for (String one : List.of(
                 "wasm application/wasm",
                 "webmanifest application/manifest+json",
@@ -142,30 +147,36 @@ class UserPageServingTest {
         assertThat(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=60000"))
                         .body())
                 .contains("\"points\":[]");
+        // "code" is listed only as a value, so its history is not available.
         assertProblem(
                 send(requestTo(kiosk, "/aion/history/vault?field=code&span=60000")),
                 403,
                 "no entry {curve: vault.code}");
         assertProblem(send(requestTo(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
+        // Trends and lists of fields need an entry {tags: SERVICE}, which no page has.
         for (String call : List.of("trend/vault?field=code", "trend/vault?field=bar&by=code&thing=1", "tags/desk")) {
             assertProblem(send(requestTo(kiosk, "/aion/" + call)), 403, "is not allowed to read");
             assertProblem(send(requestTo(staff, "/aion/" + call)), 401, "sign-in");
         }
         assertProblem(send(requestTo(staff, "/aion/history/vault?field=bar&span=60000")), 401, "sign-in");
+        // The input (item 2) refuses a value from a browser that shows an outdated revision of the dashboard.
         assertProblem(send(post(kiosk, "/aion/show/2", "{\"revision\":\"old\",\"value\":\"1\"}")), 400, "has changed");
     }
 
     @Test
-    void refusesWhatTheFileDoesNotAllow() throws Exception {
+    void refusesInvalidMessagesAndCallsThatServicesYmlDoesNotAllow() throws Exception {
         assertProblem(send(post(kiosk, "/aion/send/vault", "{}")), 403, "'vault' is not in 'sends' of the page kiosk");
         assertProblem(send(requestTo(kiosk, "/aion/static/keys")), 403, "'keys' is not in 'reads'");
         assertProblem(send(post(kiosk, "/aion/static/news", "{}")), 403, "'news' is not in 'writes'");
         assertProblem(
                 send(post(kiosk, "/aion/send/desk", "x".repeat(2001))), 413, "'maxSize' of the page kiosk allows 2000");
+        // "desk" has only one instance.
         assertProblem(send(post(kiosk, "/aion/send/desk?number=2", "{}")), 400, "numbered 1 to 1");
         assertProblem(send(post(kiosk, "/aion/send/desk", "{")), 400, "not JSON");
         assertProblem(send(post(kiosk, "/aion/send/desk", "{\"a\": NaN}")), 400, "token 'NaN' (line 1");
+        // Keys that start with "aion-" are reserved.
         assertProblem(send(post(kiosk, "/aion/send/desk", "{\"metadata\":{\"aion-payloads\":{}}}")), 400, "'aion-'");
+        // The attached file has 3 bytes instead of 9, and must not be left on disk.
         assertProblem(
                 send(post(kiosk, "/aion/send/desk", "{\"metadata\":{},\"files\":[{\"size\":9}]}\nabc")), 400, "'size'");
         assertThat(home.resolve("Data/desk_1/received")).isEmptyDirectory();
@@ -183,10 +194,12 @@ class UserPageServingTest {
                         .header("Sec-Fetch-Site", "same-site")),
                 403,
                 "another origin");
+        // A request from the API's own origin is accepted.
         assertThat(send(service.request("/api/users")
                                 .header("Origin", service.uri("").toString()))
                         .statusCode())
                 .isEqualTo(200);
+        // An unknown Host header, as in DNS rebinding, gets 421 Misdirected Request.
         try (Socket socket = new Socket("127.0.0.1", kiosk)) {
             socket.getOutputStream()
                     .write("GET / HTTP/1.0\r\nHost: other.example\r\n\r\n".getBytes(StandardCharsets.UTF_8));
@@ -202,9 +215,11 @@ class UserPageServingTest {
                                         "{\"role\":\"viewer\",\"password\":\"" + PASSWORD + "\"}")))
                         .statusCode())
                 .isEqualTo(200);
+        // The page's scripts must not reach the sign-in form, so it is sandboxed and service workers are refused.
         assertThat(header(send(requestTo(staff, "/aion/sign-in")), "Content-Security-Policy"))
                 .startsWith("sandbox allow-forms;");
         assertProblem(send(requestTo(staff, "/sub/app.mjs").header("Service-Worker", "script")), 403, "service worker");
+        // Sign-in fails with a wrong password, with too low a role, and through an unencrypted proxy.
         assertThat(send(signIn(staff, "wrong")).body()).contains("Name or password is wrong.");
         assertThat(send(signIn(office, PASSWORD)).body()).contains("requires the role");
         assertThat(send(signIn(staff, PASSWORD).header("X-Forwarded-For", "192.0.2.1"))
@@ -213,9 +228,11 @@ class UserPageServingTest {
 
         HttpResponse<String> signedIn = send(signIn(staff, PASSWORD));
         assertThat(header(signedIn, "Set-Cookie")).isEmpty();
-        assertThat(header(signedIn, "Location")).as("never to another host").startsWith("/#aion-session=");
+        assertThat(header(signedIn, "Location")).as("ignores the other host").startsWith("/#aion-session=");
         String session = header(signedIn, "Location").substring("/#aion-session=".length());
         String bearer = "Bearer " + session;
+        // 401 means no valid session, and 403 that the session was accepted. Neither "office" nor AION's API accepts
+        // it.
         assertProblem(send(requestTo(staff, "/aion/static/keys")), 401, "sign-in");
         assertProblem(
                 send(requestTo(staff, "/aion/static/keys").header("Authorization", bearer)), 403, "not in 'reads'");
@@ -245,12 +262,14 @@ class UserPageServingTest {
     /** To shelve is to suppress an alarm for a time. Forget removes a machine and its alarms from a dashboard. */
     @Test
     void screenRoleMayShelveAlarmsButMayNotUseForget() throws Exception {
+        // The form explains how to add a user only until a suitable one exists.
         assertThat(send(requestTo(office, "/aion/sign-in")).body()).contains("aionctl web user add NAME --role screen");
         send(user("anna").PUT(BodyPublishers.ofString("{\"role\":\"screen\",\"password\":\"" + PASSWORD + "\"}")));
         assertThat(send(requestTo(office, "/aion/sign-in")).body()).doesNotContain("web user add");
         assertThat(send(signIn(admin, PASSWORD)).body()).contains("for operators only", "--role operator");
 
         String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
+        // 404 shows that the call was permitted.
         assertProblem(send(post(office, "/aion/shelve", "{}").header("Authorization", bearer)), 404, "no such alarm");
         assertProblem(
                 send(post(kiosk, "/aion/shelve", "{}")), 403, "to shelve (temporarily suppress) an alarm, sign in");
@@ -280,6 +299,7 @@ class UserPageServingTest {
             assertThat(https.send(index, BodyHandlers.ofString()).body()).isEqualTo("<h1>Desk</h1>");
         }
         writeServices("");
+        // The port can be bound once the page has stopped.
         await().atMost(LIMIT).ignoreExceptions().until(() -> {
             try (ServerSocket free = new ServerSocket(secure, 1, InetAddress.getLoopbackAddress())) {
                 return free.isBound();

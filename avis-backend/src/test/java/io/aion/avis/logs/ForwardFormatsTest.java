@@ -102,6 +102,7 @@ class ForwardFormatsTest {
                 }
             }));
         }
+        // Two more frames of five entries each.
         large.write(hex(FRAME + FRAME));
         try (ForwardSender sender = new ForwardSender(server.port())) {
             sendPacked(sender, "zstd", large.toByteArray(), "a");
@@ -117,6 +118,7 @@ class ForwardFormatsTest {
     @Test
     void unreadableChunkIsNotAcknowledged() throws Exception {
         List<String> unreadable = List.of(
+                // A truncated frame, a frame followed by an incomplete one, and a corrupted frame.
                 FRAME.substring(0, FRAME.length() - 2),
                 FRAME + "28b5",
                 FRAME.replace(FRAME.substring(40, 48), "ffffffff"),
@@ -132,6 +134,7 @@ class ForwardFormatsTest {
                 sendPacked(sender, "unreadable", hex(packed), packed.substring(0, 4));
             }
             sendPacked(sender, "unreadable", hex(FRAME), "good");
+            // Acknowledgements come in order, so no earlier chunk got one.
             assertThat(sender.acknowledged()).isEqualTo("good");
         }
     }
@@ -167,6 +170,7 @@ class ForwardFormatsTest {
 
     @Test
     void piecesOfALongLineBecomeOneLine() throws Exception {
+        // Each line has two pieces, which are sent interleaved. The first line is split within a character.
         String error = "{\"level\":\"error\",\"order\":\"" + "検".repeat(7_000) + "\"}";
         String plain = "x".repeat(20_000);
         try (ForwardSender sender = new ForwardSender(server.port())) {
@@ -193,6 +197,7 @@ class ForwardFormatsTest {
     @Test
     void incompleteLineIsStoredWhenItsSenderDisconnects() throws Exception {
         try (ForwardSender sender = new ForwardSender(server.port())) {
+            // Sends only the first of two pieces.
             sendPiece(sender, "killed", "x".repeat(20_000), 1);
         }
         await().atMost(Duration.ofMinutes(1)).until(() -> linesOf("killed").size() == 1);

@@ -135,6 +135,7 @@ class ForwardTest {
         assertThat(linesOf("modes"))
                 .extracting(LogLine::text)
                 .containsExactly("one", "two {\"user\":\"<b>\"}", "packed 1", "packed 2", "packed 1", "packed 2");
+        // "packed 1" has a time with 123,000,000 ns.
         assertThat(linesOf("modes").get(2).timestamp()).isEqualTo(SECOND * 1_000 + 123);
     }
 
@@ -203,7 +204,7 @@ class ForwardTest {
                 packer.packArrayHeader(3).packString("bad").packBinaryHeader(broken.length);
                 packer.writePayload(broken);
                 chunk(packer, "a");
-                // A time far in the future, control characters, an invalid time, and a value that is not a record.
+                // A far-future time with control characters, and a negative time with a value that is not a record.
                 packer.packArrayHeader(3).packString("bad").packLong(Long.MAX_VALUE);
                 record(packer, "message", "\u0000\u001b[31m\uD800");
                 packer.packArrayHeader(3).packString("bad").packLong(-5).packBoolean(true);
@@ -233,6 +234,7 @@ class ForwardTest {
             });
             assertThat(sender.acknowledged()).isEqualTo("c");
         }
+        // The other three are the future line, the value that is not a record, and the truncated line.
         assertThat(linesOf("bad"))
                 .extracting(LogLine::text)
                 .startsWith("before")
@@ -240,6 +242,7 @@ class ForwardTest {
                 .hasSize(5);
         assertThat(linesOf("bad").get(1).timestamp())
                 .isEqualTo(Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli());
+        // A line keeps about 32,768 characters.
         assertThat(linesOf("bad").get(3).text()).endsWith(" more characters)").hasSizeLessThan(40_000);
     }
 
@@ -274,8 +277,9 @@ class ForwardTest {
     }
 
     @Test
-    void senderWithAWrongKeyOrPasswordIsRefused() throws Exception {
+    void senderIsAcceptedOnlyWithTheRightKeyAndPassword() throws Exception {
         try (ForwardServer guarded = serve(logs, "tiger", Map.of("camera", "lion"), 0)) {
+            // Element 1 of the answer says whether the sender was accepted, and element 2 why not.
             assertThat(ping(guarded, "wrong", "camera", "lion").get(2).toString())
                     .isEqualTo("shared_key mismatch");
             assertThat(ping(guarded, "tiger", "camera", "cat").get(2).toString())
@@ -351,7 +355,8 @@ class ForwardTest {
         try (ForwardSender _ = sender(server)) {
             String port = "%04X".formatted(server.port());
             // Looks for an established connection with a keep-alive timer of less than 2 minutes.
-            // Field 1 is the local address, 3 the state, and 5 the timer's type and time in hundredths of a second.
+            // Field 1 is the local address, 3 the state (01: established), and 5 the timer (02: keep-alive) with its
+            // time in hundredths of a second.
             await().until(() -> connections().stream()
                     .anyMatch(fields -> fields[1].endsWith(":" + port)
                             && fields[3].equals("01")

@@ -63,6 +63,7 @@ class LogQueueTest {
             assertThat(logs.stored().subList(1, 3))
                     .allSatisfy(
                             line -> assertThat(line.text()).startsWith("A message in the log queue is not valid JSON"));
+            // Without a container name and a "time", the queue's name and the AMQP timestamp are used.
             assertThat(logs.stored().getLast())
                     .isEqualTo(new LogLine(
                             QUEUE,
@@ -113,8 +114,8 @@ class LogQueueTest {
             queue.start();
             awaitConsumer(host);
             long begin = System.currentTimeMillis();
-            // Milliseconds are converted, microseconds give way to the arrival time, and an impossible "time" field to
-            // the AMQP timestamp.
+            // A timestamp in milliseconds is converted. One in microseconds is replaced by the arrival time. An
+            // impossible "time" field is replaced by the AMQP timestamp.
             publish(channel, new Date(SENT.toEpochMilli() * 1_000), "{\"message\": \"milliseconds\"}");
             publish(channel, new Date(SENT.toEpochMilli() * 1_000_000), "{\"message\": \"microseconds\"}");
             publish(channel, Date.from(SENT), "{\"time\": \"+999999999-12-31T00:00:00Z\", \"message\": \"never\"}");

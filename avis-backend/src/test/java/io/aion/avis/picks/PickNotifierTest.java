@@ -145,10 +145,12 @@ class PickNotifierTest {
                 .asString()
                 .startsWith("/s3cret Bearer s3cret {")
                 .contains("no camera");
+        // The microservice gets a message (kanban) through AION's API, whose token is "aions".
         assertThat(requests("/api/services/alarm/1/kanban"))
                 .singleElement()
                 .asString()
                 .contains(" Bearer aions {\"metadata\":{\"id\":", "no camera");
+        // A repeat notifies nobody, so the notification of the next rule must be the third request.
         scene.say("no camera");
         await().until(() -> scene.picks().equals(List.of("2 no camera")));
         notifier.sendDue();
@@ -178,6 +180,7 @@ class PickNotifierTest {
             sendIfDue();
             return requests("/away").size() > 10;
         });
+        // Another webhook is notified meanwhile.
         scene.say("no labels");
         sendUntilCalled("/well", 1);
         unavailable = false;
@@ -196,6 +199,7 @@ class PickNotifierTest {
         scene.say("no camera");
         sendUntilCalled("/api/services/alarm/1/kanban", 1);
         String id = scene.views().getFirst().id();
+        // A rule notifies again after its pick was acknowledged.
         scene.picker.change(picks -> picks.changes().acknowledge(id, true));
         scene.say("no camera");
         sendUntilCalled("/api/services/alarm/1/kanban", 2);
@@ -244,6 +248,7 @@ class PickNotifierTest {
         assertThat(requests).hasSize(tries);
         assertThat(requests("/well")).hasSize(1);
         assertThat(requests("/refused")).hasSize(1);
+        // The redirect from /moved is not followed.
         assertThat(requests("/elsewhere")).isEmpty();
     }
 

@@ -130,6 +130,7 @@ class PickSchedulerTest {
             await().until(() -> !scene.picks().isEmpty());
             runUntilNotified(scheduler, 1);
         }
+        // The webhook has answered 503 so far.
         status = 200;
         try (Scene scene = new Scene(store, "rounds");
                 PickNotifier notifier = notifier(scene)) {
@@ -169,8 +170,8 @@ class PickSchedulerTest {
                 scheduler.runRound(0);
             }
 
-            // The outage occurs twice. Not picked are the roll-out from 2001, the Redis alert that lasts for only one
-            // poll, and the alert about another device.
+            // The outage ends and returns, so it counts twice. Three alerts are not picked: the roll-out from 2001, the
+            // Redis alert that lasts for only one poll, and the alert about another device ("a-worker").
             assertThat(scene.views())
                     .extracting(pick -> pick.count() + " " + pick.reason().code() + " "
                             + pick.reason()
@@ -203,7 +204,7 @@ class PickSchedulerTest {
             }
             scheduler.runRound(4);
             assertThat(requestCount("/api/services"))
-                    .as("while nothing is printed")
+                    .as("no poll in a round without new lines")
                     .isEqualTo(4);
         }
     }

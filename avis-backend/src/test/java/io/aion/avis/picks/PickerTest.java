@@ -56,7 +56,7 @@ class PickerTest {
         }
     }
 
-    /** The first picker is still open, so it has not stored its state. */
+    /** Simulates a kill: the first picker is never closed before the second starts, so it has not stored its state. */
     @Test
     void aKillLosesNothing() throws Exception {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
@@ -92,7 +92,7 @@ class PickerTest {
         try (Scene scene = new Scene(first, "withheld", Duration.ofSeconds(2)).started()) {
             scene.say("ERROR no camera");
             await().until(() -> !scene.picks().isEmpty());
-            // The picker is blocked while this change runs.
+            // While this change blocks the picker, it misses a line and the store (a stand-in for MongoDB) stops.
             scene.picker.change(picks -> {
                 scene.feed.markMissed();
                 scene.say("ERROR no labels");
@@ -131,7 +131,7 @@ class PickerTest {
             assertThat(process.waitFor(14, TimeUnit.MINUTES)).isTrue();
             String[] found = Files.readString(output).strip().split(" ");
             assertThat(found)
-                    .as("picked, memory and time, as %s", String.join(" ", found))
+                    .as("error count, memory growth and CPU growth in: %s", String.join(" ", found))
                     .hasSize(3);
             // One error in each of the ten parts.
             assertThat(found[0]).isEqualTo("10");
@@ -153,6 +153,7 @@ class PickerTest {
 
         public static void main(String[] args) {
             int part = Integer.parseInt(args[0]) / PARTS;
+            // At most 5,000 groups of similar lines, and no learning period.
             Picks picks = new Picks(new PickLimits(5_000, 0, false), new RuleTimeBudget(System::nanoTime));
             Random random = new Random(1);
             double[] memory = new double[PARTS];

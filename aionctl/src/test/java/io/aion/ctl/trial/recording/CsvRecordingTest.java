@@ -116,6 +116,7 @@ class CsvRecordingTest {
 
     @Test
     void readsLocalisedSpreadsheetExports() throws IOException {
+        // German notation: 21.000 is 21000, 1,234 is 1.234, and WAHR is true. 09:00 in Berlin is 08:00 UTC.
         String table = """
         Presse 9;;;;;
 

@@ -193,6 +193,7 @@ class EntryAssemblerTest {
         assembler.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
         assembler.add(line(1, StandardStream.ANY, "\tat App.look(App.java:9)"), "");
         assembler.add(line(1, StandardStream.ANY, "frame 1 read"), "");
+        // Lines are numbered from 1. This is the first line that has not been emitted.
         assertThat(assembler.firstPendingSequence()).isEqualTo(1);
         assertThat(entries).isEmpty();
         // The lines of a trace may be at most 1,000 ms apart.
@@ -204,7 +205,7 @@ class EntryAssemblerTest {
             assembler.add(line(1, StandardStream.ANY, "java.io.IOException: no camera"), "");
             assembler.add(line(1, StandardStream.ANY, "frame read"), "");
         }
-        // At most 100 entries may wait behind an incomplete trace.
+        // At most 100 of the 2,000 new entries may wait behind an incomplete trace.
         assertThat(entries).hasSizeGreaterThan(1_900);
     }
 
@@ -218,9 +219,11 @@ class EntryAssemblerTest {
                 "  ERROR frame 2 is empty",
                 "Error: closed",
                 "Error: closed again"));
+        // The indented "frame 1" continues "reading:". An indented error does not.
         assertThat(messages())
                 .containsExactly("no camera", "no labels", "reading:", "frame 2 is empty", "closed", "closed again");
         assertThat(entries).noneMatch(LogicalEntry::isTrace);
+        // The context is the line itself and the one before it.
         assertThat(entries.get(1).context()).hasSize(2);
     }
 
@@ -232,7 +235,7 @@ class EntryAssemblerTest {
             assembler.add(line(1, StandardStream.ERR, lines.get(i)), "");
             if (i == 5) {
                 assertThat(assembler.firstPendingSequence()).isEqualTo(1);
-                // false means a short pause in the output.
+                // A short pause (false) emits the trace so far. Then no line is pending, which is reported as 0.
                 assembler.onPause(false);
                 assertThat(assembler.firstPendingSequence()).isZero();
             }
@@ -258,6 +261,7 @@ class EntryAssemblerTest {
                 "queue.Empty",
                 "camera: frame 3"));
         assertThat(messages()).containsExactly("KeyError: 'onnx'", "queue.Empty", "camera: frame 3");
+        // The context is the trace's first line and its exception.
         assertThat(entries.getFirst().context()).hasSize(2);
     }
 
@@ -321,7 +325,7 @@ class EntryAssemblerTest {
                         "root:camera slow", "FileNotFoundError: [Errno 2] No such file or directory: 'labels.onnx'");
     }
 
-    /** Python prints the exception last, so a short pause must not end the trace. */
+    /** Python prints the exception last, so a short pause (false) must not end the trace. A long one (true) does. */
     @Test
     void incompleteTraceSurvivesAShortPauseButNotALongOne() throws IOException {
         EntryAssembler assembler = new EntryAssembler(entries::add);

@@ -49,6 +49,7 @@ class MessageGroupsTest {
     void differentTextsAreSeparateGroups() {
         assertThat(groupOf("connection refused")).isNotSameAs(groupOf("connection reset"));
         assertThat(groupOf("no label")).isNotSameAs(groupOf("no label at all"));
+        // Blank texts, however, share a group.
         assertThat(groupOf("")).isSameAs(groupOf(" "));
     }
 
@@ -61,6 +62,7 @@ class MessageGroupsTest {
         MessageGroup labels = groupOf("no such file: labels.onnx");
         assertThat(labels.pattern()).isEqualTo("no such file: labels.onnx");
         assertThat(groupOf("no such file: other.onnx")).isNotIn(both, labels);
+        // The split survives a restart.
         restart();
         assertThat(groupOf("no such file: labels.onnx").id()).isEqualTo(labels.id());
     }
@@ -108,7 +110,7 @@ class MessageGroupsTest {
         groups.unmerge(refused.id());
         assertThat(groupOf("connection reset").displayId()).isEqualTo(reset.id());
         assertThat(groups.pinnedCount())
-                .as("nobody has changed anything any more")
+                .as("undoing the merge unpins the groups")
                 .isZero();
     }
 
@@ -118,6 +120,7 @@ class MessageGroupsTest {
 
     @Test
     void aFloodOfDifferentTextsKeepsTheLimit() {
+        // The merge pins this group, so the flood must not evict it.
         MessageGroup kept = groupOf("connection refused");
         groups.merge(List.of(kept, groupOf("connection reset")));
         // Spells each number with letters, because digits would count as a variable part.

@@ -43,6 +43,7 @@ class PickRulesFileTest {
                 .singleElement()
                 .asString()
                 .contains(":5:7: warning: check the indentation: 'severity' may belong in an entry of 'rules'");
+        // As the first key, "severity" is taken as the name of a field in the log line.
         assertThat(parse(field + "      severity: error\n").faults()).isEmpty();
     }
 
@@ -50,6 +51,7 @@ class PickRulesFileTest {
     void allConditionsOfARuleMustMatch() {
         assertThat(ruleMatches("pattern: 'no label (for|in) [0-9]+ s'", LineLevel.NONE, "no label for 5 s"))
                 .isTrue();
+        // The pattern matches, but the level is too low.
         assertThat(ruleMatches("pattern: '(?i)NO LABEL', level: warning", LineLevel.INFO, "no label"))
                 .isFalse();
         assertThat(ruleMatches(
@@ -57,6 +59,7 @@ class PickRulesFileTest {
                         LineLevel.NONE,
                         "{\"status\": 503, \"path\": \"/api/x\"}"))
                 .isTrue();
+        // "5.." is a regular expression, which must match the field's whole value.
         assertThat(ruleMatches("field: {status: 5..}", LineLevel.NONE, "path=/a status=5030"))
                 .isFalse();
         assertThat(ruleMatches("field: {status: 5..}", LineLevel.NONE, "path=/a status=503"))
@@ -65,6 +68,9 @@ class PickRulesFileTest {
 
     @Test
     void reportsEveryErrorWithItsLineAndAHint() {
+        // The errors by line: 2 no name, 4 unclosed group, 5 no filter, 6 misspelt key, 9 no time unit, 11 silence
+        // without "from", 14 pattern too large, 15 duplicate name, 18 webhook for suppressed lines, 20 misspelt level,
+        // 21 token without webhook, 23 lookahead, 24 and 27 credentials in the URL.
         PickRulesFile.ParseResult parsed = parse("""
             rules:
               - pattern: a

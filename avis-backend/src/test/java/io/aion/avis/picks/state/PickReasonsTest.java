@@ -21,15 +21,17 @@ import org.junit.jupiter.api.Test;
 class PickReasonsTest extends PicksFixture {
 
     @Test
-    void errorsOfAGroupAreCountedTogether() {
+    void similarErrorsAreCountedInOnePick() {
         say("reader", "INFO loading labels.onnx");
         say("reader", "ERROR no such file: labels.onnx");
         say("writer", "WARN slow");
         say("reader", "ERROR no such file: other.onnx");
         assertThat(all()).singleElement().satisfies(view -> {
             assertThat(view.count()).isEqualTo(2);
+            // The instance number.
             assertThat(view.number()).isEqualTo(1);
             assertThat(why(view)).isEqualTo("error error {} no such file: other.onnx");
+            // The three lines of "reader".
             assertThat(view.context()).hasSize(3);
         });
     }
@@ -39,6 +41,7 @@ class PickReasonsTest extends PicksFixture {
         say("reader", "the lens is dirty");
         work("reader", 70);
         assertThat(all()).isEmpty();
+        // This message is already known from the learning period.
         say("reader", "the lens is dirty");
         say("reader", "battery at 5 percent");
         assertThat(all())
@@ -62,10 +65,12 @@ class PickReasonsTest extends PicksFixture {
     @Test
     void unusualSilenceOrLogVolumeIsPicked() {
         work("reader", 60);
+        // A silence needs at least 10 minutes. The last line was at 10:59, so this makes 9.
         pass(8 * MINUTE);
         assertThat(all()).isEmpty();
         pass(2 * MINUTE);
         assertThat(all()).extracting(PicksFixture::why).containsExactly("warning silent {since=2026-01-31T10:59:00Z} ");
+        // "loud" needs at least 1,000 lines in 5 minutes.
         for (int i = 0; i < 1_200; i++) {
             say("reader", "x" + "y".repeat(i % 7) + " z");
         }
@@ -95,7 +100,7 @@ class PickReasonsTest extends PicksFixture {
         say("reader", "frame 1 read");
         pass(31 * MINUTE);
         assertThat(all())
-                .as("the outage is not taken for a pause that is usual")
+                .as("after the outage, a real silence is still detected")
                 .extracting(view -> view.reason().code())
                 .containsExactlyInAnyOrder("silent", "rule");
     }
@@ -120,12 +125,14 @@ class PickReasonsTest extends PicksFixture {
 
     @Test
     void crashIsListedEvenIfTheLastErrorIsOld() {
+        // "severity: none" makes a rule suppress its lines.
         rules("rules: [{name: noise, pattern: harmless, severity: none}]");
         say("reader", "ERROR no labels");
         say("writer", "ERROR no disk");
         List<StoredLine> ofWriter = said.subList(1, 2);
         pass(1_000);
         pass(48 * HOUR);
+        // After 48 hours, the two errors are outside the listed day. Each crash picks its last unsuppressed line.
         picks.recordCrash("writer", 1, 137, now, ofWriter, moment());
         say("reader", "frame 1 read");
         say("reader", "ERROR harmless");
@@ -190,8 +197,9 @@ class PickReasonsTest extends PicksFixture {
         // The rule's webhook notification is still pending.
         assertThat(due()).hasSize(1);
         assertThat(picks.isKnownCrash("reader", 1, end - 24 * HOUR, moment()))
-                .as("the same end, by the clock as it is set then")
+                .as("the same crash, dated by the changed clock")
                 .isTrue();
+        // A crash at the current time is new, although its date is before the known one.
         assertThat(picks.isKnownCrash("reader", 1, now, moment())).isFalse();
     }
 
@@ -202,16 +210,19 @@ class PickReasonsTest extends PicksFixture {
         PickView both = all().getFirst();
         assertThat(both.pattern()).isEqualTo("face of <*>");
         picks.changes().acknowledge(both.id(), true);
+        // Splits the group of similar lines by word 2, the name, so that "anna" becomes part of a stored pattern.
         assertThatNoException().isThrownBy(() -> picks.changes().split(both.group(), 2));
         say("reader", "ERROR face of anna");
         say("reader", "ERROR face of otto");
         say("reader", "anna came in");
         pass(1_000);
+        // takeChanged returns the unsaved state, and erase returns whether it deleted anything.
         picks.takeChanged();
         assertThat(picks.changes().erase(line -> line.text().contains("anna"))).isTrue();
         assertThat(picks.changes().erase(line -> line.text().contains("anna"))).isFalse();
         assertThat(picks.takeChanged().toString()).contains("otto").doesNotContain("anna");
         say("reader", "ERROR face of anna");
+        // A new line is picked again. The pick of "otto" is gone, because its context mentioned "anna".
         assertThat(all()).extracting(PickView::text).containsExactly("face of anna");
     }
 
@@ -267,7 +278,7 @@ class PickReasonsTest extends PicksFixture {
                 .filteredOn(one -> one.name().equals("reader"))
                 .singleElement()
                 .satisfies(one ->
-                        assertThat(one.groups().next()).as("each was met once").isEqualTo(41));
+                        assertThat(one.groups().next()).as("next group number").isEqualTo(41));
     }
 
     @Test
@@ -287,6 +298,7 @@ class PickReasonsTest extends PicksFixture {
     /** Simulates a kill: the stored state is restored, and then all lines are read again. */
     @Test
     void eachLineCountsOnceOverARestart() {
+        // This line starts the trace's entry, so only the second "ERROR one" is a pick of its own.
         say("reader", "ERROR one");
         say("reader", "Traceback (most recent call last):");
         List<StoredService> stored = picks.takeChanged();

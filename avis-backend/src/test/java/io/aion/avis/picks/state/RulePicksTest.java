@@ -20,6 +20,7 @@ class RulePicksTest extends PicksFixture {
               - {name: door, pattern: door open, times: 3 in 1m, severity: error, reason: somebody is in}
               - {name: pulse, from: heart, pattern: beat, silence: 5m}
             """);
+        // "severity: none" suppresses this error. The first "door open" is too early to count toward 3 in 1m.
         say("reader", "ERROR harmless");
         say("reader", "door open");
         pass(2 * MINUTE);
@@ -32,6 +33,7 @@ class RulePicksTest extends PicksFixture {
         assertThat(all())
                 .extracting(PicksFixture::why)
                 .containsExactly("error rule {rule=door, text=somebody is in} door open");
+        // A line that does not match "beat" does not end the silence.
         say("heart", "no");
         pass(2 * MINUTE);
         assertThat(all())
@@ -54,6 +56,7 @@ class RulePicksTest extends PicksFixture {
         picks.changes().markNotified(due().getFirst());
         say("reader", "ERROR door open");
         assertThat(due()).isEmpty();
+        // After an acknowledgement, three new matches notify again.
         picks.changes().acknowledge(id, true);
         pass(11 * MINUTE);
         say("reader", "ERROR door open");
@@ -63,7 +66,7 @@ class RulePicksTest extends PicksFixture {
         assertThat(due()).hasSize(1);
     }
 
-    /** Lines that differ in a number are one group. */
+    /** Lines that differ only in a number form one group, which has one pick. */
     @Test
     void eachRuleOfAGroupNotifiesSeparatelyAndTheHighestSeverityIsShown() {
         rules("""
@@ -87,6 +90,7 @@ class RulePicksTest extends PicksFixture {
         picks.changes().markNotified(due().getFirst());
         assertThat(due()).extracting(due -> due.rule().name()).containsExactly("faults");
         picks.changes().markNotified(due().getFirst());
+        // A rule notifies again only after an hour without a match. That happens to "faults", but not to "guests".
         for (int i = 0; i < 3; i++) {
             pass(50 * MINUTE);
             say("web", "GET /labels status=401");
@@ -125,12 +129,14 @@ class RulePicksTest extends PicksFixture {
         // 27 hours of silence in total, which exceeds the new limit.
         pass(7 * HOUR);
         String id = all().getFirst().id();
+        // Once acknowledged, the same silence is not reported again.
         picks.changes().acknowledge(id, true);
         restart(rules);
         pass(30 * HOUR);
         rules(rules.replace("]", ", {name: other, pattern: x}]"));
         pass(30 * HOUR);
         assertThat(all()).isEmpty();
+        // A new line starts a new silence.
         say("heart", "beat");
         pass(25 * HOUR);
         assertThat(all()).hasSize(1);
@@ -139,6 +145,7 @@ class RulePicksTest extends PicksFixture {
     @Test
     void erasureAlsoRemovesPendingNotifications() {
         rules("rules: [{name: guests, pattern: anna, webhook: 'http://localhost/'}]");
+        // The six later lines push "anna" out of the pick and its context, so only the notification still has the name.
         say("door", "ERROR face of anna");
         for (int i = 0; i < 6; i++) {
             say("door", "ERROR face of otto");
@@ -161,8 +168,9 @@ class RulePicksTest extends PicksFixture {
         away = false;
         rules(rules.replace("]", ", {name: other, pattern: x}]"));
         pass(6 * MINUTE);
-        assertThat(all()).as("each silence is told once").isEmpty();
+        assertThat(all()).as("an outage or a new rule does not report the same silence again").isEmpty();
         rules(rules.replace("5m", "1h"));
+        // The outage does not count, so the silence lasts 6 + 6 + 40 = 52 minutes, and then 62.
         pass(40 * MINUTE);
         assertThat(all()).isEmpty();
         pass(10 * MINUTE);
@@ -189,6 +197,7 @@ class RulePicksTest extends PicksFixture {
         say("heart", "beat");
         pass(50_000);
         restart(rules);
+        // 130 s of silence exceed the limit of 2 minutes, but a restart adds a grace period.
         pass(80_000);
         assertThat(all()).isEmpty();
         pass(MINUTE);

@@ -80,6 +80,7 @@ class FollowedKanbanTest {
                 .singleElement()
                 .satisfies(item -> {
                     assertThat(item.kanban().json()).contains("\"open\":true");
+                    // A gap tells the browser that it may have missed earlier kanban.
                     assertThat(item.gap()).isTrue();
                 });
         assertThat(followed.since(currentPosition, DOOR).kanban()).isEmpty();
@@ -110,6 +111,7 @@ class FollowedKanbanTest {
                         .kanban()
                         .json())
                 .contains("Kim \ud83d");
+        // Download links expire, so the file gets a new one.
         assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
         assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");
         assertThat(followed.value(ORDER).orElseThrow().isStale(clock.millis())).isTrue();
@@ -120,8 +122,9 @@ class FollowedKanbanTest {
     }
 
     @Test
-    void valuesAreOrderedByFlowTimeAndNullAddsNoPoint() {
+    void valuesAreOrderedByEventTimeAndNullAddsNoPoint() {
         emit("press", "{'oil':{'bar':2}}");
+        // This value arrives later, but is 30 minutes older.
         emit("press", "{'oil':{'bar':1}}", Duration.ofMinutes(30));
         emit("press", "{'order':'other field'}");
         assertThat(followed.value(BAR).orElseThrow().json()).isEqualTo("2");
@@ -141,6 +144,7 @@ class FollowedKanbanTest {
         for (int ago = 99; ago >= 0; ago--) {
             emit("press", unchanged, Duration.ofSeconds(ago));
         }
+        // Neither a reading from before the first value, nor one of an unknown tool, adds a value.
         emit("press", unchanged, Duration.ofMinutes(30));
         emit("press", unchanged.replace('7', '8'));
 
@@ -171,6 +175,7 @@ class FollowedKanbanTest {
 
     @Test
     void eachThingHasItsOwnValueAndCurveAlsoAfterARestart() throws IOException {
+        // 7 and "7" are the same tool, with the latest value 3 and the mean 2. Readings without an id are ignored.
         emit("press", "{'tool':{'id':7},'oil':{'bar':1}}");
         emit("press", "{'tool':{'id':'7'},'oil':{'bar':3}}");
         emit("press", "{'tool':{'id':'007'},'oil':{'bar':9}}");
@@ -185,6 +190,7 @@ class FollowedKanbanTest {
         assertThat(series.curve(BAR_BY_TOOL.curveKey("7"), "3600000").points())
                 .extracting(Curve.Point::mean)
                 .containsExactly(2.0);
+        // An erasure removes only the matching tool.
         followed.erase(kanban -> kanban.json().contains("007"));
         assertThat(followed.values(BAR_BY_TOOL)).containsOnlyKeys("7");
     }
@@ -204,7 +210,8 @@ class FollowedKanbanTest {
         for (int ago : new int[] {302, 2, 1, 0}) {
             emit("press", "{'tool.id':1,'oil.bar':1}", Duration.ofSeconds(ago));
         }
-        // The interval of 300 s decays to 192 s during the burst. A value is overdue after three intervals, or 576 s.
+        // Each of the two short pauses shrinks the expected interval by a fifth, from 300 s to 192 s. A value is
+        // overdue after three intervals, or 576 s.
         FieldValue value =
                 followed.values(BAR_BY_TOOL).values().iterator().next().value();
         assertThat(value.isOverdue(clock.millis() + 310_000)).isFalse();

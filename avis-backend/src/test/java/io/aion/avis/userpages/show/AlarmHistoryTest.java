@@ -30,7 +30,9 @@ class AlarmHistoryTest {
     void eventsUseTheSameGroupingKeysAsTheRule() {
         assertThat(groupingKeys("when: heat > 80")).containsExactly("oven-1", "oven-2");
         assertThat(groupingKeys("when: heat > 80, by: line")).containsExactly("7", "8");
+        // A rule with a list of limits has an alarm for each machine, tag (measured value) and level.
         assertThat(groupingKeys("limits: limits.csv")).containsExactly("oven-1, heat, trip", "oven-2, heat");
+        // With "combine" or "silence", all machines share one alarm.
         assertThat(groupingKeys("when: heat > 80, combine: true")).containsExactly("", "");
         assertThat(groupingKeys("silence: 30s")).containsExactly("", "");
     }
@@ -42,6 +44,7 @@ class AlarmHistoryTest {
                         .events())
                 .map(AlarmHistory.Event::by)
                 .containsExactly("oven-1, 7", "oven-2, 8");
+        // The field "side" marks an input that comes from a rule with a list of limits.
         JsonNode limitAlarms = json(TWO_OVENS.replace("'tag'", "'side': 'high', 'tag'"));
         assertThat(readHistory("readyMade: {alarm: {limits: a.csv}}", "when: value > 80", limitAlarms, null, "")
                         .events())
@@ -51,6 +54,7 @@ class AlarmHistoryTest {
 
     @Test
     void machinesHistoryHasTheRaiseAndClearOfASharedAlarm() {
+        // All machines share a "silence" alarm, so the event of oven-2 belongs to the history of oven-1 too.
         assertThat(readHistory("silence: 30s", null, "oven-1").events()).hasSize(2);
         assertThat(readHistory("when: heat > 80", null, "oven-1").events())
                 .map(event -> event.machine() + " " + event.priority())
@@ -64,6 +68,7 @@ class AlarmHistoryTest {
                  'since': '2026-03-02T08:00:00Z', 'by': {'machine.name': 'oven-1', 'tag': 'heat', 'level': 'trip'},
                  'seen': {'user': 'kim', 'at': '2026-03-02T08:01:00Z'}, 'sender': 'ovens'}
                 """;
+        // Only the first of these current alarms counts. The second is cleared, and the third belongs to another rule.
         JsonNode listed = json("[" + alarm.formatted("hot", "raised") + "," + alarm.formatted("hot", "cleared") + ","
                 + alarm.formatted("hidden", "raised") + "]");
         AlarmHistory.Part part = readHistory("limits: limits.csv", listed, "");
@@ -72,12 +77,14 @@ class AlarmHistoryTest {
                 .isEqualTo(JsonMapper.shared()
                         .treeToValue(listed.get(0), PlantAlarm.class)
                         .subject());
+        // Each text is "state user milliseconds-since-raised".
         assertThat(part.raised())
                 .allMatch(event -> event.by().equals(logged.by()) && event.since() == logged.since())
                 .allMatch(
                         event -> event.trend() != null && event.trend().value().equals("95.5"))
                 .map(event -> event.state() + " " + event.user() + " " + (event.at() - event.since()))
                 .containsExactly("raised  0", "seen kim 60000");
+        // Without the list of current alarms, the raised ones are unknown.
         assertThat(readHistory("limits: limits.csv", null, "").raised()).isNull();
     }
 
@@ -96,6 +103,7 @@ class AlarmHistoryTest {
 
     @Test
     void aMachineWithANameOfItsOwnKeepsItThroughARename() {
+        // The machine is named in machines.csv, and only happens to have the microservice's old name.
         JsonNode logged = json(TWO_OVENS.replace("oven-1", "kilns"));
         String reader = "renamedFrom: kilns, readyMade: {modbus: {machines: machines.csv, read: {heat: 40001 INT}}}";
         assertThat(readHistory(reader, "when: heat > 80", logged, null, "").events())
@@ -111,6 +119,7 @@ class AlarmHistoryTest {
                 .isEqualTo("HH 95 °C");
         assertThat(limitLabel(limits, "'side': 'low', 'low': 100.5")).isEqualTo("L 100.5 °C");
         assertThat(limitLabel(limits, "'side': 'ok', 'high': 100")).isEqualTo("°C");
+        // A test for equality has no limit to show.
         assertThat(limitLabel(limits, "'side': 'high', 'level': '= 99', 'high': 99"))
                 .isEqualTo("°C");
         assertThat(limitLabel("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
