@@ -51,17 +51,21 @@ test("ten kinds of health alert have the same text everywhere", async ({ page, c
   const run = (command: string, ...words: string[]) => spawnSync(command, words, { encoding: "utf8", env: { ...process.env, AION_URL: url, AION_HOME: home } });
   try {
     const headers = { Authorization: `Bearer ${readFileSync(join(home, "token"), "utf8").trim()}` };
+    // Pairs the devices. `true` lets the first one manage the second.
     const invited = await request.post("./api/trust/invitations", { headers: master, data: { allow: [], address } });
     await device.join(((await invited.json()) as { code: string }).code, [], true);
     await expect(await request.put(`${url}/api/file`, { headers, data: SERVICES })).toBeOK();
+    // "sleeper" never takes its message, and the two rules can't multiply a text.
     for (const service of ["sleeper", "limit", "double"]) {
       await expect(async () => expect(await request.post(`${url}/api/services/${service}/1/kanban`, { headers, data: { metadata: { bar: "text" } } })).toBeOK()).toPass();
     }
     // Each file in this folder becomes an alert.
     mkdirSync(join(home, "notices"), { recursive: true });
     for (const notice of ["backup-failed", "restarted.redis", "fan"]) writeFileSync(join(home, "notices", notice), 'it says "no"');
+    // Invalid YAML, for the alert "refused-file".
     writeFileSync(join(home, "config/services.yml"), "microservices: [");
 
+    // Waits for the slowest alert before it reads any of the reports.
     const calls = () => text(`${url}/api/kanban?service=on-call`);
     await expect.poll(calls, { timeout: 300_000 }).toContain("stuck:sleeper");
     const list = await text(`${url}/api/health`);
@@ -73,17 +77,20 @@ test("ten kinds of health alert have the same text everywhere", async ({ page, c
       const trouble = (JSON.parse(list) as DeviceHealth).troubles.find((one) => one.code === code && one.subject === subject);
       if (!trouble) throw new Error(`no ${code} in ${list}`);
       for (const printed of [listed, status.stdout]) for (const part of [trouble.text, trouble.cure]) expect(printed).toContain(part);
+      // `aionctl explain` takes a service, and also shows the alerts that have no subject.
       if (!subject || SERVICES.includes(`  ${subject}:`)) expect(run("../scripts/aionctl", "explain", subject || "on-call").stdout).toContain(trouble.text);
       await expect.poll(calls).toContain(`${code}:${subject}:${trouble.since}`);
+      // Picks are the log lines that AION selects as important.
       await expect.poll(() => text(`${url}/api/picks`)).toContain(`"trouble":"${code}"`);
       await expect.poll(() => text(`${actuator}/pipeline`)).toContain(trouble.text);
-      await expect.poll(() => text("./api/workers"), "what roll-outs judge by").toContain(trouble.text);
+      await expect.poll(() => text("./api/workers"), "the master's report on its workers").toContain(trouble.text);
       await expect(screen.locator(".troubles")).toContainText(trouble.text);
       // The headline names only the worst alert, so the page gets the alerts one at a time.
       await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble] } }));
       await page.goto(url);
       await expect(page.getByRole("status").first()).toContainText(headline);
     }
+    // Alerts fail the status script and the health group "pipeline", but not the overall health or the probes.
     expect(status.status).toBe(1);
     const statuses = ["/pipeline", "", "/readiness", "/liveness"].map(async (group) => ((await (await request.get(actuator + group)).json()) as { status: string }).status);
     expect(await Promise.all(statuses)).toEqual(["TROUBLE", "UP", "UP", "UP"]);

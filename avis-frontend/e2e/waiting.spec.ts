@@ -53,6 +53,7 @@ test("explains a slow microservice and lists its queued kanban, using only the k
   await page.goto("./#service/inspector");
   const panel = page.getByRole("region", { name: "inspector" });
   await expect(panel).toContainText(/The service takes 5(\.\d)? s per kanban, so it handles 1\d a minute\. \d+ arrive each minute\./, { timeout: 120_000 });
+  // The page suggests more instances as the fix.
   await expect(panel).toContainText(/maxInstances: \d+/);
   await send("inspector", 1, { note: "sent by hand" });
   await panel.getByRole("link", { name: "Show waiting kanban" }).press("Enter");
@@ -99,6 +100,7 @@ test("shows a chosen period of the last day, using only the keyboard", async ({ 
   await page.goto("./");
   await page.getByRole("link", { name: "Last 24 hours" }).press("Enter");
   await page.getByRole("button", { name: "Longest queue at 03:20: 5,100 waiting for label-reader" }).press("Enter");
+  // Two adjacent cells: the rate, and a queue of 5 * 1,020.
   await expect(page.getByRole("row", { name: /label-reader/ })).toContainText("0/s5,100");
   await picture(page, "history");
   await page.getByRole("slider").press("ArrowLeft");
@@ -135,6 +137,7 @@ test("sets queued kanban aside, drops them by reason, and drops the queue's kanb
 
   await page.goto("./#queue/inspector");
   await expect(page.locator(".in-queue summary").nth(5)).toBeAttached();
+  // The newest kanban is still queued, so its trace must record the drop.
   const flow = (await (await fetch(`${url}/api/kanban?service=conveyor&limit=1`)).json()) as { kanban: { flow: string }[] };
   await clickAndConfirm(panel, "Drop", /^Drop \d+ kanban permanently\?$/);
   await expect(panel.getByRole("status")).toContainText(/[1-9]\d* kanban dropped\./, { timeout: 60_000 });

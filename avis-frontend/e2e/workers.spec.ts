@@ -30,12 +30,14 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
   writeFileSync(raw, "raw");
   const second = await SecondDevice.start("packing-line");
   try {
+    // Pairs the devices. `true` makes the second one a worker of the first, which is called press-line-2.
     const invited = await request.post("./api/trust/invitations", { headers, data: { allow: [], address } });
     await second.join(((await invited.json()) as { code: string }).code, [], true);
     await signIn(page);
     await page.goto("./#fleet");
     await expect(page.getByRole("link", { name: "packing-line, healthy" })).toBeVisible();
 
+    // Before the change is applied, the editor shows a plan for each device.
     await page.goto("./#file");
     await page.getByRole("textbox", { name: "services.yml" }).focus();
     await page.keyboard.press("ControlOrMeta+a");
@@ -63,6 +65,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await put(withWorker.replace("out of ink", "out of paper"));
     await page.getByRole("link", { name: "Roll-out", exact: true }).click();
     await expect(page.locator(".steps")).toContainText("packing-line");
+    // The second click confirms.
     await page.getByRole("button", { name: "Roll back" }).click();
     await page.getByRole("button", { name: "Roll back" }).click();
     await expect(headline(page)).toContainText("An operator rolled the change back.");

@@ -61,6 +61,7 @@ func TestClusterReplacesTheChannelAfterPersistentNacks(t *testing.T) {
 	_, log := b.start(env, echo)
 	b.put("one", nil)
 	b.eventually("new channel", func() bool { return strings.Contains(log.String(), "keeps rejecting a kanban") })
+	// Without the full queue, the client must recover and send the output for a new input.
 	_, err := b.channel.QueueDelete("full", false, false, false)
 	b.must(err)
 	b.put("two", nil)
@@ -79,7 +80,7 @@ func TestClusterSendsAgainWhenAConfirmNeverComes(t *testing.T) {
 	b.put("one", nil)
 	first, _ := b.next(b.after)
 	for {
-		// Receipts have no id.
+		// Waits for the resent output, and skips the client's other messages, which have no id.
 		if again, _ := b.next(b.after); again.MessageId == first.MessageId {
 			break
 		}

@@ -29,6 +29,7 @@ func TestReasonNamesTheRootCauseOnce(t *testing.T) {
 			t.Error(reason)
 		}
 	}
+	// For a network error, the reason also suggests returning an Outage.
 	if reason := final(opaqueError{&net.OpError{Op: "dial", Err: root}}, 5, 5); !strings.Contains(reason, "kanban.Outage") {
 		t.Error(reason)
 	}
@@ -65,6 +66,7 @@ func TestStopCancelsABlockedAttemptOfAnOutage(t *testing.T) {
 	<-blocked
 	start := time.Now()
 	client.Close()
+	// stopLimit is how long Close normally waits for a handler.
 	if time.Since(start) >= stopLimit {
 		t.Error("the stop waited for the handler")
 	}
@@ -74,6 +76,7 @@ func TestStopCancelsABlockedAttemptOfAnOutage(t *testing.T) {
 func TestDataFolderIsRecreatedAfterDeletion(t *testing.T) {
 	b := newBroker(t)
 	env := b.environment()
+	// The handler deletes its data folder, and outputs the attempt's number as the connection key.
 	b.start(env, func(_ context.Context, work *Work) error {
 		if err := os.Remove(work.env.DataPath()); err != nil {
 			return err

@@ -30,6 +30,7 @@ func TestOutputRejectedByRabbitMQIsDeadLetteredAndOthersContinue(t *testing.T) {
 		return work.Finish(Kanban{Metadata: map[string]any{"text": text}})
 	})
 	ids := b.putMany(40)
+	// All 40 inputs have an output, except numbers 20 and 21, which go to the dead-letter queue.
 	want := append(append([]string{}, ids[:20]...), ids[22:]...)
 	if got := b.parents(38); strings.Join(got, " ") != strings.Join(want, " ") {
 		t.Errorf("outputs of %v", got)
@@ -96,6 +97,7 @@ func TestOversizedDeadLetterBodyIsSavedToAFile(t *testing.T) {
 	if why := made.Headers["aion-dead-reason"]; why != "no lens; RabbitMQ does not accept its body of 4 bytes, which was saved in the file "+files[0] {
 		t.Error(why)
 	}
+	// A second shrink succeeds by dropping large headers. A third has nothing left to remove, and fails.
 	if dead.shrink(tooLarge) != nil || dead.shrink(tooLarge) == nil {
 		t.Error("after the file the headers can be cut, and then nothing")
 	}

@@ -38,6 +38,7 @@ func peakOfTenSeconds(_ context.Context, work *Work) error {
 
 func TestASimulationCallsTimersOnItsClock(t *testing.T) {
 	ctx, run := context.Background(), NewSimulation(peakOfTenSeconds, time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
+	// This kanban fails after it has set the timer, so the timer must be discarded.
 	if _, err := run.Hand(ctx, Kanban{}); err == nil {
 		t.Fatal("a kanban without bar did not fail")
 	}
@@ -51,6 +52,7 @@ func TestASimulationCallsTimersOnItsClock(t *testing.T) {
 	if found, _ := run.Get("peak", &peak); !found || peak != 240 {
 		t.Fatal(found, peak)
 	}
+	// The window opened with the first good kanban at 9 s, and closes now, at 19 s.
 	if outputs, err := run.Advance(ctx, time.Second); err != nil || len(outputs) != 1 || outputs[0].Metadata["peak"] != 240.0 {
 		t.Fatal(outputs, err)
 	}
@@ -58,6 +60,7 @@ func TestASimulationCallsTimersOnItsClock(t *testing.T) {
 
 func TestIgnoredStateErrorDeadLettersTheKanban(t *testing.T) {
 	outcome := Try(context.Background(), func(_ context.Context, work *Work) error {
+		// The zero time is invalid, because it lies before 1970.
 		_ = work.SetTimer("t", time.Time{})
 		return work.Finish(Kanban{})
 	}, Trial{})
@@ -74,6 +77,7 @@ func storedAt(path string) *storedState {
 func TestJournalStaysSmallAndKeepsTheCurrentState(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	stored, id := storedAt(path), newID(time.Now())
+	// A timer and a record of unsent outputs must survive the compaction.
 	err := stored.commit(record{Timers: map[string]*string{"t": &id}, Unsent: &unsent{ID: "open"}})
 	// 2,500 records of 1 kB each force a compaction. Only the last 2,000 handled ids are kept.
 	for n := 0; n < maxHandledIDs+500 && err == nil; n++ {

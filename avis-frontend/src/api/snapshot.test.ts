@@ -61,6 +61,7 @@ async function startWatching(streams = false) {
 it("does not show an old status as live when only the service list responds", async () => {
   const { store, phases, end } = await startWatching();
   aion.silent.add("api/board");
+  // The data count as stale after 8 s without an update.
   await vi.advanceTimersByTimeAsync(9_000);
   const { phase, updatedAt } = store.currentSnapshot();
   expect(phase).toBe("lost");
@@ -76,6 +77,7 @@ it("loads a master's workers with the first update, and is no longer live when t
   const { store, end } = await startWatching();
   expect(store.currentSnapshot().workers).toEqual(aion.workers);
   aion.silent.add("api/workers");
+  // Each poll waits for the workers, so a hanging request leads to the same timeout.
   await vi.advanceTimersByTimeAsync(12_000);
   expect(store.currentSnapshot().phase).toBe("lost");
   end();
@@ -83,6 +85,7 @@ it("loads a master's workers with the first update, and is no longer live when t
 
 it("sends all requests about a worker through the master, without streams", async () => {
   vi.stubGlobal("location", { host: "master", search: "?worker=press%2F1" });
+  // Streaming is enabled, but any attempt to open a stream would throw.
   vi.stubGlobal("EventSource", undefined);
   const { end } = await startWatching(true);
   expect(aion.asked).toContain("api/workers/press%2F1/api/board");
@@ -101,6 +104,7 @@ it("quickly reports stale data when a hidden page becomes visible", async () => 
   expect(store.currentSnapshot().phase).toBe("live");
   aion.silent.add("api/board").add("api/services");
   setVisibility("visible");
+  // A page that becomes visible waits only 2 s for fresh data.
   await vi.advanceTimersByTimeAsync(2_500);
   expect(store.currentSnapshot().phase).toBe("lost");
   end();

@@ -57,6 +57,7 @@ describe("completion", () => {
   it("offers values in the form that users write", () => {
     expect(offered(fileWith("    always: |\n"))).toEqual(["yes", "no"]);
     expect(offered(fileWith("    position: Ru|\n"))).toEqual(["Runtime", "BackendService", "UI"]);
+    // For a number, the only suggestion is its default.
     expect(offered(fileWith("    scale: |\n"))).toEqual(["1"]);
   });
 

@@ -66,13 +66,14 @@ describe("other devices", () => {
     const crossing = (...transfers: Transfer[]) => headlineText([traffic("a", { state: "crossing", transfers })], [], []);
     expect(crossing(transfer(), transfer({ left: 600 }))).toBe("ok: 2 transfers are under way. Done in 10 min.");
     expect(crossing(transfer({ left: null }))).toBe("ok: 1 transfer is under way.");
+    // Progress is `done` divided by `bytes`, from 0 to 1.
     expect([progressOf(transfer()), progressOf(transfer({ bytes: 0 })), progressOf(transfer({ done: 200 }))]).toEqual([0.25, 0, 1]);
   });
 });
 
 it("applies only the toggled checkboxes to a device's permissions", () => {
-  // The permissions are the services to which a device may send. `withToggles` records a change from one list to the
-  // next.
+  // The permissions are the services to which a device may send. `withToggles` records a change from one list to the next: here
+  // the user unticks the camera, and then ticks the printer.
   const before = ["camera", "recorder"];
   const none: Toggles = new Map();
   const off = withToggles(none, before, ["recorder"]);
@@ -80,5 +81,6 @@ it("applies only the toggled checkboxes to a device's permissions", () => {
   expect(applyToggles(before, none)).toEqual(before);
   // Another user has meanwhile removed the recorder and added the scale.
   expect(applyToggles(["camera", "scale"], both)).toEqual(["scale", "printer"]);
+  // Unticking the printer again takes its toggle back.
   expect(applyToggles(["scale"], withToggles(both, ["scale", "printer"], ["scale"]))).toEqual(["scale"]);
 });

@@ -26,6 +26,7 @@ describe("the difference of a file with workers", () => {
   const parts = workers.map(({ name }) => change("ADDED", "device", name, "part", "", "1 change"));
 
   it("lists the changes on each device, and groups devices with the same changes", () => {
+    // The master's own changes come first, with an empty list of workers.
     const own = change("ADDED", "microservice", "recorder");
     expect(plansOf({ changes: [own, ...parts], workers })).toEqual([
       { workers: [], changes: [own] },
@@ -71,7 +72,7 @@ describe("the difference as a graph", () => {
     ]);
   });
 
-  it("marks an edge whose keys differ as changed", () => {
+  it("marks an edge as changed if its routing key changes", () => {
     const other = { name: "x", nextService: { alert: ["y"] } };
     const graph = changedGraph({ ...difference, changes: [], pipelineBefore: [service("x", "y"), service("y")], pipelineAfter: [other, service("y")] });
     expect(graph.marks.get("x y")).toBe("changed");

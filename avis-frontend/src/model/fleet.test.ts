@@ -25,6 +25,7 @@ const headlineText = (own: Headline, workers: WorkerStatus[], words = en) => {
 describe("a worker", () => {
   it("is healthy only with a recent report", () => {
     expect(troubleOf(worker("a"))).toBeNull();
+    // A report is too old after a minute. A problem that this page does not know is "unknown" too.
     expect(troubleOf(worker("a", {}, { ageMs: 61_000 }))).toBe("unknown");
     expect(troubleOf(worker("a", {}, { ageMs: null, health: null }))).toBe("unknown");
     expect(troubleOf(worker("a", { trouble: "of-a-newer-aion" }))).toBe("unknown");
@@ -35,6 +36,7 @@ describe("a worker", () => {
   });
 
   it("is unhealthy while it can't get its configuration, but not while it waits for its turn", () => {
+    // The first three states are problems, and are reported under their own name. The other three are healthy.
     expect(["refused", "held", "removed", "pending", "waiting", "unused"].map((state) => troubleOf(worker("a", {}, { state })))).toEqual([
       ...["refused", "held", "removed"],
       ...[null, null, null],
@@ -52,6 +54,7 @@ describe("unhealthy workers", () => {
   });
 
   it("share one box once many are unreachable", () => {
+    // Up to three get a box each, with the longest outage first.
     expect(boxes([away("a"), { ...away("b"), ageMs: 3_600_000 }, away("c")])).toEqual(["b", "a", "c"]);
     expect(boxes(["a", "b", "c", "d"].map(away))).toEqual(["a b c d"]);
   });
@@ -60,6 +63,7 @@ describe("unhealthy workers", () => {
 describe("worker groups", () => {
   it("contain workers whose names differ only in their last number, in numeric order", () => {
     const groups = workerGroupsOf(["press-10", "office", "press-9", "line2-cam1", "line2-cam2", "gate-1", "7"].map((name) => worker(name)));
+    // Each row has a group's name and its members' labels. Workers without a sibling share the last, unnamed group.
     expect(groups.map(({ name, members }) => [name, ...members.map(({ label }) => label)])).toEqual([
       ["line2-cam", "1", "2"],
       ["press", "9", "10"],

@@ -53,6 +53,7 @@ describe("the layout", () => {
 
   it("routes a long edge around the boxes in between", () => {
     const { layout, boxOf } = laidOut(graphOf([service("a", "b c"), service("b", "c"), service("c")]));
+    // The edge from a to c passes b's column, more than half a box away from b's centre.
     const passing = layout.routes.get("a c")?.points[1];
     expect(passing?.column).toBe(1);
     expect(Math.abs((passing?.y ?? 0) - (boxOf("b").y + BOX_HEIGHT_PX / 2))).toBeGreaterThan(BOX_HEIGHT_PX / 2);
@@ -62,6 +63,7 @@ describe("the layout", () => {
     const { layout, boxOf } = laidOut(graphOf([service("a", "b"), service("b", "c"), service("c", "a c")]));
     expect(["a", "b", "c"].map((id) => boxOf(id).column)).toEqual([0, 1, 2]);
     expect(layout.routes.get("c a")?.isBackward).toBe(true);
+    // An edge from a service to itself has only a start and an end.
     expect(layout.routes.get("c c")?.points).toHaveLength(2);
   });
 
@@ -100,6 +102,7 @@ describe("the list", () => {
       "wear-watch",
       "clean-up",
     ]);
+    // "vibration" starts a second pipeline, so no line connects it to the row above.
     expect(rows.find(({ node }) => node.id === "vibration")).toMatchObject({ connectsUp: false, connectsDown: true });
   });
 });

@@ -35,6 +35,7 @@ describe("the state of an instance", () => {
     ["is a rule that can't evaluate its input", outage, "cant-judge", "retry cant-judge"],
     ["only has dead kanban", {}, "dead", "running"],
   ])("%s", (_, of, code, shown) => {
+    // The first two alerts must not count: they concern a worker (another device) and another service.
     const troubles = [trouble("down", "a", { worker: "press-1" }), trouble("down", "b"), ...(code ? [trouble(code, "a")] : [])];
     const state = stateOfService(service("a", "", of), troubles);
     expect(`${state.kind} ${state.trouble ?? ""}`.trim()).toBe(shown);
@@ -42,6 +43,7 @@ describe("the state of an instance", () => {
 
   it("has an alert only if the device reports one, and the service takes the worst state", () => {
     const three = service("a", "", {}, { number: 2 }, { number: 3 });
+    // The alert names instance 2, and says how many of the three instances are down.
     const down = (affected: number) => [trouble("down", "a", { figures: { number: 2, affected, instances: 3 } })];
     expect(three.instances.map((one) => stateOfInstance(three, one, down(1)).kind)).toEqual(["running", "failed", "running"]);
     expect(three.instances.map((one) => stateOfInstance(three, one, down(3)).kind)).toEqual(["failed", "failed", "failed"]);
@@ -54,12 +56,12 @@ describe("the rate of an edge", () => {
   const rates = (services: Parameters<typeof graphOf>[0], lines: Parameters<typeof board>[0], grows: Record<string, number> = {}) =>
     Object.fromEntries(edgeRates(graphOf(services), countsOf(board(lines)), (name) => grows[name] ?? 0));
 
-  it("is the sender's output rate if there is one key", () => {
+  it("is the sender's output rate if the sender has one routing key", () => {
     const services = [service("a", "b c"), service("b"), service("c")];
     expect(rates(services, [line("a", { outRate: 10, out: 99 })])).toEqual({ "a b": 10, "a c": 10 });
   });
 
-  it("is the receiver's input rate if there are several keys", () => {
+  it("is the receiver's input rate if the sender has several routing keys", () => {
     const services = [service("a", { default: ["b"], alert: ["c"] }), service("b"), service("c")];
     const lines = [line("a", { outRate: 20, out: 99 }), line("b", { inRate: 18, in: 90 }), line("c", { inRate: 2, in: 9 })];
     expect(rates(services, lines)).toEqual({ "a b": 18, "a c": 2 });
@@ -74,6 +76,7 @@ describe("the rate of an edge", () => {
   it("is 0 without traffic, and ignores a small difference between two measurements", () => {
     const services = [service("a", { default: ["b"], other: ["far@office"] }), service("b")];
     expect(rates(services, [line("a"), line("b")])).toEqual({ "a b": 0, "a far@office": 0 });
+    // b receives 0.2 a second less than a sends, which must not show as traffic to the device "office".
     const lines = [line("a", { outRate: 20.2, out: 99 }), line("b", { inRate: 20, in: 90 })];
     expect(rates(services, lines)).toEqual({ "a b": 20, "a far@office": 0 });
   });
@@ -117,6 +120,7 @@ describe("the pipeline headline", () => {
   };
   const down = trouble("down", "a");
   const half = { figures: { affected: 1, instances: 2 } };
+  // The totals after RabbitMQ has not reported its queue lengths for that many seconds.
   const uncounted = (seconds: number) => ({ dead: null, unrouted: null, uncountedSince: ago(seconds) });
 
   it.each([
@@ -144,16 +148,19 @@ describe("the pipeline headline", () => {
   ])("%s", (sentence, troubles, totals) => expect(headlineText(troubles, totals)).toBe(sentence));
 
   it("puts a raised alarm first", () => {
+    // Two alarms, raised 9 s and 5 s ago for the ovens 9 and 5. The headline names the newer one.
     const raisedAlarms = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
     expect(headlineOf({ ...live([down]).facts, raisedAlarms }, en)).toEqual({ tone: "bad", title: "Too hot (5), and 1 more alarm.", detail: "a is down.", link: "alarms" });
   });
   it("ignores a single missing response from RabbitMQ", () => {
+    // The previous count of 3 stays valid for 12 s.
     expect(headlineText([], uncounted(5), live([], { dead: 3 }))).toBe("All services are healthy. 3 kanban have failed.");
   });
   it("is announced again to screen readers only if more than its numbers has changed", () => {
     const keyOf = (title: string, isVolatile = false) => announcementKeyOf({ tone: "ok", title, detail: "", link: null, isVolatile });
     expect(keyOf("b-2 is down, 1,920 kanban waiting.")).toBe(keyOf("b-2 is down, 7 kanban waiting."));
     expect(keyOf("b-2 is down, 7 kanban waiting.")).not.toBe(keyOf("b-3 is down, 7 kanban waiting."));
+    // A volatile headline changes all the time, so its text does not count.
     expect(keyOf("The newest kanban left a at 12:00:01.", true)).toBe(keyOf("The newest kanban left b at 12:00:06.", true));
   });
   it("reports an AION without services", () => {

@@ -19,12 +19,14 @@ describe("the lines in the log buffer", () => {
     let buffer = withNewer(EMPTY_BUFFER, lines(500, 620), 0, true);
     buffer = withOlder(buffer, lines(300, 501));
     buffer = withNewer(buffer, lines(610, 900), 0, true);
+    // The ids 300 to 899, stored in small chunks.
     expect([ids(buffer).length, ids(buffer)[0], isConsecutive(ids(buffer))]).toEqual([600, 300, true]);
     expect(buffer.chunks.every((chunk) => chunk.lines.length <= 100)).toBe(true);
   });
 
-  it("are not duplicated even if live lines overlap a whole page", () => {
+  it("are not duplicated even if the new lines overlap the whole buffer", () => {
     const buffer = withNewer(withNewer(EMPTY_BUFFER, lines(100, 300), 0, true), lines(0, 310), 0, true);
+    // Only the ids 300 to 309 are added.
     expect([ids(buffer).length, ids(buffer)[0], isConsecutive(ids(buffer))]).toEqual([210, 100, true]);
   });
 
@@ -35,8 +37,9 @@ describe("the lines in the log buffer", () => {
     const [first] = buffer.chunks;
     buffer = withNewer(buffer, lines(30_000, 30_100), 0, false);
     expect([buffer.chunks[0], buffer.hasDiscardedNew, buffer.unreadCount]).toEqual([first, true, 100]);
-    // Once lines have been discarded, later lines are only counted.
+    // Once lines have been discarded, later lines are only counted: 100, this one, and 4 skipped.
     expect(withNewer(buffer, lines(30_100, 30_101), 4, false)).toMatchObject({ hasDiscardedNew: true, unreadCount: 105 });
+    // Every 1,000 characters count as one more line.
     expect(isFull(withNewer(EMPTY_BUFFER, lines(0, 20, "x".repeat(600_000)), 0, true))).toBe(true);
   });
 
@@ -48,6 +51,7 @@ describe("the lines in the log buffer", () => {
   it("resume after a lost connection", () => {
     const before = withNewer(EMPTY_BUFFER, lines(0, 50), 0, true);
     expect(ids(catchUp(before, lines(40, 60), true) ?? EMPTY_BUFFER)).toHaveLength(60);
+    // These lines leave a gap after id 49.
     expect(catchUp(before, lines(70, 90), true)).toBeNull();
     expect(catchUp(before, lines(70, 90), false)).toMatchObject({ hasDiscardedNew: true, unreadCount: 20, chunks: before.chunks });
   });
@@ -71,6 +75,7 @@ describe("a line", () => {
   });
 
   it("is truncated around the match if it is long", () => {
+    // Unless its third argument is true, `splitAtMatches` keeps about 1,000 characters.
     const long = `${"x".repeat(50_000)}needle${"y".repeat(50_000)}`;
     const { segments, isTruncated } = splitAtMatches(long, "NEEDLE", false);
     expect([isTruncated, segments[1]]).toEqual([true, { text: "needle", isMatch: true }]);

@@ -98,6 +98,7 @@ describe("the preview", () => {
   const ids = (lines: LogPick["context"]) => previewLines(lines).map(({ id }) => id);
 
   it("shows the line with its neighbours, but omits much older lines", () => {
+    // The preview has at most three lines, all within 10 s of the picked line.
     expect(ids([line("a", 10), line("b", 50), line("c", 51, true)])).toEqual(["b", "c"]);
     expect(ids([line("a", 50), line("b", 50), line("c", 51, true), line("d", 51), line("e", 52)])).toEqual(["b", "c", "d"]);
     expect(ids([line("a", 50), line("b", 50), line("c", 50), line("d", 51, true)])).toEqual(["b", "c", "d"]);

@@ -43,11 +43,13 @@ describe("the timeline of a flow", () => {
   });
 
   it("separates waiting time from working time", () => {
+    // `hop` takes the id, service, parent ids and send time. A `parent` in the result is the index of an earlier step.
     const line = timelineOf(trace(hop("a", "camera", [], 6, null), hop("b", "detector", ["a"], 170, [27, 169]), hop("c", "recorder", ["b"], 180, [172, 179], "")), SERVICES, [], NOW);
     expect(line.steps[1]).toMatchObject({ parent: 0 });
     // The timeline starts at the first hop's 6 ms, so the detector waits until 27 - 6 and works until 169 - 6.
     expect(line.steps[1]?.wait?.to).toBeCloseTo(21, 2);
     expect(line.steps[1]?.work.to).toBeCloseTo(163, 2);
+    // The recorder finishes at 179 - 6.
     expect(line.durationMs).toBeCloseTo(173, 2);
     expect(line.unhandled).toEqual([]);
     expect(bottleneckOf(line)).toMatchObject({ service: "detector", isWait: false });
@@ -55,6 +57,7 @@ describe("the timeline of a flow", () => {
 
   it("names the microservice at which the flow is waiting", () => {
     const sent = trace(hop("a", "camera", [], 0, null, "alert"));
+    // It has waited until NOW, 4 s. The other receiver, log@office, is on another device and is not listed.
     expect(timelineOf(sent, SERVICES, [], NOW).unhandled).toEqual([{ parent: 0, service: "siren", parked: null, at: 4_000 }]);
     expect(timelineOf(trace(hop("a", "(by hand)", [], 0, null)), SERVICES, [], NOW).unhandled).toMatchObject([{ parent: 0, service: "" }]);
     // An unknown key takes the route of `default`.
@@ -69,6 +72,7 @@ describe("the timeline of a flow", () => {
   });
 
   it("does not run backwards if two clocks disagree", () => {
+    // By its own clock, the detector handles the kanban before the camera has sent it.
     const line = timelineOf(trace(hop("a", "camera", [], 50, null), hop("b", "detector", ["a"], 40, [20, 30])), SERVICES, [], NOW);
     for (const { wait, work } of line.steps) {
       expect(work.from).toBeGreaterThanOrEqual(0);
@@ -94,6 +98,7 @@ describe("a dead letter", () => {
   it("waits from the time when a user resent it", () => {
     expect(lineOf(byHand("sent-again")).unhandled).toMatchObject([{ parent: 1, service: "detector" }]);
     const { steps } = lineOf(byHand("sent-again"), { ...hop("b", "detector", ["a"], 905, [902, 905]), hopMs: 2 });
+    // The steps are the camera, the resend at 900, and the detector, whose wait starts at the resend.
     expect(steps).toMatchObject([{}, { parent: null }, { parent: 1, wait: { from: 900, to: 902 } }]);
   });
 

@@ -33,15 +33,19 @@ it("zooms around a point, and follows the current time once the range reaches it
 
 it("loads the rest of a range, then its newest minute, and later the whole range again", () => {
   const range = { from: 0, to: 1_000_000 };
+  // The first response reaches back only to 600_000, so the next request is for the older rest.
   const newer = withPart(undefined, "a", { ...part, reached: 600_000, points: [point(700_000, 2), point(990_000, 3)] }, range);
   expect(nextPart(newer, range, 1_000_000)).toEqual({ from: 0, to: 600_000, step: 500 });
   const whole = withPart(newer, "a", { ...part, to: 600_000, points: [point(5, 1)] }, range);
+  // 3 s later, only the last minute is loaded again, and replaces that minute's points.
   expect(nextPart(whole, range, 1_003_000)?.from).toBe(940_000);
   expect(withPart(whole, "a", { ...part, from: 940_000, reached: 940_000, points: [point(990_000, 4)] }, range).points.map(({ mean }) => mean)).toEqual([1, 2, 4]);
+  // After more than a minute, the whole range is due.
   expect(nextPart(whole, range, 1_061_000)?.from).toBe(0);
 });
 
 it("requests steps of whole minutes for ranges above two hours", () => {
+  // A step is a 2,000th of the range, rounded up.
   expect([2, 8, 168].map((hours) => nextPart(undefined, { from: 0, to: hours * 3_600_000 }, 0)?.step)).toEqual([3_600, 60_000, 360_000]);
 });
 
@@ -50,6 +54,7 @@ it("weighs a mean by readings, or by time if values hold, and shows nothing in a
   // By readings: (10 + 3 * 20) / 4. By time: 9 s at 10 and 1 s at 20.
   expect(statisticsOf({ ...part, points }, part)).toEqual({ min: 10, mean: 17.5, max: 20 });
   expect(statisticsOf({ ...part, points, held: true }, part)?.mean).toBeCloseTo(11);
+  // The text "ERR" is not drawn, so the line is one piece. At 30_000, no value holds any more.
   expect(runsOf({ ...part, points })).toHaveLength(1);
   expect([8_000, 30_000].map((at) => pointAt({ ...part, points, held: true }, at, 10)?.mean)).toEqual([10, undefined]);
 });
@@ -64,6 +69,7 @@ it("counts a held value once across two parts, and not in a gap or before the ra
 
 it.each([[29.8, 104.6], [0, 0], [-5, -5], [4_294_967_290, 4_294_967_295], [0, 3.4e38], [-1e300, 1e300], [1e-9, 3e-9], [2 ** 63, 2 ** 63 + 2_048], [0.1, 0.7]])("has an axis for %d to %d", (low, high) => {
   const { labels, fractionOf } = valueAxis([low, high], "en");
+  // An axis always has six labels, which must differ. `fractionOf` is a value's position on it, from 0 to 1.
   expect(new Set(labels).size).toBe(6);
   expect(fractionOf(low)).toBeGreaterThanOrEqual(0);
   expect(fractionOf(high)).toBeLessThanOrEqual(1);
@@ -71,6 +77,7 @@ it.each([[29.8, 104.6], [0, 0], [-5, -5], [4_294_967_290, 4_294_967_295], [0, 3.
 
 it("tells the two halves of a repeated hour apart, and has round times in any zone", () => {
   const labels = (from: string, to: string) => timeTicks({ from: parseLocalInput(from), to: parseLocalInput(to, true) }, 4).ticks.map((at) => ja.format.timeOrDate(at, at));
+  // Berlin repeats 02:00 on 25 October, and skips it on 29 March. `true` selects the later of two equal local times.
   setTimeZone("Europe/Berlin");
   expect(labels("2026-10-25T01:00", "2026-10-25T03:00")).toEqual(["01:00", "02:00 +02:00", "02:00 +01:00", "03:00"]);
   expect(labels("2026-03-29T01:00", "2026-03-29T05:00")).toEqual(["01:00", "03:00", "04:00", "05:00"]);
@@ -83,6 +90,7 @@ it("tells the two halves of a repeated hour apart, and has round times in any zo
 it("joins the events of an alarm, and puts a late one at the time of its readings", () => {
   // `since` identifies the alarm, `at` is when the event was logged, and `raised` is the time of its reading.
   const event = (state: "raised" | "cleared", since: number, at: number, raised: number, value: string) => ({ id: "", service: "limits", by: "a", text: "", user: "", reason: "", state, since, at, trend: { service: "plcs", by: "", thing: "a", field: "heat", raised, value } });
+  // Three alarms: a normal one, one logged late at 90 for readings at 10 and 20, and one of which only the end is known.
   expect(toPastAlarms([event("cleared", 50, 60, 50, "70"), event("raised", 50, 50, 50, "95"), event("cleared", 90, 90, 20, "1"), event("raised", 90, 90, 10, "99"), event("cleared", 5, 7, 5, "3")])).toMatchObject([
     { since: 50, until: 60, value: "95" },
     { since: 10, until: 20, value: "99" },
@@ -93,21 +101,25 @@ it("joins the events of an alarm, and puts a late one at the time of its reading
 const alarmEvent = (by: string, state: "raised" | "cleared" | "seen", since: number, at: number, more = {}) => ({ id: "", service: "hot", by, machine: by, text: "Too hot", user: "", reason: "", state, since, at, trend: null, ...more });
 
 it("lists alarms that began before the range, and shows one as raised only if AION confirms it", () => {
+  // `alarmEvent` takes a name, state, start and log time. `toPastAlarms` takes the logged events and the alarms that are raised
+  // now. "lost" has no end in the log, and is not raised now.
   const logged = [alarmEvent("lost", "raised", 900, 900), alarmEvent("over", "cleared", 300, 600)];
   const alarms = toPastAlarms(logged, [alarmEvent("old", "raised", 100, 100), alarmEvent("old", "seen", 100, 150)]);
   expect(alarms.filter((alarm) => isDuring(alarm, { from: 500, to: 1_000 })).map(({ by, status, seen }) => [by, status, seen?.at])).toEqual([["lost", "unknown", undefined], ["over", "cleared", undefined], ["old", "raised", 150]]);
-  // Only the log knows whether "over" was acknowledged.
+  // A range that overlaps "over" needs the log back to that alarm's start at 300, to find an acknowledgement.
   expect([500, 700].map((from) => neededFrom(alarms, from))).toEqual([300, 700]);
 });
 
 it("writes an alarm's texts to CSV as text", () => {
   setTimeZone("UTC");
+  // A leading apostrophe keeps a spreadsheet from evaluating a cell that starts with =, - or @.
   const texts = { text: '=HYPERLINK("x"),\nnow', priority: "high" };
   const rows = toPastAlarms([alarmEvent("-a", "raised", 0, 0, texts), alarmEvent("-a", "seen", 0, 1_000, { user: "@kim" }), alarmEvent("-a", "cleared", 0, 2_500)]).map((alarm) => alarmCsvRow(alarm, 9_000));
   expect(rows).toEqual([`"high","'-a","'=HYPERLINK(""x""),\nnow","'-a","hot",,${toPlantIso(0)},${toPlantIso(2_500)},cleared,2.5,${toPlantIso(1_000)},"'@kim"`]);
 });
 
 it("reads the range of the alarm history from both kinds of URL", () => {
+  // The percent-encoded "&to=1" and "?" belong to a name, and must not be read as parameters.
   expect(["#alarms=a%26to%3D1&from=5&to=9", "#alarm-history/a%3F?from=5&to=9"].map(parseTimeParams)).toEqual([{ from: 5, to: 9, span: 0 }, { from: 5, to: 9, span: 0 }]);
 });
 
@@ -124,6 +136,7 @@ it("shows enough digits to tell close values apart", () => {
 });
 
 it("names the machine of each form of source", () => {
+  // A machine's name, or else its source and unit. The source defaults to the service, "plcs".
   const machines = [{ name: 7 }, { unit: "left" }, { source: "ovens", unit: "left" }, "m1", null];
   expect(machines.map((machine) => machineOf("plcs", { machine }).thing)).toEqual(["7", "plcs/left", "ovens/left", "plcs", "plcs"]);
 });
@@ -132,11 +145,14 @@ it("writes names to CSV as text and numbers as numbers", () => {
   setTimeZone("Asia/Tokyo");
   const points = [0, 1_000].map((at) => ({ at, min: -1.5, mean: -1.5, max: -1.5, gap: false }));
   const trend = { field: '=a,"b"', unit: "°C", points, from: 0, to: 2_000, reached: 500, step: 0, held: false, oldest: 0, now: 0, events: [], limits: [] };
+  // The point at 0 lies before `reached`, and is left for the next request.
   expect(csvPage("炉", [trend])).toEqual({ reached: 500, rows: [`1970-01-01T09:00:01.000+09:00,"炉","'=a,""b""",-1.5,"°C"`] });
+  // A response that covers no time at all would make the export loop forever.
   expect(() => csvPage("炉", [{ ...trend, reached: 2_000 }])).toThrow("too slowly");
 });
 
 it("translates the default text of an alarm, but not a user's own text", () => {
+  // `by` names what the alarm is about. It is appended if a translated text does not mention it.
   expect(alarmText({ text: "p1, heat is below -0.5", by: "p1, heat, trip" }, ja)).toBe("p1, heat が下限 -0.5 未満");
   expect(alarmText({ text: "No kanban for 30s", by: "f07" }, ja)).toBe("30s の間かんばんが届いていません (f07)");
   expect(alarmText({ text: "Pressure is above 180", by: "" }, ja)).toBe("Pressure is above 180");

@@ -36,7 +36,7 @@ describe("the URL", () => {
     expect(parseSignInCode("#service/code")).toBeNull();
   });
 
-  it("routes to services and edges", () => {
+  it("routes to a page, also with special characters in its parameters", () => {
     expect(parseRoute(serviceUrl("a/b@office"))).toEqual({ page: "pipeline", service: "a/b@office", edge: null });
     expect(parseRoute(edgeUrl("a", "b@office"))).toEqual({ page: "pipeline", service: null, edge: { from: "a", to: "b@office" } });
     expect(parseRoute("#parked")).toEqual({ page: "parked" });
@@ -47,6 +47,7 @@ describe("the URL", () => {
     const lines = { text: "", service: "a", number: "", level: "error", from: "", to: "" };
     expect(parseRoute(logsUrl(lines))).toEqual({ page: "logs", search: lines, line: null, pick: null });
     expect(parseRoute(lineUrl("x/1", lines))).toEqual({ page: "logs", search: lines, line: "x/1", pick: null });
+    // A malformed escape falls back to the pipeline.
     expect(parseRoute("#service/%")).toEqual({ page: "pipeline", service: null, edge: null });
   });
 });
@@ -71,6 +72,7 @@ describe("the URL of the logs", () => {
 
 describe("the page", () => {
   it("uses the language of the browser", () => {
+    // The first argument is the user's own choice, which overrides the browser's languages.
     expect(preferredLanguage(null, ["ja-JP", "en"])).toBe("ja");
     expect(preferredLanguage(null, ["fr", "de"])).toBe("en");
     expect(preferredLanguage("en", ["ja"])).toBe("en");

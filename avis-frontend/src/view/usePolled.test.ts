@@ -58,7 +58,7 @@ it("requests once even on a hidden page, but retries only while the page is visi
   await end();
 });
 
-it("retries after a lost connection, but not after a refusal", async () => {
+it("retries after a lost connection, but not after a 404", async () => {
   await setVisibility("visible");
   for (const [reason, calls] of [
     [new TypeError("Failed to fetch"), 2],

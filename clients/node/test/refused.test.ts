@@ -45,6 +45,7 @@ test('the rejected message is identified by resending one at a time', () => {
   entries.forEach((entry, index) => unconfirmed.sending(entry, index + 1));
   assert.equal(unconfirmed.lostOverOne(), undefined);
   for (const [index, entry] of entries.entries()) {
+    // The oldest message may be resent without a pause, but no other while it is in flight.
     assert.deepEqual([unconfirmed.oldestWaiting, unconfirmed.mayAgain, unconfirmed.pauseMillis], [entry, true, 0]);
     unconfirmed.sending(entry, index + 1);
     assert.equal(unconfirmed.mayAgain, false);
@@ -67,7 +68,7 @@ test('an oversized dead-letter body is saved to a file', () => {
     assert.equal(readFileSync(file, 'utf8'), 'much');
     assert.deepEqual(JSON.parse(dead.body.toString()).fileList, [file]);
     assert.equal(dead.properties.headers['aion-dead-reason'], `no lens; RabbitMQ does not accept its body of 4 bytes, which was saved in the file ${file}`);
-    // `shrink` returns undefined on success. It can still drop large headers, and then nothing more.
+    // `shrink` returns undefined on success. A second call drops large headers, and a third has nothing left to remove.
     assert.equal(dead.shrink(new Error('whatever')), undefined);
     assert.ok(dead.shrink(new Error('whatever')));
   } finally {

@@ -25,13 +25,14 @@ const peak: Handler = (work) => {
 
 test('a simulation calls timers on its clock', async () => {
   const run = new Simulation(peak);
+  // No output during the window's first 9 s.
   assert.deepEqual([await run.hand({ metadata: { bar: 240 } }), await run.advance(9_000), await run.hand({ metadata: { bar: 180 } })], [[], [], []]);
   assert.deepEqual(run.state, { peak: 240 });
   assert.deepEqual((await run.advance(1_000)).map(({ metadata }) => metadata), [{ peak: 240 }]);
   assert.deepEqual([run.state, run.now.toISOString()], [{}, '2026-01-01T00:00:10.000Z']);
 });
 
-test('a change inside a value is stored under any name, unless the handler fails', async () => {
+test('a change inside a stored value is saved unless the handler fails, even under the name __proto__', async () => {
   const run = new Simulation((work) => {
     if (!work.state.get('__proto__')) work.state.set('__proto__', []);
     (work.state.get('__proto__') as Json[]).push(work.kanban.connectionKey);

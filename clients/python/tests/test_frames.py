@@ -54,11 +54,11 @@ def test_a_task_group_names_the_task_that_failed() -> None:
     assert ' at parse (return json.loads("{")), from task (parse()), from handle (' in reason(handle)
 
 
-def test_a_long_message_leaves_room_for_the_line() -> None:
+def test_a_long_message_is_cut_to_keep_the_source_location() -> None:
     def handle(_: aion.Work) -> None:
         raise StopIteration("x" * 9_000)
 
-    # The location must survive when the reason is truncated.
+    # A dead letter's header keeps only the first 4,000 characters of the reason.
     assert reason(handle)[:4_000].endswith(' ... at handle (raise StopIteration("x" * 9_000))')
 
 

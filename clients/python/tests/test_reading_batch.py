@@ -63,7 +63,8 @@ def test_a_crash_within_a_batch_does_not_repeat_saved_readings(rabbit: Rabbit, t
     async def crash_at(reading: int) -> None:
         async def handler(work: aion.Work) -> None:
             if work.id == id_of(reading):
-                # A first delivery is saved after a delay, and a redelivery at once.
+                # Crashes only once the previous reading is marked as handled on disk. The client writes the marks after a delay
+                # for a first delivery, and at once for a redelivery (work.repeated).
                 while not work.repeated and id_of(reading - 1) not in Marks(here.data_path / ".in-hand").handled():
                     await asyncio.sleep(0.01)
                 os._exit(9)
@@ -90,18 +91,20 @@ def test_a_repeated_reading_is_recognised_in_a_batch_and_alone(rabbit: Rabbit, t
 
 
 def test_only_the_bad_reading_and_a_damaged_batch_are_dead_letters(rabbit: Rabbit, tmp_path: Path) -> None:
+    # The first batch lacks the end of its gzip trailer.
     put_batch(rabbit, range(64), cut=-4)
     put_batch(rabbit, range(64))
     put_batch(rabbit, range(64, 66))
     assert receive(rabbit, tmp_path, last=65, bad=1) == [0, *range(2, 66)]
     letters = rabbit.channel.consume("dead", auto_ack=True, inactivity_timeout=PATIENCE)
     assert "damaged batch" in str(next(letters)[1])
+    # The bad reading is dead-lettered as a message of its own.
     _, properties, body = next(letters)
     assert properties and (properties.message_id, properties.app_id, body) == (id_of(1), "plcs", b'{"metadata": {"n": 1}}')
 
 
 def test_ids_of_a_batch_occupy_one_slot_of_known_ids() -> None:
-    # The duplicate filter has two slots, so the third batch evicts the first.
+    # The duplicate filter has two slots. 130 readings make three batches, so the third evicts the first.
     known = KnownIds(2)
     for reading in range(130):
         known.add(id_of(reading), batched=True)

@@ -47,6 +47,7 @@ def test_rejected_message_is_identified_by_resending_one_at_a_time() -> None:
     # and returns the message if only one was in flight.
     unconfirmed: UnconfirmedMessages[str] = UnconfirmedMessages()
     for name in "abc":
+        # The second argument is a sequence number.
         unconfirmed.sent(unconfirmed.add(name), ord(name))
     assert unconfirmed.lost_over_one() is None
     found = []
@@ -54,7 +55,7 @@ def test_rejected_message_is_identified_by_resending_one_at_a_time() -> None:
         entry = unconfirmed.next()
         assert entry is not None and not unconfirmed.pause
         unconfirmed.sent(entry, sequence)
-        assert unconfirmed.next() is None, "one at a time"
+        assert unconfirmed.next() is None, "no other message may be resent while one is in flight"
         if entry.what == "b":
             found.append(unconfirmed.lost_over_one())
         else:
@@ -73,5 +74,5 @@ def test_oversized_dead_letter_body_is_saved_to_a_file(tmp_path: Path) -> None:
     assert json.loads(dead.body)["fileList"] == [str(file)] and dead.properties().content_type == "application/json"
     headers: Any = dead.properties().headers
     assert headers["aion-dead-reason"] == f"no lens; RabbitMQ does not accept its body of 4 bytes, which was saved in the file {file}"
-    # It can still drop large headers, and then nothing more.
+    # A second call succeeds by dropping large headers. A third has nothing left to remove.
     assert dead.shrink("whatever") and not dead.shrink("whatever")

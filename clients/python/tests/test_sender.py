@@ -40,12 +40,14 @@ def test_concurrent_sends_keep_the_confirm_window_full_and_stay_in_order(rabbit:
         await sender.close(PATIENCE)
 
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
+    # lengths has the number of unconfirmed messages at each confirm. It may fall only near the end.
     assert set(lengths[: count - 2 * IN_FLIGHT]) == {IN_FLIGHT}
     assert [message[2] for message in (rabbit.take() for _ in range(count)) if message] == list(range(count))
 
 
 @pytest.mark.parametrize(("size", "together"), [(10, 50), (20_000, 1)])
 def test_small_concurrent_sends_share_one_socket_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch, size: int, together: int) -> None:
+    # writes has the number of messages in each socket write. All 50 small ones share the first, but a large one goes alone.
     writes, send = [], socket.socket.send
 
     def counted(connection: socket.socket, data: bytes) -> int:
@@ -72,6 +74,7 @@ def test_send_cancelled_at_its_turn_does_not_block_others(rabbit: Rabbit) -> Non
         await asyncio.sleep(0)  # both sends are waiting now
         first.confirmed.add_done_callback(lambda _: cancelled.cancel())
         sender.start()
+        # This would time out if the cancelled send kept its turn.
         await (await last).confirmed
         await sender.close(PATIENCE)
 
@@ -107,6 +110,7 @@ def test_in_a_cluster_a_message_whose_confirm_never_comes_is_sent_again(rabbit: 
 
 
 def test_in_a_cluster_lasting_nacks_lead_to_a_new_channel(rabbit: Rabbit, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+    # A queue of length 0 makes RabbitMQ nack every message, until the test deletes the queue.
     rabbit.channel.queue_declare("full", durable=True, arguments={"x-max-length": 0, "x-overflow": "reject-publish"})
     rabbit.channel.queue_bind("full", "after.a", "#")
 

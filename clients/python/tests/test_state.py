@@ -42,6 +42,7 @@ def test_a_change_inside_a_value_is_stored_unless_the_handler_fails() -> None:
     run.hand({"n": 1})
     with pytest.raises(ZeroDivisionError):
         run.hand({"n": 0})
+    # A number beyond 64 bits must stay exact.
     run.hand({"n": 2**70})
     assert run.state == {"seen": [1, 2**70]}
 
@@ -57,6 +58,7 @@ def test_a_time_without_a_zone_is_refused() -> None:
 
 def test_journal_stays_small_and_keeps_the_current_state(tmp_path: Path) -> None:
     stored = StoredState(Journal(tmp_path))
+    # A timer and a record of unsent outputs must survive the compaction.
     stored.commit({"timers": {"t": ids.first_id(5_000)}, "unsent": {"id": "open"}})
     # 2,500 records of 1 kB each force a compaction. Only the last 2,000 handled ids are kept.
     for n in range(MAX_HANDLED_IDS + 500):
@@ -110,7 +112,8 @@ def test_kills_at_random_moments_change_no_sum(rabbit: Rabbit, tmp_path: Path) -
     print(f"AION_SEED={seed}")
     rng, kills = random.Random(seed), 5
     environment = os.environ | {"AION_AMQP_URL": rabbit.url, "SERVICE_NAME": "a", "AION_HOME": str(tmp_path), "PYTHONPATH": os.pathsep.join(sys.path)}
-    # The ids lie in the future, so that only kanban, not the wall clock, fire the timers.
+    # An id contains its kanban's time, in microseconds. It lies a day ahead, so that only kanban, not the wall clock, fire the
+    # timers.
     start = time.time_ns() // 1000 + 86_400_000_000
     sums: dict[str, int] = {}
 
@@ -119,6 +122,7 @@ def test_kills_at_random_moments_change_no_sum(rabbit: Rabbit, tmp_path: Path) -
             message = rabbit.take()
             assert message is not None, f"only {len(sums)} of {count} sums came"
             key, properties, body = message
+            # Only this routing key carries sums. A sum that is sent twice must have the same value.
             if key == "default.1":
                 assert sums.setdefault(properties.message_id, body["metadata"]["sum"]) == body["metadata"]["sum"]
 

@@ -65,11 +65,13 @@ test("ask sends its files, and receives its answer after a reconnect", async (t)
   const { page, wanted } = await startPage(t, (request, body) => (calls.push(request.url, body), [200, { flow: "f" }]));
   (await wanted()).say(state(5));
   const answer = page.ask("desk", { a: "ä" }, { files: [new Blob(["abc"], { type: "image/png" })], from: "end" });
+  // The server drops the connection while the page waits for flow "f". It answers on the new one, with an age of 60 s.
   (await wanted(({ flows }) => flows.includes("f"))).socket.terminate();
   (await wanted(({ flows }) => flows.includes("f"))).say({ type: "answer", flow: "f", age: 60000, kanban: { id: "end" } });
   assert.equal((await answer).id, "end");
   assert.ok((await answer).at <= Date.now() - 60000);
   assert.deepEqual(calls, ["/aion/send/desk?number=1&ask=end", '{"metadata":{"a":"ä"},"files":[{"name":"file.png","size":3}]}\nabc']);
+  // The page then unsubscribes from the flow.
   await wanted(({ flows }) => flows.length === 0);
 });
 
@@ -83,6 +85,7 @@ test("the client reports a lost connection, and resumes after the last kanban", 
   first.socket.close();
   const second = await wanted(({ position }) => position > 0);
   assert.deepEqual([second.position, second.services, page.age() > 0], [7, ["camera"], true]);
+  // `gap` says that kanban before this one were missed. `page.age()` is how stale the data are, and 0 while online.
   second.say(state(8), kanban(9, "camera", { gap: true }));
   await next((resolve) => page.follow("camera", resolve));
   assert.deepEqual(seen, [["k6", false], ["k9", true]]);
@@ -95,6 +98,7 @@ test("a long whole number keeps its digits", async (t) => {
   const got = next((resolve) => page.follow("scanner", resolve));
   const metadata = String.raw`{"code": 340123450000000017, "safe": -9007199254740991, "sum": 0.30000000000000004, "text": "\" 340123450000000017"}`;
   (await wanted()).socket.send(`[{"type": "kanban", "age": 0, "kanban": {"service": "scanner", "metadata": ${metadata}}}]`);
+  // Only the integer beyond JavaScript's safe range becomes a string.
   assert.deepEqual((await got).metadata, { ...JSON.parse(metadata), code: "340123450000000017" });
 });
 
@@ -104,6 +108,7 @@ test("each failure has a message and a code", async (t) => {
   (await wanted()).say(state(5));
   await next((resolve) => page.onStatus(({ online }) => online && resolve()));
   await assert.rejects(page.static.set("a", {}), { name: "PageError", code: "busy", message: "Bitte warten.", detail: "maxRate" });
+  // With its JSON syntax, this exceeds the `maxSize` of 1000 in `state`.
   await assert.rejects(page.send("desk", { text: "x".repeat(1000) }), { code: "tooLarge", message: "This is too large to send." });
   await assert.rejects(page.ask("desk", {}, { timeout: 1 }), { code: "timeout", detail: /aionctl trace f/ });
   stop();
@@ -119,7 +124,7 @@ test("the client removes its session from the URL, and redirects to the sign-in 
   assert.deepEqual(await once(server, "left"), ["/aion/sign-in?back=%2Fdesk%23list"]);
 });
 
-test("latest begins with the newest kanban, follow does not, and neither gets one twice", async (t) => {
+test("latest() starts with the newest earlier kanban, follow() does not, and neither gets a kanban twice", async (t) => {
   const { page, wanted } = await startPage(t);
   const [states, events] = [[], []];
   page.latest("door", ({ id }) => states.push(id));
@@ -136,6 +141,7 @@ test("data count as stale after a sleep, and while kanban may have been missed",
   const first = await wanted();
   first.say(state(5));
   await next((resolve) => page.onStatus(({ online }) => online && resolve()));
+  // The computer wakes up an hour later, and the page reconnects.
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600000 });
   assert.ok(page.age() >= 3600000);
   const { say } = await wanted(({ position }) => position === 5);

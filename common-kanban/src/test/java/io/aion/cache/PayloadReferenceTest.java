@@ -37,10 +37,12 @@ class PayloadReferenceTest {
             assertThat(PayloadMetadata.get(decoded, "image")).isEqualTo(reference);
             assertThat(PayloadMetadata.allReferences(decoded)).isEqualTo(Map.of("image", reference));
         }
+        // "readers" defaults to 1.
         Map<String, Object> withoutReaders = new HashMap<>(GOOD.toMetadata());
         withoutReaders.remove("readers");
         assertThat(PayloadReference.fromMetadata(withoutReaders).readers()).isEqualTo(1);
         assertThat(GOOD.cacheKey()).isEqualTo("aion:payload:camera_1:" + KEY);
+        // Valid edge cases: a whole number written as a decimal, the longest name, and a name that starts with dots.
         assertThat(PayloadReference.fromMetadata(metadataWith("bytes", 9.0)).bytes())
                 .isEqualTo(9);
         assertThat(PayloadReference.fromMetadata(metadataWith("of", "x".repeat(255)))
@@ -57,11 +59,13 @@ class PayloadReferenceTest {
         for (Object in : new Object[] {"", "CACHE", "disk", 1L}) {
             assertRejected("the field 'in' must be 'cache' or 'file'", metadataWith("in", in));
         }
+        // "of" becomes a folder name, so it must be one path segment of at most 255 bytes ("ü" takes two).
         for (String of :
                 List.of("", ".", "..", "a/b", "../camera_1", "/etc", "a\0b", "x".repeat(256), "ü".repeat(128))) {
             assertRejected("'of' is not an instance name", metadataWith("of", of));
         }
         assertRejected("'of' is not text", metadataWith("of", 1L));
+        // Replacing "-7" changes the UUID's version, and replacing "-8" its variant.
         for (String key : List.of(
                 "",
                 "x",
@@ -78,6 +82,7 @@ class PayloadReferenceTest {
         for (Object bytes : new Object[] {-1L, Payload.MAX_BYTES + 1L, 1.5, "9", true, Long.MAX_VALUE, 1e300}) {
             assertRejected("'bytes' is", metadataWith("bytes", bytes));
         }
+        // The valid range is 1 to 1,000. The last value would be 1 if it were cast to an int.
         for (Object readers : new Object[] {0L, -1L, 1_001L, 1.5, "1", Long.MIN_VALUE, (1L << 32) + 1}) {
             assertRejected("'readers' is", metadataWith("readers", readers));
         }
@@ -90,6 +95,7 @@ class PayloadReferenceTest {
 
     @Test
     void badReferenceIsNamedAndTheOthersRemainUsable() {
+        // "b d" is an invalid name, and "bad" has an empty reference.
         Kanban kanban = kanbanWith(Map.of("image", GOOD.toMetadata(), "b d", GOOD.toMetadata(), "bad", Map.of()));
         assertThat(PayloadMetadata.get(kanban, "image")).isEqualTo(GOOD);
         assertThatExceptionOfType(BadReference.class)
@@ -97,14 +103,17 @@ class PayloadReferenceTest {
                 .withMessage("its payload 'bad' has a bad reference: the field 'in' must be 'cache' or 'file'");
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban, "b d"));
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.allReferences(kanban));
+        // notForwarded lists the payloads to free after handling, and skips the bad references.
         assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(kanban), Set.of()))
                 .containsExactly(GOOD);
+        // Asking for an absent payload is the caller's error, not a bad reference.
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "other"))
                 .withMessageContaining("no payload 'other'")
                 .withMessageContaining("image");
         assertThatIllegalArgumentException().isThrownBy(() -> PayloadMetadata.get(Kanban.empty(), "image"));
         assertThat(PayloadMetadata.allReferences(Kanban.empty())).isEmpty();
+        // A text in place of the map of references counts as no payloads.
         Kanban none = Kanban.of(Map.of(PayloadMetadata.METADATA_KEY, "none"));
         assertThatIllegalArgumentException().isThrownBy(() -> PayloadMetadata.get(none, "image"));
         assertThat(PayloadMetadata.allReferences(none)).isEmpty();
@@ -121,11 +130,13 @@ class PayloadReferenceTest {
             hundred.put("p" + i, GOOD.toMetadata());
         }
         assertThat(PayloadMetadata.allReferences(kanbanWith(hundred))).hasSize(100);
+        // Replacing a payload does not add one.
         assertThat(PayloadMetadata.withReferences(kanbanWith(hundred), Map.of("p7", GOOD)))
                 .isNotNull();
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> PayloadMetadata.withReferences(kanbanWith(hundred), Map.of("more", GOOD)))
                 .withMessageContaining("100 payloads at most");
+        // In a received kanban with 101 payloads, none is readable or freed.
         hundred.put("more", GOOD.toMetadata());
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanbanWith(hundred), "p7"));
         assertThat(PayloadMetadata.notForwarded(hundred, Set.of())).isEmpty();
@@ -139,6 +150,7 @@ class PayloadReferenceTest {
         received.put("again", GOOD.toMetadata());
         received.put("other", other.toMetadata());
         received.put("file", GOOD.withPlace(Place.FILE).toMetadata());
+        // The output refers to GOOD under another name. The same key with another writer or place is another payload.
         Set<String> named = PayloadMetadata.identities(Map.of("renamed", GOOD.toMetadata(), "bad", 1));
         assertThat(PayloadMetadata.notForwarded(received, named)).containsExactly(other, GOOD.withPlace(Place.FILE));
         assertThat(PayloadMetadata.notForwarded(received, Set.of()))
@@ -178,11 +190,13 @@ class PayloadReferenceTest {
 
     @Test
     void attachmentRejectsInvalidNamesSizesAndReaderCounts() {
+        // A name has 1 to 64 ASCII characters, without spaces or slashes.
         for (String name : List.of("", "a b", "a/b", "ü", "x".repeat(65))) {
             assertThatExceptionOfType(BadKanban.class)
                     .isThrownBy(() -> attach(Kanban.empty(), Map.of(name, Payload.of(new byte[0]))))
                     .withMessageContaining("'" + name + "'");
         }
+        // A payload that is too large for the cache goes to a file, and is rejected only if it demands the cache.
         byte[] large = new byte[CacheSettings.MAX_VALUE + 1];
         assertThat(PayloadMetadata.allReferences(
                         attach(Kanban.empty(), Map.of("a", Payload.of(large))).kanban()))

@@ -68,12 +68,13 @@ class PayloadsTest {
     }
 
     @Test
-    void smallPayloadIsStoredInTheCache() {
+    void smallPayloadStaysInTheCacheUntilItIsFreed() {
         Kanban kanban = send(Payload.of(BYTES));
         PayloadReference reference = reference(kanban);
         // 3 bytes, for 1 reader.
         assertThat(reference).isEqualTo(new PayloadReference(Place.CACHE, camera, reference.key(), 3, 1));
         assertThat(redis.get(bytes(reference.cacheKey()))).isEqualTo(BYTES);
+        // Up to 24 hours, in seconds.
         assertThat(redis.ttl(reference.cacheKey())).isBetween(86_000L, 86_400L);
         assertThat(home).isEmptyDirectory();
         Payloads reader = payloadsOf("watch_1");
@@ -90,7 +91,7 @@ class PayloadsTest {
     }
 
     @Test
-    void largePayloadIsStoredInAFile() throws Exception {
+    void largePayloadStaysInAFileUntilItIsFreed() throws Exception {
         byte[] large = new byte[3 * 1024 * 1024 + 1];
         large[large.length - 1] = 7;
         Kanban kanban = send(Payload.of(large));
@@ -101,6 +102,7 @@ class PayloadsTest {
         assertThat(names(file.resolveSibling("."))).containsExactly(reference.key());
         Payloads reader = payloadsOf("watch_1");
         assertThat(reader.read(kanban, "image")).isEqualTo(large);
+        // A file of the wrong size counts as gone.
         Files.write(file, BYTES);
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
@@ -137,6 +139,7 @@ class PayloadsTest {
     @Test
     void lastOfSeveralReadersDeletesTheCacheEntry() {
         PayloadReference reference = reference(send(Payload.of(BYTES).forReaders(2)));
+        // This Redis set records who has freed the payload, and expires with it. A reader that frees twice counts once.
         String readers = reference.cacheKey() + ":readers";
         redis.pexpire(reference.cacheKey(), 50_000);
         freeAs("watch_1", reference);
@@ -146,6 +149,7 @@ class PayloadsTest {
         assertThat(redis.exists(reference.cacheKey())).isTrue();
         freeAs("watch_2", reference);
         assertThat(redis.exists(reference.cacheKey(), readers)).isZero();
+        // Freeing a deleted payload must not recreate the set.
         freeAs("watch_3", reference);
         assertThat(redis.exists(reference.cacheKey(), readers)).isZero();
     }
@@ -158,6 +162,7 @@ class PayloadsTest {
         Path folder = home.resolve("Data").resolve(camera).resolve("payload");
         freeAs("watch_1", reference);
         freeAs("watch_1", reference);
+        // A marker file records that watch_1 has freed the payload. Freeing twice counts once.
         assertThat(names(folder)).containsExactlyInAnyOrder(reference.key(), reference.key() + ".watch_1", other.key());
         freeAs("watch_2", reference);
         assertThat(names(folder)).containsExactly(other.key());
@@ -197,6 +202,7 @@ class PayloadsTest {
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("can't write the payload file " + folder);
         await().atMost(SOON).until(() -> !redis.exists(first));
+        // A successful write is undone by discard.
         Attachment written = payloads.write(payloads.attach(Kanban.empty(), Map.of("image", Payload.of(BYTES))));
         payloads.discard(written);
         await().atMost(SOON)
@@ -211,6 +217,7 @@ class PayloadsTest {
                     Files.createDirectories(home.resolve("Data").resolve(camera).resolve("payload"));
             Path foreign = Files.createDirectories(home.resolve("Data/other_1/payload"));
             Path old = writeWithTime(folder.resolve("old"), clock.now.minus(Duration.ofHours(25)));
+            // The leftover of an unfinished write.
             Path part = writeWithTime(folder.resolve(".part"), clock.now.minus(Duration.ofHours(25)));
             Path young = writeWithTime(folder.resolve("young"), clock.now.minus(Duration.ofHours(23)));
             Path others = writeWithTime(foreign.resolve("old"), clock.now.minus(Duration.ofHours(25)));
@@ -220,6 +227,7 @@ class PayloadsTest {
             writeWithTime(date, clock.now);
             writeFile(moving);
             await().atMost(SOON).until(() -> Files.notExists(old) && Files.notExists(part));
+            // After 59 minutes, a write deletes nothing. After 60, it does.
             clock.now = clock.now.plus(Duration.ofMinutes(59));
             writeWithTime(old, clock.now.minus(Duration.ofHours(25)));
             writeFile(moving);
@@ -238,6 +246,7 @@ class PayloadsTest {
     void clockAheadOfTheTrustedTimeDoesNotExpireFiles() throws Exception {
         MovingClock clock = new MovingClock();
         Instant real = clock.now;
+        // This file's modification time is the trusted time.
         Path date = home.resolve("Data/.sweeper/date");
         Path folder =
                 Files.createDirectories(home.resolve("Data").resolve(camera).resolve("payload"));
@@ -250,7 +259,7 @@ class PayloadsTest {
             writeFile(ahead);
             await().atMost(SOON).until(() -> Files.notExists(old));
             assertThat(young).exists();
-            // The date was right: the device was off for a year.
+            // The trusted time catches up: the clock was right, and the device had been off for a year.
             writeWithTime(date, clock.now);
             clock.now = clock.now.plus(Duration.ofHours(1));
             writeFile(ahead);

@@ -91,6 +91,8 @@ class HandlingTest {
     void handlingSuppliesPayloadsAndRecordsAttachedOnes() {
         byte[] photo = {1, 2, 3};
         Handling handling = Handling.of(INPUT).withPayload("photo", photo).by(work -> {
+            // Four outputs: with a new payload, with the input's payload (in its metadata, then explicitly), and with
+            // none.
             byte[] seen = work.payload("photo");
             work.finish(
                     Kanban.empty(),
@@ -118,6 +120,7 @@ class HandlingTest {
         Kanban bad = Kanban.of(Map.of("aion-payloads", Map.of("photo", Map.of("in", "nowhere"))));
         assertThat(Handling.of(bad).by(work -> work.payload("photo")).givenUp())
                 .contains("'photo' has a bad reference");
+        // A valid reference, but no bytes were supplied for it.
         Kanban gone = Kanban.of(Map.of(
                 "aion-payloads",
                 Map.of(
@@ -135,6 +138,7 @@ class HandlingTest {
                                 1))));
         assertThat(Handling.of(gone).by(work -> work.payload("photo")).givenUp())
                 .contains("'photo' is gone");
+        // A payload's name must not contain a space.
         String refused = Handling.of(INPUT)
                 .by(work -> work.finish(Kanban.empty(), Map.of("a b", Payload.of(new byte[1]))))
                 .givenUp();
@@ -143,6 +147,7 @@ class HandlingTest {
 
     @Test
     void handlingRejectsTheOutputsThatADeviceWouldReject() {
+        // The handler runs as instance 1, so its output can't have the number 2.
         assertThat(refusal(INPUT.withProcessNumber(2))).contains("processNumber 2");
         assertThat(refusal(INPUT.withConnectionKey("k".repeat(300)))).contains("255");
         assertThat(refusal(Kanban.of(Map.of("load", Double.NaN)))).contains("NaN");

@@ -57,12 +57,14 @@ class MicroserviceClientTest {
                 first.send(Kanban.empty().withConnectionKey("to-b").withNextDeviceName("edge-2"))
                         .get(60, TimeUnit.SECONDS);
                 second.awaitIdle(Duration.ofMillis(300));
+                // Instance 2 may not send under another instance's number.
                 assertThatExceptionOfType(KanbanRefused.class)
                         .isThrownBy(() -> first.send(Kanban.empty().withProcessNumber(3)));
             }
             // The load, instance number, device and sender. The second kanban went to the other device instead.
             assertThat(seen).containsExactly("1 2 edge a");
             assertThat(channel.messageCount("done")).isEqualTo(1);
+            // The second kanban of "a", and the second output of "b".
             assertThat(channel.messageCount(Names.deviceQueue("edge-2"))).isEqualTo(2);
             assertThat(channel.messageCount(Names.beforeQueue("b", 2))).isZero();
         }
@@ -92,6 +94,7 @@ class MicroserviceClientTest {
                 }
                 soon().until(() -> second.received().orElseThrow().handled() == count);
             }
+            // The name of the client's handler thread starts with "kanban-".
             assertThat(threads).hasSize(count).allMatch(name -> !name.startsWith("kanban-"));
             for (int reported = 0; reported < count; ) {
                 GetResponse message = channel.basicGet("done", true);
@@ -134,6 +137,7 @@ class MicroserviceClientTest {
     void environmentHasDefaultsAndErrorsNameTheVariable() {
         InstanceEnvironment minimal =
                 InstanceEnvironment.of(Map.of("AION_AMQP_URL", "amqp://h", "SERVICE_NAME", "a.b", "MSNUMBER", "3"));
+        // A dot in a name is escaped. MSNUMBER is an alias of MS_NUMBER, and a scale of 0 means that none is set.
         assertThat(minimal.queue()).isEqualTo("before.a%2Eb.003");
         assertThat(minimal.exchange()).isEqualTo("after.a%2Eb");
         assertThat(minimal.home()).hasToString("/var/lib/aion");

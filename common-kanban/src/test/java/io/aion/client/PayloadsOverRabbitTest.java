@@ -89,6 +89,7 @@ class PayloadsOverRabbitTest {
                 MicroserviceClient receiving = connect(watch)) {
             receiving.receive(work -> {
                 byte[] image = work.payload("image");
+                // Forwards only "kept", under a new name, and attaches a new payload to a second output.
                 PayloadReference kept = Objects.requireNonNull(work.payloads().get("kept"));
                 work.finish(Kanban.of(Map.of("bytes", image.length)), Map.of("renamed", kept));
                 work.finish(Kanban.empty(), Map.of("own", Payload.of(BYTES).in(Place.FILE)));
@@ -111,6 +112,7 @@ class PayloadsOverRabbitTest {
             assertThat(own.of()).isEqualTo(watch + "_1");
             assertThat(home.resolve("Data").resolve(own.of()).resolve("payload").resolve(own.key()))
                     .hasBinaryContent(BYTES);
+            // Of the camera's three payloads, only "kept" remains. A Redis key is "aion:payload:INSTANCE:KEY".
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(redis.keys("aion:payload:" + camera + "*"))
                             .containsExactly("aion:payload:" + camera + "_1:" + kept.key()));
@@ -138,6 +140,8 @@ class PayloadsOverRabbitTest {
         try (MicroserviceClient sending = connect(camera);
                 MicroserviceClient receiving = connect(watch)) {
             receiving.receive(work -> {
+                // Each attempt attaches a payload. The third attempt gives up if the input has a payload, and otherwise
+                // succeeds.
                 work.finish(Kanban.empty(), Map.of("own", Payload.of(BYTES)));
                 if (work.attempt() < 3) {
                     throw new IllegalStateException("not yet");
@@ -156,6 +160,7 @@ class PayloadsOverRabbitTest {
             Kanban output = KanbanCodec.fromJson(awaitMessage("out").getBody());
             String own =
                     "aion:payload:" + watch + "_1:" + Payloads.of(output, "own").key();
+            // Of six attempts, only the successful one has left a payload.
             assertThat(redis.keys("aion:payload:" + watch + "*")).containsExactly(own);
             String kept = "aion:payload:" + camera + "_1:" + image.key();
             assertThat(redis.exists(kept)).isTrue();

@@ -89,10 +89,12 @@ class KanbanCodecTest {
 
     @Test
     void unknownTopLevelMembersAreKeptAsMetadata() {
+        // "id" is unknown, so the body may be a user's own format. Its "startAt" is then kept as metadata too.
         assertThat(decode("{\"id\":7,\"startAt\":\"06:00\",\"metadata\":{\"a\":1}}")
                         .kanban())
                 .isEqualTo(
                         Kanban.of(Map.of("a", 1, "id", 7, "startAt", "06:00")).withTimes("06:00", ""));
+        // Beside an unknown member, a field of the wrong type makes the body foreign instead of invalid.
         assertThat(decode("{\"startAt\":6,\"id\":7}")).isEqualTo(foreign(Map.of("startAt", 6, "id", 7)));
     }
 
@@ -158,13 +160,14 @@ class KanbanCodecTest {
     }
 
     @Test
-    void tenThousandLevelsAreRefusedAtTheLimit() {
+    void nestingIsLimitedToAHundredLevels() {
         String deep = "{\"metadata\":" + "{\"a\":".repeat(10_000) + "1" + "}".repeat(10_000) + "}";
         assertBad(deep, "nested deeper than 100");
         assertBad("{\"metadata\":{\"a\":" + "[".repeat(10_000) + "]".repeat(10_000) + "}}", "nested deeper than 100");
         assertThatExceptionOfType(BadKanban.class)
                 .isThrownBy(() -> KanbanCodec.decode("application/x-protobuf", deepProtobuf(10_000)))
                 .withMessageContaining("nested deeper than 100");
+        // 98 levels are accepted as a kanban.
         assertThat(KanbanCodec.decode("application/x-protobuf", deepProtobuf(98))
                         .foreign())
                 .isFalse();
@@ -177,6 +180,7 @@ class KanbanCodecTest {
     void countsAndSizesHaveLimits() {
         // 400 bytes, 10 levels, 2 files, 3 values, 10 characters per string, and 8 per name or path.
         KanbanLimits limits = new KanbanLimits(400, 10, 2, 3, 10, 8);
+        // Three values: the list and its two elements.
         Kanban fits = Kanban.of(Map.of("a", List.of(1, 2)));
         assertThat(KanbanCodec.decode("application/json", KanbanCodec.toJson(fits, limits), limits)
                         .kanban())
@@ -186,6 +190,7 @@ class KanbanCodecTest {
         assertOverLimit(Kanban.of(Map.of("a".repeat(9), 1)), limits, "longer than 8 characters");
         assertOverLimit(Kanban.empty().withFiles("", List.of("a", "b", "c")), limits, "more than 2 entries");
         assertOverLimit(Kanban.empty().withFiles("123456789", List.of()), limits, "dataPath is longer than 8");
+        // The same limits, but only 30 bytes.
         KanbanLimits small = new KanbanLimits(30, 10, 2, 3, 10, 8);
         assertOverLimit(
                 Kanban.of(Map.of("a", "x".repeat(9))).withTimes("12345678", "12345678"), small, "the limit is 30");

@@ -71,7 +71,7 @@ class KanbanSchemaTest {
         });
         // Both outcomes must be common, unless only a few seeds were run.
         assertThat(valid.get() + invalid.get() < 1_000 || (valid.get() > 100 && invalid.get() > 100))
-                .as("%d right and %d wrong ones were tried", valid.get(), invalid.get())
+                .as("%d valid and %d invalid kanban were generated", valid.get(), invalid.get())
                 .isTrue();
     }
 

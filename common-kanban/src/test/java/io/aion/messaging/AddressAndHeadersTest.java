@@ -47,6 +47,7 @@ class AddressAndHeadersTest {
                     .withMessageContaining("lists several hosts, but AION accepts only one")
                     .withMessageNotContaining("secret");
         }
+        // Commas in the password or the virtual host are allowed.
         assertThat(new BrokerAddress("amqp://me:a,b@host/c,d").virtualHost()).isEqualTo("c,d");
     }
 
@@ -91,14 +92,16 @@ class AddressAndHeadersTest {
         malformed.put(TrailHeaders.LEFT, "12");
         // The message has none of the properties that carry its ids.
         Trail trail = TrailHeaders.read(null, "", null, malformed, Clock.systemUTC());
+        // It gets a new id, and starts a flow (trace) of its own.
         assertThat(trail.id()).isNotEmpty().isEqualTo(trail.flow());
         assertThat(trail.sent()).isZero();
         assertThat(trail.number()).isZero();
+        // A number written as text is accepted, and the list of 40 parents is truncated.
         assertThat(trail.left()).isEqualTo(12);
         assertThat(trail.parents()).hasSize(Trail.MAX_PARENTS);
         assertThat(TrailHeaders.read(null, null, null, Map.of(), Clock.systemUTC())
                         .id())
-                .as("two without an id are two kanban")
+                .as("each message without an id gets a different one")
                 .isNotEqualTo(trail.id());
     }
 
@@ -110,11 +113,13 @@ class AddressAndHeadersTest {
         Map<String, Object> headers = DeadHeaders.addTo(Map.of("aion-sent", 5L), dead);
         assertThat(DeadHeaders.read(headers)).isEqualTo(dead);
         assertThat(DeadHeaders.removeFrom(headers)).isEqualTo(Map.of("aion-sent", 5L));
+        // A long reason is truncated.
         assertThat(DeadHeaders.read(DeadHeaders.addTo(
                                 null, new DeadHeaders.FailureInfo("x".repeat(100_000), "q", "", 0, at)))
                         .reason())
                 .hasSizeLessThan(5_000);
-        // RabbitMQ's own headers. A "to." queue is a bridge, which forwards messages by letting them expire.
+        // Without AION's headers, RabbitMQ's own are read. A "to." queue forwards messages by letting them expire, so
+        // an expiry there is not the failure.
         assertThat(DeadHeaders.read(Map.of(
                                 "x-first-death-reason", "expired",
                                 "x-first-death-queue", "to.a.001.q",
@@ -123,7 +128,7 @@ class AddressAndHeadersTest {
                                                 Map.of("reason", "rejected", "queue", "q"),
                                                 Map.of("reason", "expired"))))
                         .queue())
-                .as("a bridge only passes on")
+                .as("the queue that rejected the message, not the one that forwarded it")
                 .isEqualTo("q");
         assertThat(DeadHeaders.read(Map.of("x-first-death-reason", "delivery_limit", "x-first-death-queue", "q")))
                 .matches(d -> d.queue().equals("q") && d.reason().contains("delivery_limit"));

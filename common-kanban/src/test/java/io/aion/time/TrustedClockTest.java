@@ -45,6 +45,8 @@ class TrustedClockTest {
 
     @Test
     void deviceWithoutABatteryRecoversFrom1970Immediately() {
+        // The clock starts in 1970, and is set after this time. forPlausibleDates is for data that is never written
+        // with a 1970 date, so it trusts the recovery at once.
         for (Duration offline : List.of(Duration.ofMinutes(1), TrustedClock.JUMP_GRACE_PERIOD.multipliedBy(9))) {
             TrustedClock clock = TrustedClock.forPlausibleDates(Optional.of(START), Optional.empty(), START);
             assertThat(trustedTime(clock, Instant.EPOCH, START)).isEqualTo(Instant.EPOCH);
@@ -56,7 +58,7 @@ class TrustedClockTest {
         TrustedClock clock = TrustedClock.forPlausibleDates(Optional.of(START), Optional.empty(), START);
         clock.update(Instant.EPOCH, START);
         assertThat(trustedTime(clock, START.plus(YEARS), START))
-                .as("further than before is a jump")
+                .as("a recovery to a date far beyond the last trusted time is a jump")
                 .isEqualTo(START);
     }
 
@@ -83,7 +85,7 @@ class TrustedClockTest {
     @Test
     void jumpWhileAionWasStoppedAlsoNeedsTheGracePeriod() {
         TrustedClock clock = new TrustedClock(Optional.of(START.minus(Duration.ofHours(20))), START);
-        assertThat(trustedTime(clock, START, START)).as("a night").isEqualTo(START);
+        assertThat(trustedTime(clock, START, START)).as("20 hours are no jump").isEqualTo(START);
         Instant last = START.minus(YEARS);
         clock = new TrustedClock(Optional.of(last), START);
         assertThat(trustedTime(clock, START, START)).isEqualTo(last);
@@ -115,15 +117,19 @@ class TrustedClockTest {
     @Test
     void gracePeriodFromBeforeARestartDoesNotCountForAnotherDate() {
         Duration almost = TrustedClock.JUMP_GRACE_PERIOD.minusMinutes(1);
+        // The previous run's jump needs one more minute. In all three cases below, two minutes must not complete it.
         Optional<TrustedClock.UntrustedJump> pendingJump =
                 Optional.of(new TrustedClock.UntrustedJump(START.plus(YEARS), almost));
+        // The clock starts at that jump's date, and then moves to another.
         TrustedClock clock = new TrustedClock(Optional.of(START), pendingJump, START);
         assertThat(trustedTime(clock, START.plus(YEARS), START)).isEqualTo(START);
         Instant later = START.plus(Duration.ofMinutes(2));
         assertThat(trustedTime(clock, later.plus(Duration.ofDays(9)), later)).isEqualTo(later);
+        // The clock starts at another date.
         clock = new TrustedClock(Optional.of(START), pendingJump, START);
         assertThat(trustedTime(clock, START.plus(Duration.ofDays(9)), START)).isEqualTo(START);
         assertThat(trustedTime(clock, later.plus(Duration.ofDays(9)), later)).isEqualTo(later);
+        // The clock starts correct, and then makes the same jump again.
         clock = new TrustedClock(Optional.of(START), pendingJump, START);
         assertThat(trustedTime(clock, START, START)).isEqualTo(START);
         assertThat(trustedTime(clock, later.plus(YEARS), later)).isEqualTo(later);

@@ -24,6 +24,7 @@ class AlarmTriggerTest {
 
     @Test
     void parserUnderstandsCommonConditions() {
+        // The leading "|" tests an empty cell. NO and NC are normally open and normally closed contacts.
         assertConditions(
                 "!= 0", "|Digital|Discrete|Bit|BOOL|When True|TRUE|On|1|Rising edge|On rising edge|Active high|High");
         assertConditions(
@@ -47,6 +48,7 @@ class AlarmTriggerTest {
             assertThat(file.errors()).as(cell).singleElement().asString().contains("a.csv:2:", "'" + cell + "'");
             assertThat(file.limits().limitsOf("")).extracting(Limit::tag).containsExactly("other");
         }
+        // These are errors too, although the message need not show the cell.
         for (String cell : List.of("> 2 and < 5", "< 2 for 5 s", "> 10³", "< .5", ">", "Analog", "if".repeat(50_000))) {
             assertThat(read("Tag,Text,Condition\nREADY,," + cell)).as(cell).isEqualTo("error");
         }
@@ -68,7 +70,9 @@ class AlarmTriggerTest {
                     .asString()
                     .contains("a.csv:2: warning", header, "('WORD', 'Motor', 'E-Stop', 'Low', '3', 'INT'): 2-8");
         }
+        // With "Sensor" ignored, nothing says whether 80 is a high or a low limit.
         assertThat(read("Tag,Type,Limit\nheat,Sensor,80")).isEqualTo("error");
+        // These columns can only hold a condition, so an unknown word in them is an error.
         for (String header : List.of("Condition", "Trigger mode", "Limit mode", "Operator")) {
             assertThat(read("Tag,Text," + header + "\nestop,,E-Stop")).isEqualTo("error");
         }
@@ -76,6 +80,7 @@ class AlarmTriggerTest {
 
     @Test
     void aWarningListsAtMostTwentyLinesAndWords() {
+        // 50 rows with different unknown words, on the even lines from 2.
         String rows = IntStream.range(0, 50)
                 .mapToObj(i -> "a%1$d,,kind%1$dx\nb%1$d,,true\n".formatted(i))
                 .collect(Collectors.joining());
@@ -97,15 +102,18 @@ class AlarmTriggerTest {
         assertThat(read(header + "Low,= 5")).isEqualTo("x (= 5): = 5");
         assertThat(read(header + "Below setpoint,2")).isEqualTo("x: low 2");
         assertThat(read(header + "HH,>= 95")).isEqualTo("x (trip): high 95");
+        // An unknown condition is only a warning if the limit has its own operator.
         assertThat(read(header + "Temperature,> 80")).isEqualTo("warning x: high 80");
     }
 
     @Test
-    void aLevelThatANumericFlagCannotPassGetsAWarning() {
+    void highOrLowLimitThatAZeroOrOneFlagCannotCrossGetsAWarning() {
         String header = "Tag,Condition,Limit\nx,";
+        // A flag that is sent as 0 or 1 is never above 1 or below 0.
         assertThat(read(header + "HIGH,1")).isEqualTo("warning x: high 1");
         assertThat(read(header + "LOW,0")).isEqualTo("warning x: low 0");
         assertThat(read(header + "HIGH,= 1")).isEqualTo("x (= 1): = 1");
+        // No warning for an explicit operator, a limit that a flag can cross, or a number with a unit.
         for (String cells : List.of("LOW,< 0", ">,1", "LOW,1", "HIGH,0", "HIGH,1 bar")) {
             assertThat(read(header + cells)).as(cells).startsWith("x: ");
         }
@@ -113,6 +121,8 @@ class AlarmTriggerTest {
 
     @Test
     void aNumberWithoutADirectionIsOnlyAStateOrACode() {
+        // Without an operator, a setpoint must be a state (0 or 1), and an alarm value must be a fault code (an
+        // integer).
         assertThat(read("Tag,Setpoint\nx,2")).isEqualTo("error");
         assertThat(read("Tag,Text,Alarm value\nx,,2.5")).isEqualTo("error");
         assertThat(read("Tag,Type,Setpoint\nx,Analog,1")).isEqualTo("error");
@@ -136,7 +146,8 @@ class AlarmTriggerTest {
         file.checkTypes(
                 TagRanges.of(Path.of(""), services, services.microservice("a").orElseThrow()));
 
-        // The line number and severity of each finding.
+        // The line number and severity of each finding. A state doesn't fit an INT (line 4), a REAL takes neither a
+        // code nor a state (5, 6), and "=" on a REAL is doubtful (7).
         assertThat(file.faults())
                 .extracting(fault -> fault.split(":")[1] + fault.split(":")[2])
                 .containsExactly("4 error", "5 error", "6 error", "7 warning");
@@ -146,9 +157,12 @@ class AlarmTriggerTest {
     void theSuffixOfTheNameGivesTheDirection() {
         assertThat(read("Code,Tag,Setpoint\nLT1.HH,LT1,4\nLT1.H,LT1,3.5\nLT1_L,LT1,1\nLT1_LL,LT1,0.5"))
                 .isEqualTo("LT1 (trip): high 4; LT1: high 3.5; LT1 (low 1): low 1; LT1 (trip low 0.5): low 0.5");
+        // With the setpoint 1, TANK_LL is taken for the alarm's own bit, not for a level.
         assertThat(read("Tag,Setpoint\nheat_HH,95\nTANK_LL,1"))
                 .isEqualTo("heat_HH (trip): high 95; TANK_LL (= 1): = 1");
+        // In a tag, a single L may also mean "left".
         assertThat(read("Tag,Setpoint\nmotor_L,80")).isEqualTo("error");
+        // FAIL is not a level, so line 3 has no condition.
         assertThat(file("Name,Tag,Setpoint\nLT1.H,LT1,4\nLT1.FAIL,LT1,").groupedWarnings())
                 .singleElement()
                 .asString()
@@ -157,6 +171,7 @@ class AlarmTriggerTest {
 
     @Test
     void aBitNumberIsNotAFaultCode() {
+        // The 3 may be a mask, or a bit number counted from 0 or 1. The error shows how to name a bit in the tag.
         for (String header : List.of("Type", "Trigger type")) {
             assertThat(file("Trigger," + header + ",Trigger value,Message\n{[PLC]Faults},Bit,3,Overload")
                             .errors())
@@ -167,9 +182,10 @@ class AlarmTriggerTest {
     }
 
     @Test
-    void aColumnThatMayInvertARowIsReportedWithItsLine() {
+    void ignoredColumnThatMayInvertARowGetsAWarning() {
         assertThat(read("Tag,Text,Normal state\nx,,1")).isEqualTo("warning x: != 0");
         assertThat(read("Tag,Text,Trigger\nx,,Falling edge")).isEqualTo("warning x: != 0");
+        // Without a column "Tag", "Trigger" is the tag itself.
         assertThat(read("Trigger,Text\nx,")).isEqualTo("x: != 0");
     }
 
@@ -185,6 +201,7 @@ class AlarmTriggerTest {
                 level,Tank is full,HH,,above 95 %
                 """);
 
+        // "Digital", and "HH" without a number, don't say when the alarm is raised. The column Cause is ignored.
         assertThat(file.errors()).isEmpty();
         assertThat(file.limits().limitsOf("")).hasSize(6);
         assertThat(file.groupedWarnings())

@@ -30,12 +30,14 @@ class ColumnMappingTest {
                 A4,bar,>,1,5,6
                 """);
 
+        // Hysteresis is the distance from the limit to "back", the value that clears the alarm.
         assertThat(file.describeRows())
                 .containsExactly(
                         "a.csv:3: heat: rings above 80, after 2 min, hysteresis 5, \"Too hot\"",
                         "a.csv:4: oil: rings at or below 2.5, hysteresis 0.5",
                         "a.csv:5: run: rings while 0",
                         "a.csv:6: bar: rings above 5");
+        // An alarm above 5 can't clear at 6.
         assertThat(file.faults()).singleElement().asString().contains("a.csv:6: warning", "'6'");
         assertThat(file.ignoredColumns()).containsExactly("'Tag'", "'Limit -'", "'Priority'", "'Max'");
     }
@@ -52,6 +54,8 @@ class ColumnMappingTest {
                             "a.csv:1: FAULTS bit 3: rings while 1, after 5 s, high, \"Stop\"",
                             "a.csv:2: M401: rings while true or not 0, low, \"Jam\"");
         }
+        // "sep=;" is Excel's hint for the delimiter. Column 9 does not exist. A trip is a second limit, with high
+        // priority.
         assertThat(limits("{tag: 1, high: 2, tripHigh: 3, low: 9}", "sep=;\nheat;80,5;90")
                         .describeRows())
                 .containsExactly("a.csv:2: heat: rings above 80.5", "a.csv:2: heat: rings above 90, high");
@@ -75,6 +79,7 @@ class ColumnMappingTest {
                         "a.csv:2: p1, heat: rings at or above -5",
                         "a.csv:3: p1, word bit 2: rings while 1",
                         "a.csv:4: stop: rings while 0");
+        // A row can't have two comparisons.
         assertThat(file.errors()).singleElement().asString().startsWith("a.csv:5:");
     }
 
@@ -95,6 +100,7 @@ class ColumnMappingTest {
                 not in use,no
                 """);
 
+        // Lines 2 to 7 look like sentences or formulas. Backticks mark a name, and line 12 is disabled.
         assertThat(file.errors()).isEmpty();
         assertThat(file.groupedWarnings())
                 .satisfiesExactly(
@@ -121,7 +127,7 @@ class ColumnMappingTest {
     }
 
     @Test
-    void aMissingHeaderOrTwoKindsOfLimitRefuseTheWholeFile() {
+    void mappingToAMissingHeaderOrToTwoKindsOfLimitInvalidatesTheFile() {
         for (String mapping : List.of("{delay: Wait}", "{high: High, bit: Bit}")) {
             assertThat(limits(mapping, "Tag,High,Bit\nheat,80,1").limits().isComplete())
                     .as(mapping)
@@ -130,7 +136,8 @@ class ColumnMappingTest {
     }
 
     @Test
-    void oneSettingMapsTheTagListAndTheMachineListAndAUnitHasItsOwn() {
+    void columnsAlsoMapAConnectorsTagAndMachineLists() {
+        // One "columns" serves both the list of tags (read) and the list of machines. A Modbus unit may have its own.
         ReadyMade connector = readyMade(
                 "modbus: {machines: m.csv, read: t.csv, columns: {tag: Point, address: Reg, unit: EU, machine: 2, host: 1, unitId: 3}}");
         ReadyMade gateway = readyMade(
@@ -143,6 +150,7 @@ class ColumnMappingTest {
                         .describeRows())
                 .containsExactly("m.csv:1: press-1: host 10.0.0.1, unit 7");
         assertThat(TagList.of("u.csv", bytes("40001;heat"), gateway).names()).containsExactly("heat");
+        // Without a mapping, the error lists the unknown headers and suggests one.
         assertThat(MachineList.of("m.csv", bytes("Line,Node\na,b"), readyMade("s7: {machines: m.csv, read: t.csv}"))
                         .errors())
                 .singleElement()
@@ -178,9 +186,11 @@ class ColumnMappingTest {
                         "a.csv:4: c: rings above 1 or while true");
         assertThat(limits("{}", "Tag,Limit\na,> 1 200 rpm").describeRows())
                 .containsExactly("a.csv:2: a: rings above 1200");
+        // Wrong digit groups, an ambiguous comma and a superscript are errors.
         for (String cell : List.of("1 20", "1 2000", "1200 300", "0 200", "１，５００", "10³")) {
             assertThat(limits("{}", "Tag;High\na;" + cell).errors()).as(cell).hasSize(1);
         }
+        // 1.500 may mean 1.5 or 1500.
         assertThat(limits("{}", "Tag;High;Delay (ms)\na;1;1.500").faults())
                 .singleElement()
                 .asString()
@@ -188,16 +198,17 @@ class ColumnMappingTest {
     }
 
     @Test
-    void aTriggerBitNeedsNoConditionAndAClassWithoutAPriorityIsNamed() {
+    void triggerBitsNeedNoConditionAndAnUnknownClassWithoutAPriorityWarns() {
         LimitsFile file = limits(
                 "{}",
                 "Alarm text,Class,Trigger tag,Trigger bit,Priority\nJam,Errors,F,0\nStop,SAFETY,F,1\nDoor,Doors,F,2,Low");
 
+        // The class "Errors" implies a priority, and the row of "Doors" has its own.
         assertThat(file.groupedWarnings()).singleElement().asString().endsWith("('SAFETY'): 3");
     }
 
     @Test
-    void anEmptyConditionConfirmsThatTheRowsHaveNone() {
+    void mappingConditionToNothingSilencesTheWarningAboutMissingConditions() {
         String csv = "| Tag | Text |\n|---|---|\n| jam | Jam |";
 
         assertThat(limits("{}", csv).groupedWarnings())
@@ -210,6 +221,7 @@ class ColumnMappingTest {
 
     @Test
     void aHeaderWithATimeBaseIsNotAUnit() {
+        // The delay column is ignored, rather than read as 5 ms.
         assertThat(limits("{}", "Tag,High,Delay [100ms]\na,2,5").describeRows())
                 .containsExactly("a.csv:2: a: rings above 2");
     }

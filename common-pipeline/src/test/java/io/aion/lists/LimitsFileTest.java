@@ -35,6 +35,8 @@ class LimitsFileTest {
 
     private static void assertReads(String encoding, String delimiter, String text) {
         String header = "Unit;Tag name;HIGH;Low limit;Hysteresis;Delay (s);Text\r\n";
+        // One valid row, among a title, a repeated header, a comment and a row without a limit. ="007" is Excel's way
+        // to keep leading zeros.
         String csv = "Limits of hall 2\r\n\r\n" + header + "bar; =\"007\" ;1,013;-;0,5;1,5;\"" + text + "\"\r\n"
                 + header + "# old;a;1\r\nmm;without a limit\r\n";
 
@@ -49,6 +51,7 @@ class LimitsFileTest {
 
     @Test
     void parserRecognizesCommonLimitHeaders() {
+        // Min and Max, and headers such as "High (raw)", give way to a better match.
         for (String csv : List.of(
                 "Tag,Min,Max,Alarm Low,Alarm High\nheat,0,400,10,80",
                 "Name,Description\nHall 2,Presses\nTag,Low,High\nheat,10,80",
@@ -69,6 +72,7 @@ class LimitsFileTest {
                 "Tag,Alarm Low,Warning Low,High (warning),High Alarm [bar]",
                 "Name,Untere Alarmgrenze,Untere Warngrenze,Obere Warngrenze,Obere Alarmgrenze",
                 "タグ名,下下限値,下限値,上限値,上上限値")) {
+            // A row with only a trip level, such as oil, keeps its own priority.
             assertThat(levels(header + ",Priority\nheat,5,10,80,95,Medium\noil,,,,7,Low"))
                     .as(header)
                     .containsExactly(
@@ -77,7 +81,8 @@ class LimitsFileTest {
     }
 
     @Test
-    void aDisabledRowHasNoBoundsAndIsNamed() {
+    void disabledRowHasNoBoundsAndIsListedInAWarning() {
+        // Only line 3 is in effect: FALSE and "nein" disable a row, and "-" is an empty cell.
         String csv = "Tag,High,Enabled\na,1,FALSE\na,2,\nb,to do,nein\nc,-,1\n";
 
         assertThat(levels(csv))
@@ -95,10 +100,11 @@ class LimitsFileTest {
         assertThat(file("Tag,High,Delay (scans)\na,1,5").faults().toString()).contains("'5scans' is not a duration");
     }
 
-    /** A short last row may mean a half-saved file. The map's keys are the ends of the file's previous version. */
+    /** A last row with too few cells and no line break, here "b,1", may mean that the file is only half saved. */
     @Test
     void aShortLastRowIsAnErrorOnlyIfItReplacesAWholeOne() {
         String start = "tag,low,high\na,1,2\n";
+        // Maps the end of the file's previous version to whether the new version is valid.
         Map.of("", true, "b,0", true, "b,1,2", false, "b,1,2\nc,1,2\n", false).forEach((earlier, valid) -> {
             LimitsFile saved = file(start + "b,1");
             assertThat(saved.faults()).isEmpty();
@@ -151,6 +157,7 @@ class LimitsFileTest {
                         "bar: low 2.5",
                         "level (trip): high 95",
                         "flow: low 3");
+        // A unit after the number is ignored, but further words are an error.
         assertThat(file("Tag,Limit\nheat,> 80 for 5 s").errors()).hasSize(1);
     }
 
@@ -161,6 +168,7 @@ class LimitsFileTest {
         assertThat(sharedLimits(rows).map(limit -> String.join("|", limit.tag(), limit.text(), limit.priority())))
                 .containsExactly("DB 2 DBX 1.0|Door is open|normal", "DB 2 DBX 1.1|Jam|high");
         assertThat(file(rows).notes().toString()).contains("no header");
+        // The columns are guessed only if the first row has a Siemens S7 bit address.
         assertThat(file("a;b;c;d;e\n" + rows).errors().toString()).contains("no line has the headers");
     }
 
@@ -250,6 +258,7 @@ class LimitsFileTest {
                 "Tag,High,Off delay,Delay,Priority,Hysteresis,Only if\nheat,80,T#5s,soon,x,2 %,the line is running");
 
         assertThat(file.errors()).isEmpty();
+        // One warning for each of the five cells after the limit. The limit works without them.
         assertThat(file.faults()).hasSize(5).allMatch(fault -> fault.startsWith("a.csv:2: warning: "));
         assertThat(file.limits().limitsOf(""))
                 .extracting(Limit::highClear, Limit::delayMillis, Limit::priority)
@@ -258,6 +267,7 @@ class LimitsFileTest {
 
     @Test
     void ambiguousNumberAffectsOnlyItsRowAndWarnsIfTheFileHasBothDecimalSeparators() {
+        // 1.500 may mean 1.5 or 1500. Below, the 0.5 shows that the point is a decimal separator.
         assertThat(file("Tag;High\na;1.500\na;7").limits().limitsOf(""))
                 .extracting(Limit::high)
                 .containsExactly(7.0);
@@ -268,7 +278,8 @@ class LimitsFileTest {
     }
 
     @Test
-    void prioritiesFromZeroToFourMayBeReversed() {
+    void prioritiesFromZeroToFourWarnThatTheScaleMayBeReversed() {
+        // In lists from the SCADA system Ignition, 4 is the highest priority. In AION, it is the lowest.
         LimitsFile file = file("Tag,High,Priority\na,1,2\nb,1,4\nc,1,0");
 
         assertThat(file.faults())
@@ -277,6 +288,7 @@ class LimitsFileTest {
                 .startsWith("a.csv:3: warning: ")
                 .contains("Ignition");
         assertThat(file.limits().limitsOf("")).extracting(Limit::priority).containsExactly("normal", "low", "high");
+        // These can't be mistaken for Ignition's scale: no 0 or 4, a prefix, or a number above 4.
         for (String rows : List.of("a,1,1\nb,1,3", "a,1,P1\nb,1,P4", "a,1,4\nb,1,5")) {
             assertThat(file("Tag,High,Priority\n" + rows).faults()).isEmpty();
         }
@@ -284,6 +296,8 @@ class LimitsFileTest {
 
     @Test
     void theHeadersOfAlarmListsDoNotChangeAListOfLimits() {
+        // An alarm list is the other format, without low and high columns. "Text (en)" and "Name,Description" could be
+        // its headers.
         assertThat(sharedLimits("Tag,High,Text (en),Off delay\nheat,80,Hot\nTag,High,Text (en)")
                         .map(Limit::text))
                 .containsExactly("Hot");
@@ -295,6 +309,7 @@ class LimitsFileTest {
     void fileWithoutRowsIsValidButOneWithoutAHeaderIsNot() {
         assertThat(LimitsFile.of("a.csv", "tag,high".getBytes(UTF_8)).limits().isComplete())
                 .isTrue();
+        // The last text is the start of a ZIP file, such as an .xlsx.
         for (String text : List.of("", "tag,value\na,1", "PK\u0003\u0004")) {
             assertThat(LimitsFile.of("a.csv", text.getBytes(UTF_8)).errors().toString())
                     .contains("no line has the headers");

@@ -44,6 +44,7 @@ class InstanceRoutesTest {
 
     @Test
     void routeKeepsTheInstanceNumberAndWrapsAroundTheTargetsScale() {
+        // "source" has three instances, "two" has two, and "one" has one.
         assertThat(routes.destinations("source", "alert", 2)).containsExactly(here("one", 1), here("two", 2));
         assertThat(routes.destinations("source", "alert", 3)).containsExactly(here("one", 1), here("two", 1));
         assertThat(routes.destinations("source", "first", 3)).containsExactly(here("two", 1));
@@ -51,6 +52,7 @@ class InstanceRoutesTest {
 
     @Test
     void unknownKeyUsesDefaultAndUnknownInstanceHasNoDestination() {
+        // The entry "default" lists "two" twice, which gives one destination.
         assertThat(routes.destinations("source", "nonsense", 2)).containsExactly(here("two", 2));
         assertThat(routes.destinations("source", "", 1)).containsExactly(here("two", 1));
         assertThat(routes.destinations("source", "alert", 4)).isEmpty();
@@ -85,6 +87,8 @@ class InstanceRoutesTest {
 
     @Test
     void endOfAFlowIsDistinguishedFromAnUnroutedKey() {
+        // "one" has no routes at all. "keyed" has only "alert", so an output without a key ends there, but a wrong key
+        // is unrouted.
         assertThat(routes.endsFlow("one", "anything")).isTrue();
         assertThat(routes.endsFlow("keyed", "")).isTrue();
         assertThat(routes.endsFlow("keyed", "default")).isTrue();
@@ -99,7 +103,7 @@ class InstanceRoutesTest {
         assertThat(routes.endsFlow("loop", "again")).isFalse();
         assertThat(routes.endsFlow("last", "")).isTrue();
         assertThat(routes.endsFlow("last", "default")).isTrue();
-        assertThat(routes.endsFlow("last", "nonsense")).as("takes default").isTrue();
+        assertThat(routes.endsFlow("last", "nonsense")).as("an unknown key takes the empty default route").isTrue();
         assertThat(routes.endsFlow("last", "alert")).isFalse();
     }
 

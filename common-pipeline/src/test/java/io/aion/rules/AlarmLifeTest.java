@@ -39,7 +39,7 @@ class AlarmLifeTest {
     }
 
     @Test
-    void acknowledgingEmitsOneKanbanForOneAlarmEvenWithoutARouteForSeen() {
+    void acknowledgingAffectsOneAlarmAndEmitsOneKanban() {
         RuleBench bench =
                 new RuleBench(WARM + OPERATOR_ROUTES).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
         bench.take();
@@ -50,6 +50,7 @@ class AlarmLifeTest {
                         json(
                                 "{f: a, t: 8, alarm: {state: seen, text: 'a has 8 at {at[0]}', since: '2026-03-02T08:00:00.000Z', priority: high, value: 8, user: ann}}"));
         assertThat(bench.listed()).extracting(alarm -> alarm.seen() != null).containsExactly(true, false);
+        // The kanban is emitted even without a route for "seen".
         assertThat(bench.change(WARM).act(7, Kind.SEEN, Map.of("f", "b")).takeKeys())
                 .containsExactly("seen 7");
         assertThat(bench.listed()).allMatch(alarm -> alarm.seen() != null);
@@ -76,6 +77,7 @@ class AlarmLifeTest {
                 .act(9_000, Kind.SEEN, GROUP_A)
                 .old(5_000, "{f: a, t: 1}");
 
+        // The reading from 5_000 still clears the alarm, but its output is not dated before the acknowledgement.
         assertThat(bench.takeKeys()).containsExactly("raised 0", "seen 9000", "cleared 9000");
     }
 
@@ -90,6 +92,7 @@ class AlarmLifeTest {
         assertThat(bench.listed())
                 .extracting(ListedAlarm::shelved)
                 .containsExactly(new ListedAlarm.Shelving("ann", "2026-03-02T08:01:00.010Z", "repair"));
+        // Shelving also acknowledges. The first alarm still clears, but later ones are muted until the shelving ends.
         assertThat(bench.until(70_000).takeKeys())
                 .containsExactly("raised 0", "seen 10", "shelved 10", "cleared 20", "unshelved 60010", "raised 60010");
         assertThat(bench.raised()).singleElement().matches(alarm -> alarm.seen() == null);
@@ -120,6 +123,7 @@ class AlarmLifeTest {
                 .live(2_000, "{t: 8}")
                 .live(7_000, "{t: 1}");
 
+        // The delay starts at 1_000, 7_000 and 20_000. Only the last one runs for its full 5 s.
         assertThatThrownBy(() -> bench.live(8_000, "{}")).isInstanceOf(RuleRefusalException.class);
         assertThat(bench.live(20_000, "{t: 1}").until(60_000).takeKeys()).containsExactly("raised 0", "cleared 25000");
     }
@@ -133,13 +137,14 @@ class AlarmLifeTest {
     }
 
     @Test
-    void anErasedPersonLeavesNoTraceAndAMachineKeepsItsAlarm() {
+    void erasedValueLeavesNoTraceAndAnAlarmThatMentionedItSurvives() {
         RuleBench bench = new RuleBench(WARM)
                 .live(0, "{f: B-17, t: 8}")
                 .live(1, "{f: B-17, t: 1}")
                 .live(2, "{f: a, t: 8, at: [B-17]}")
                 .act(3, Kind.SHELVE, GROUP_A);
 
+        // B-17 is a person's badge. Fridge a's alarm mentions it, and is raised again without the erased reading.
         assertThat(bench.erase("B-17").state.entries().toString()).doesNotContain("B-17");
         assertThat(bench.until(70_000).raised()).extracting(ListedAlarm::text).containsExactly("a has {t} at {at[0]}");
     }

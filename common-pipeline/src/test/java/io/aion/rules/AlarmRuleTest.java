@@ -29,6 +29,7 @@ class AlarmRuleTest {
 
         bench.send(RuleBench.kanban("{bar: 200}"), "slow", 1_000).send(RuleBench.kanban("{bar: 0}"), "slow", 2_000);
 
+        // The output is not dated before the newest reading, at 60_000.
         assertThat(bench.takeKeys()).containsExactly("raised 60000");
         assertThat(bench.live(61_000, "{bar: 0}").takeKeys()).containsExactly("cleared 61000");
     }
@@ -65,6 +66,7 @@ class AlarmRuleTest {
                         "m1", // sender
                         240L, // value
                         null)); // measured
+        // 178 is below the limit, but not below 175.
         bench.live(4_000, "{bar: 178}").live(5_000, "{bar: 200}").live(9_000, "{bar: 174}");
         assertThat(bench.takeKeys()).containsExactly("cleared 9000");
         assertThat(bench.raised()).isEmpty();
@@ -102,6 +104,7 @@ class AlarmRuleTest {
 
     @Test
     void backlogIsNotSilenceButAGapInItIs() {
+        // The rule starts an hour after these kanban. Only the gap from 40_000 to 100_000 exceeds 30 s.
         RuleBench bench = new RuleBench("alarm: {silence: 30s}", 3_600_000);
         List.of(0, 20_000, 40_000, 100_000).forEach(time -> bench.old(time, "{}"));
 
@@ -117,7 +120,7 @@ class AlarmRuleTest {
     }
 
     @Test
-    void aNewLimitKeepsTheAlarmAndANewByClearsIt() {
+    void changedLimitKeepsTheAlarmButChangedGroupingClearsIt() {
         RuleBench bench = new RuleBench(HIGH).live(0, "{bar: 200}").until(5_000);
 
         bench.change(HIGH.replace("180", "190")).live(6_000, "{bar: 200}");

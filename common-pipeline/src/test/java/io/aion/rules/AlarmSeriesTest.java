@@ -60,7 +60,8 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void orderOrComparedTopicLevelDoesNotSplitTheAlarm() {
+    void topicLevelsAndFieldsThatNameNoOriginDoNotSplitTheAlarm() {
+        // Levels with these names never identify a device, so both readings belong to one alarm.
         for (String level : List.of("order", "lot_id", "shift", "mode", "severity")) {
             for (String rule : List.of(WHEN, LIMITS)) {
                 RuleBench bench = bench(rule + OVEN)
@@ -71,6 +72,7 @@ class AlarmSeriesTest {
                 assertThat(bench.mixing()).isEmpty();
             }
         }
+        // If the condition only compares a level or the camera's name, that value is a measurement, not an origin.
         assertThat(bench("alarm: {when: mqtt.levels.door = 'open'}")
                         .live(0, message("n: 1", "door", "open", "since"))
                         .live(1, message("n: 1", "door", "shut", "since"))
@@ -81,6 +83,7 @@ class AlarmSeriesTest {
                         .live(1, "{camera: up}")
                         .takeKeys())
                 .containsExactly("raised 0", "cleared 1");
+        // A mere presence check leaves the camera an origin, so "yard" does not clear the alarm of "gate".
         assertThat(bench("alarm: {when: $exists(camera) and camera != null and n > 0}")
                         .live(0, "{camera: gate, n: 1}")
                         .live(1, "{camera: yard, n: 0}")
@@ -91,6 +94,7 @@ class AlarmSeriesTest {
     @Test
     void checkListsTheSplittingFieldsAndWarnsOfMixedGroups() {
         String plant = sender("m1", "mqtt: {url: 'mqtt://broker', subscribe: ['{line}/{press}/{order}/values']}");
+        // These are the results of aionctl check. Splitting fields are those by which the rule keeps separate alarms.
         ServicesFile file = RuleBench.parse(WHEN + plant).file().orElseThrow();
 
         assertThat(new SourceGraph(file).splittingFields(file.microservice("a").orElseThrow()))
@@ -106,13 +110,15 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void resetFromAnotherOriginClearsTheAlarmEachTime() {
+    void resetClearsOtherOriginsOnlyIfItsSenderHasNoReadingsOfItsOwn() {
         RuleBench bench = bench("alarm: {when: state = 'intruder', until: state = 'reset'}")
                 .live(0, "{camera: gate, state: intruder}")
                 .live(1, "{camera: yard, state: reset}")
                 .live(2, "{state: reset}");
         assertThat(bench.takeKeys()).containsExactly("raised 0", "cleared 2");
 
+        // Each form has the settings, and an alarming, a healthy and a reset message. p2 has readings, so its reset
+        // applies only to itself. The first reset from "desk" clears p1.
         for (List<String> form : List.of(
                 List.of("when: $exists(heat) and heat > 80, until: $exists(reset)", "heat: 90", "heat: 0", "reset: 1"),
                 List.of("when: body = 'jam', until: body = 'reset'", "body: jam", "body: fine", "body: reset"))) {
@@ -160,7 +166,7 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void anErasureAndForgetReachAnInheritedGroup() {
+    void erasureAndForgetApplyToGroupsInheritedFromAWindow() {
         RuleBench bench = bench(WHEN + window("badge"))
                 .live(0, "{heat: 90, badge: ann}")
                 .live(1, "{heat: 90, badge: bob}")
@@ -176,6 +182,7 @@ class AlarmSeriesTest {
     @Test
     void anEscalationKeepsRulesTagsAndLevelsApart() {
         String rule = "alarm: {when: alarm.state = 'raised', for: 1s}";
+        // The clearings at 1 to 3 concern another tag, level and rule, so the delay from 0 keeps running.
         RuleBench bench = bench(rule + sender("m1", LIMITS) + sender("m2", LIMITS))
                 .live(0, "{tag: heat, side: high, alarm: {state: raised}}")
                 .live(1, "{tag: bar, side: ok, alarm: {state: cleared}}")
@@ -197,24 +204,27 @@ class AlarmSeriesTest {
                     .send(kanban(reading.formatted(20, "m2")), "m2", 1);
 
             assertThat(bench.take("machine.name")).containsExactly("m1/p1");
+            // Coverage counts the limits of LIST. Only LIMITS checks them, once for each of the two machines.
             assertThat(bench.coverage("p1").checkedCount()).isEqualTo(rule.equals(LIMITS) ? 2 : 0);
             assertThat(bench.coverage("p1").blind()).hasSize(rule.equals(LIMITS) ? 0 : 1);
 
             bench = bench(rule
                     + modbusSender("m1", "{heat: 40001, n: 40002}")
                     + modbusSender("m2", "{bar: 40001, n: 40002}"));
+            // Here only m1 reads heat, so the name p1 needs no prefix.
             assertThat(bench.live(0, reading.formatted(90, "m1")).take("machine.name"))
                     .containsExactly("p1");
         }
     }
 
     @Test
-    void checkNamesASharedMachineWhoseTagsAreInFiles() {
+    void checkWarnsOfASharedMachineNameIfTheTagFilesOverlap() {
         SourceGraph machines =
                 new SourceGraph(RuleBench.parse(WHEN + modbusSender("m1", "a.csv") + modbusSender("m2", "b.csv"))
                         .file()
                         .orElseThrow());
 
+        // The second function stands in for each reader's tag file: first the same tag, then different ones.
         assertThat(machines.sharedMachineWarnings(_ -> List.of(), _ -> List.of("heat"))
                         .toString())
                 .contains("'m1' and 'm2' read the same tag and both call their machine 'p1'");
@@ -226,6 +236,7 @@ class AlarmSeriesTest {
     void aRaisedAlarmFollowsAChangeOfItsGroups() {
         String hot = "{heat: 90, press: p1, machine: {name: p1, source: m1}}";
         String halls = modbusSender("m1", "{heat: 40001}") + modbusSender("m2", "{heat: 40001}");
+        // The new senders split the alarm by press or by reader. It is neither raised again nor left behind.
         for (String senders : List.of(window("press"), halls)) {
             String reading = senders.equals(halls) ? hot : "{heat: 90, press: p1}";
             RuleBench bench = bench(WHEN).live(0, reading).act(1, Kind.SEEN, Map.of());
@@ -234,32 +245,38 @@ class AlarmSeriesTest {
 
             assertThat(bench.takeKeys()).containsExactly("raised 0", "seen 1", "cleared 3");
         }
+        // The reverse: the grouping is removed.
         RuleBench bench = bench(WHEN + window("press")).live(0, "{heat: 90, press: p1}");
         assertThat(bench.change(WHEN).live(1, "{heat: 20}").takeKeys()).containsExactly("raised 0", "cleared 1");
     }
 
     @Test
-    void oneSilentDeviceOrStaleTagIsAWarningAndASilentSourceIsNot() {
+    void silentDeviceOrStaleTagIsOnlyAWarningButASilentSourceIsSevere() {
         String rule = "alarm: {limits: limits.csv, silence: 10s}";
         RuleBench bench = bench(rule)
                 .live(0, message("heat: 1", "press", "p1", "values"))
                 .live(0, message("heat: 1", "press", "p2", "values"))
                 .live(20_000, message("heat: 1", "press", "p2", "values"));
         assertThat(bench.coverage().blind()).singleElement().matches(bench.coverage()::isWarning);
+        // So far only p1 was silent. Now p2 is too.
         assertThat(bench.until(40_000).coverage().blind()).hasSize(2).noneMatch(bench.coverage()::isWarning);
 
+        // Only the tag heat stops arriving.
         bench = bench(rule).live(0, "{heat: 1}").live(20_000, "{bar: 1}");
         assertThat(bench.coverage().blind()).singleElement().matches(bench.coverage()::isWarning);
+        // With machine.faults, a reading counts as complete, so heat is missing rather than stale.
         bench.live(21_000, "{bar: 1, machine: {faults: {}}}");
         assertThat(bench.coverage().blind())
                 .isNotEmpty()
                 .anyMatch(spot -> spot.cause().equals("missing"));
     }
 
-    /** The previous release named these alarms as it would a level called {@code unit}. */
+    /** The previous release kept a separate alarm for each order, which no later reading would clear. */
     @Test
     void theAlarmsOfPastOrdersEndAfterTheUpgrade() {
         for (String rule : List.of(WHEN, LIMITS)) {
+            // Builds that release's state: raises two alarms with the level "unit", which does split alarms, renames it
+            // to "order", and removes "watched", which that release did not store.
             RuleBench old = bench(rule + OVEN)
                     .live(0, message("heat: 90", "unit", "4711", "values"))
                     .live(1, message("heat: 90", "unit", "4712", "values"));
@@ -306,8 +323,9 @@ class AlarmSeriesTest {
     }
 
     @Test
-    void anAlarmThatWasNamedWithoutItsComparedLevelClears() {
+    void alarmStillClearsAfterANewConditionChangesItsMachineName() {
         String reading = "{heat: %d, mqtt: {topic: l1/p1/values, levels: {line: l1, press: p1}}}";
+        // While the condition compares only the press, the machine is named "l1". Afterwards it is "l1/p1".
         RuleBench bench = bench("alarm: {when: mqtt.levels.press != 'rig'}").live(0, reading.formatted(200));
 
         bench.change("alarm: {when: heat > 80 and mqtt.levels.press != 'rig'}").live(1, reading.formatted(20));
@@ -318,6 +336,7 @@ class AlarmSeriesTest {
 
     @Test
     void checkWarnsOfAnInheritedGroupUnlessByOrCombineIsSet() {
+        // The alarm inherits the window's "by", so the alarm of a finished batch would stay raised.
         assertThat(warnings(WHEN + window("batch"))).contains("forgetAfter");
         assertThat(warnings(LIMITS + window("batch"))).doesNotContain("forgetAfter");
         for (String rule : List.of(WHEN, LIMITS)) {

@@ -40,6 +40,7 @@ class BadValuesTest {
                 "(a ?: 0) > 5",
                 "b = 1 or a = 17",
                 "b = 0 ? a = 17 : false")) {
+            // An unreadable value, a doubtful value, and an unreachable machine.
             for (String bad : List.of(
                     "{a: null, b: 0" + BAD_A,
                     "{a: 0, b: 0" + BAD_A,
@@ -65,6 +66,7 @@ class BadValuesTest {
     @Test
     void readableFieldsStillDecide() {
         for (String when : List.of("a > 80 or b > 80", "b > 80 or a > 80", "$not(a <= 80 and (b <= 80))")) {
+            // b = 90 raises the alarm whatever a is. With b = 0, the result depends on a, so the reading is rejected.
             RuleBench bench = alarm("when: '" + when + "'").live(0, "{a: null, b: 90" + BAD_A);
 
             assertThatThrownBy(() -> bench.live(1, "{a: null, b: 0" + BAD_A)).hasMessageContaining("a is null");
@@ -85,6 +87,7 @@ class BadValuesTest {
                 .live(5_000, "{a: null" + BAD_A)
                 .live(6_000, "{a: false" + GOOD);
 
+        // Raised 3 s after 0, and cleared 3 s after 6_000.
         assertThat(bench.until(20_000).takeKeys()).containsExactly("raised 3000", "cleared 9000");
     }
 
@@ -102,6 +105,7 @@ class BadValuesTest {
         RuleBench bench =
                 alarm("when: a > 80, by: machine.name, forgetAfter: 10s").live(0, "{a: 90" + GOOD);
 
+        // Even this rejected reading restarts the 10 s, so the machine is forgotten at 18_000.
         assertThatThrownBy(() -> bench.live(8_000, "{a: null" + BAD_A)).hasMessageContaining("a is null");
         assertThat(bench.until(15_000).takeKeys()).containsExactly("raised 0");
         assertThat(bench.until(20_000).take("alarm.reason")).containsExactly("forgotten");
@@ -116,6 +120,7 @@ class BadValuesTest {
 
     @Test
     void aComputedOrKeptValueStaysBad() {
+        // The kanban at 2 has no a, so it gets the kept, bad value. Only the reading at 3 may clear the later alarms.
         String rule = "compute: {keep: {a: null}, set: {broken: a = 17}}";
         RuleBench compute = new RuleBench(rule).live(0, "{a: 17" + GOOD).live(1, "{a: null" + BAD_A);
         compute.change(rule).live(2, "{order: 7}").live(3, "{a: 0" + GOOD).live(4, "{order: 8}");
@@ -124,12 +129,14 @@ class BadValuesTest {
         for (RuleBench bench : List.of(
                 alarm("when: broken, combine: yes"),
                 alarm("limits: l.csv").change("alarm: {limits: l.csv, by: line}", "tag,high\nbroken,0\n"))) {
+            // Adds the field "line", by which the second alarm groups.
             outputs.forEach(output -> bench.old(
                     output.time() - RuleBench.ZERO,
                     output.kanban().withMetadata(Metadata.with(output.metadata(), "line", 1L))));
 
             assertThat(bench.takeKeys()).containsExactly("raised 0", "cleared 3");
         }
+        // Once the kept value is good, no fault is attached to other kanban.
         assertThat(outputs.getLast().metadata()).doesNotContainKey("machine");
     }
 
@@ -149,10 +156,12 @@ class BadValuesTest {
             assertThat(direct.takeKeys()).as(pick).containsExactly("raised 0", "cleared 1");
             assertThat(isBad("heat", pick, "null")).as(pick).isFalse();
             assertThat(isBad("a", pick, "null")).as(pick).isFalse();
+            // A bad value that is not null is selected instead of the spare.
             assertThat(isBad("heat", pick, "7"))
                     .as(pick + " with a doubtful value")
                     .isTrue();
         }
+        // Testing whether the sensor is broken gives a good result too.
         assertThat(isBad("broken", "a = null", "null")).isFalse();
     }
 
@@ -166,6 +175,7 @@ class BadValuesTest {
                 "a != null ? b : [a]")) {
             assertThat(isBad("heat", expression, "null")).as(expression).isTrue();
         }
+        // For an unreachable machine, even a test for null has no valid result.
         RuleBench bench = alarm("when: a != null")
                 .live(0, "{a: 1" + GOOD)
                 .live(1, "{a: null, machine: {source: m1, faults: {}, offline: no answer}}");

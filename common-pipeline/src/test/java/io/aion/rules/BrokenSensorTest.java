@@ -61,6 +61,7 @@ class BrokenSensorTest {
             RuleBench bench = new RuleBench("compute: {set: {bar: '" + expression + "', psi: bar * 14, f: heat + 1}}")
                     .live(0, "{heat: 1" + BROKEN);
 
+            // psi depends on the sensor through bar, and f does not.
             assertThat(bench.take().getFirst().metadata())
                     .as(expression)
                     .containsEntry("bar", null)
@@ -74,6 +75,8 @@ class BrokenSensorTest {
 
     @Test
     void otherFailuresStillGoToTheDeadLetterQueue() {
+        // Each reading with its expression: a null without a fault, a misspelt field, a text in a good tag, a text in a
+        // doubtful tag, and an unreachable machine.
         Map.of(
                         "{heat: 1, raw: null" + GOOD,
                         "raw * 2",
@@ -95,6 +98,7 @@ class BrokenSensorTest {
     void aWindowKeepsTheOtherTagsWhileAWholeStructureIsUnreadable() {
         RuleBench bench = new RuleBench("window: {every: 1s, fields: {raw.a: [max], 'raw[0]': [max], heat: [max]}}")
                 .live(0, "{heat: 90" + BROKEN);
+        // Without a reported fault, the same null is an error.
         assertThatThrownBy(() -> bench.live(1, "{heat: 1, raw: null" + GOOD)).hasMessageContaining("no field raw");
 
         assertThat(bench.until(3_000).take().getFirst().metadata())
@@ -110,6 +114,7 @@ class BrokenSensorTest {
                 .live(1, "{heat: 1" + BROKEN)
                 .live(2, "{raw: 7" + GOOD);
 
+        // total is 5 + 7, and step is 7 - 5. n does not need the sensor, and counts all three readings.
         assertThat(bench.take().getLast().metadata())
                 .containsAllEntriesOf(RuleBench.json("{total: 12, step: 2, n: 3, machine: {source: m1, faults: {}}}"));
         assertThat(bench.blindFields()).isEmpty();
@@ -121,12 +126,14 @@ class BrokenSensorTest {
         assertThatThrownBy(() -> bench.live(0, "{heat: 1" + BROKEN)).isInstanceOf(RuleRefusalException.class);
         assertThat(bench.blindFields()).containsExactly("m1, raw: no valid value");
 
+        // Another machine's good reading does not help. m1's own does, and so does erasing m1.
         bench.live(1, "{raw: 1, heat: 1, machine: {source: m2, faults: {}}}");
         assertThat(bench.blindFields()).hasSize(1);
         assertThat(bench.live(2, "{raw: 1, heat: 1" + GOOD).blindFields()).isEmpty();
         assertThat(bench.live(3, "{heat: 90" + BROKEN).erase("m1").blindFields())
                 .isEmpty();
 
+        // These conditions don't need the value of raw.
         for (String when : List.of("heat > 80", "raw = null", "(raw != null ? raw : heat) > 80")) {
             assertThat(new RuleBench("alarm: {when: '" + when + "'}")
                             .live(0, "{heat: 1" + BROKEN)
@@ -144,6 +151,7 @@ class BrokenSensorTest {
                 .live(30_500, "{n: 9" + GOOD)
                 .until(42_000)
                 .take();
+        // "many" and "listed" are the same alarm, as a condition and as a CSV row. "none" is raised by an empty window.
         RuleBench many = new RuleBench("alarm: {when: n.increase > 2}");
         RuleBench listed = new RuleBench(WINDOW).change("alarm: {limits: l.csv}", "tag,high\nn.increase,2\n");
         RuleBench none = new RuleBench("alarm: {when: n.count = 0}");
@@ -162,6 +170,7 @@ class BrokenSensorTest {
 
     @Test
     void theZerosOfAHealthyMachineAreGood() {
+        // Empty windows are normal if the machine is polled only each minute, sends only changes, or is filtered.
         for (String senders : List.of(
                 service("m1", PRESS.replace("host", "every: 60000, host"), "a"),
                 service("m1", PRESS.replace("host", "onlyChanges: yes, host"), "a"),
@@ -174,6 +183,7 @@ class BrokenSensorTest {
                     .hasSize(3)
                     .allMatch(result -> BadValues.reasonOf(result.metadata(), "n") == null);
         }
+        // A null without a fault is not bad either.
         RuleBench nulls = new RuleBench(WINDOW + service("m1", PRESS, "a"))
                 .live(0, "{n: null" + GOOD)
                 .until(12_000);
@@ -183,6 +193,7 @@ class BrokenSensorTest {
 
     @Test
     void checkWarnsOfAFilterThatHidesOtherTags() {
+        // If raw breaks, these settings drop or divert the whole reading, including its heat.
         for (String settings : List.of(
                 "where: raw != null", "where: $exists(raw) and raw > 0", "key: \"bar > 5 ? 'a' : 'default'\"")) {
             assertThat(warnings("when: heat > 80", filter(settings)))
@@ -192,10 +203,12 @@ class BrokenSensorTest {
             assertThat(warnings("limits: l.csv", filter(settings), "bar", "heat"))
                     .contains("'a' misses");
 
+            // These alarms need bar anyway, or no tag at all.
             assertThat(warnings("limits: l.csv", filter(settings), "bar")).isEqualTo("[]");
             assertThat(warnings("when: bar > heat", filter(settings))).isEqualTo("[]");
             assertThat(warnings("silence: 30s", filter(settings))).isEqualTo("[]");
         }
+        // These filters pass a reading in which only raw is null.
         for (String where : List.of(
                 "$exists(raw)",
                 "raw = null or raw > 0",
@@ -215,12 +228,14 @@ class BrokenSensorTest {
 
             assertThat(warnings("when: heat > 80", senders)).as(faults).contains("'raw'");
         }
+        // The alarm needs only the filtered tag, so nothing else is hidden from it.
         assertThat(warnings("when: raw > 80", filter("where: $not($exists(machine.faults.raw))")))
                 .isEqualTo("[]");
     }
 
     @Test
     void checkWarnsOfAFilterThatMayRejectTheReplacementForANull() {
+        // g turns a broken raw into 0, so f's "bar = null" never matches, and f drops the reading.
         String senders = service("press", PRESS, "g")
                 + service("g", "compute: {set: {bar: 'raw != null ? raw : 0'}}", "f")
                 + service("f", "compute: {where: bar = null or bar > 0}", "a");
@@ -231,7 +246,8 @@ class BrokenSensorTest {
     }
 
     @Test
-    void checkWarnsOfEmptyWindowsBehindAFilterUntilTheOutageIsReported() {
+    void checkWarnsOfEmptyWindowsBehindAFilterUnlessOfflineHasARoute() {
+        // Behind a filter, a window can't tell an unreachable machine from a quiet one.
         String window = service("w", WINDOW, "a");
         String filtered = service("f", "compute: {where: $exists(raw)}", "w") + window;
         String reader = service("press", PRESS, "f");

@@ -45,6 +45,7 @@ class CoverageTest {
         assertThat(bench.until(6_999).take()).isEmpty();
         assertThat(bench.until(7_000).take("alarm.text")).containsExactly("p, heat has no valid value: it is NaN");
 
+        // An alarm that is already raised stays raised, and its limit counts as unchecked.
         RuleBench hot = bench(",heat,80\n")
                 .live(0, readingWith("heat: 200"))
                 .live(1_000, BROKEN)
@@ -57,6 +58,7 @@ class CoverageTest {
     void aShelvedSensorFaultDoesNotMuteTheLimit() {
         RuleBench bench =
                 bench(",heat,80\n").live(0, BROKEN).act(6_000, Kind.SHELVE, Map.of("machine.name", "p", "tag", "heat"));
+        // The shelved alarm is the sensor fault. It stays muted at 8_000, but the limit's alarm is raised at 20_000.
         bench.live(7_000, readingWith("heat: 1")).take();
 
         bench.live(8_000, BROKEN).live(20_000, readingWith("heat: 200"));
@@ -69,6 +71,7 @@ class CoverageTest {
     @Test
     void aLooseContactDoesNotRestartTheDelay() {
         RuleBench bench = bench(",heat,80,9s\n");
+        // The sensor fails every other second, and the high limit's 9 s delay still runs out.
         for (int second = 0; second < 20; second++) {
             bench.live(second * 1_000L, second % 2 == 0 ? readingWith("heat: 200") : BROKEN);
         }
@@ -90,6 +93,7 @@ class CoverageTest {
                 .extracting(Coverage.BlindSpot::text)
                 .containsExactly("p: no reading since 2026-03-02T08:00:00.000Z");
 
+        // "silence" overrides that time: 50 minutes later, the limit still counts as checked.
         bench.change(ALARM.replace("csv}", "csv, silence: 1h}"), HEADER + ",heat,80\n")
                 .live(20_000, readingWith("heat: 1"));
         assertThat(bench.until(3_000_000).coverage().checkedCount()).isOne();
@@ -102,6 +106,8 @@ class CoverageTest {
         RuleBench bench = bench(whole).live(0, reading);
         assertThat(bench.take()).hasSize(2);
 
+        // A removed row's alarm normally clears after 30 s. The half-saved file lasts only 20 s, and a mistyped tag or
+        // machine leaves a blind limit, which keeps the alarm.
         bench.change(ALARM, HEADER + ",heat,300\n").live(20_000, reading);
         bench.change(ALARM, HEADER + whole.replace("bar", "Bar"))
                 .live(21_000, reading)
@@ -130,6 +136,7 @@ class CoverageTest {
         RuleBench bench = bench(",brief,80,10s\n,lasting,80,10s\n").live(0, readingWith("brief: 80.4, lasting: 79.6"));
         bench.live(3_000, "{machine: {name: p, partial: true, minor: {brief: 79.6, lasting: 80.4}}}");
 
+        // At 3_000, "brief" falls below the limit and "lasting" rises above it.
         assertThat(bench.until(14_000).take("tag")).containsExactly("lasting");
     }
 
@@ -137,9 +144,11 @@ class CoverageTest {
     void aMachineOrTagThatIsNoLongerReadStopsFeedingAWindow() {
         String window = "window: {every: 1m, empty: yes, fields: {v: [timeMean, count]}}" + READER;
         String full = "{v: 1, machine: {time: now, partial: false}}";
+        // The machine falls silent, so its value does not carry over into the second minute.
         assertThat(new RuleBench(window).live(0, full).until(125_000).take("v.timeMean"))
                 .hasToString("[1.0, null]");
 
+        // After a full reading without v, a partial reading no longer implies v's last value.
         RuleBench bench = new RuleBench(window).live(0, full);
         assertThatThrownBy(() -> bench.live(1_000, full.replace("v:", "w:"))).hasMessageContaining("no field v");
         assertThat(bench.live(2_000, "{machine: {partial: true}}").until(65_000).take("v.count"))

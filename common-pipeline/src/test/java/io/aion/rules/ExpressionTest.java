@@ -97,7 +97,7 @@ class ExpressionTest {
     }
 
     @Test
-    void aComparisonWithNothingOrWithAnotherTypeIsRefused() {
+    void comparisonWithAMissingValueOrAnotherTypeIsRefused() {
         assertRefused("raw > empty[0].most", "no field empty[0].most");
         assertRefused("door and empty[0].active", "no field empty[0].active");
         assertRefused("raw > parts[mm > 5].mm", "the right side of '>' has no value");
@@ -106,6 +106,7 @@ class ExpressionTest {
         assertRefused("name in [5, 6]", "name is a text");
         assertRefused("parts.mm = 3", "value in list");
         assertRefused("$not(parts[mm > 5])", "$not($exists(");
+        // These field names need backticks, as the messages say.
         assertRefused("'Motor State' = 'fault'", "`Motor State`");
         assertRefused("oil-level < 5", "`oil-level`");
     }
@@ -124,20 +125,23 @@ class ExpressionTest {
     }
 
     @Test
-    void listsTextsAndTimesFollowTheReference() {
+    void listTextAndTimeFunctionsMatchJsonataOrAreRefused() {
         assertResult(
                 "[parts.mm = [1, 3], parts[0] = {'mm': 1}, zones[1] = null, null in zones]", "[true,true,true,true]");
         assertResult("$sort($distinct(mm))", "[9.5,10]");
+        // The sort is stable, so the multiples of 7 come first, in order.
         assertResult("$sort([1..500], function($a, $b) {$a % 7 > $b % 7})[[0..2]]", "[7,14,21]");
         assertResult("$match('a1b2', /[0-9]/, 1).match", "1");
         assertResult("$replace('1.2.3', '.', '..', 2)", "1..2..3");
         assertResult("$replace('7 kg', /([0-9]+) kg/, function($m) {'$' & $m.groups[0]})", "$7");
         assertResult("$split('a, b,c', /, */)", "[\"a\",\"b\",\"c\"]");
+        // 𠮷 is one character, although it takes two UTF-16 units.
         assertResult("$substring('𠮷田さん', 1, 1) & $pad('7', -3, '0')", "田007");
         assertResult(
                 "$formatNumber(-1234.5, '#.##0,00', {'decimal-separator': ',', 'grouping-separator': '.'})",
                 "-1.234,50");
         assertResult("$encodeUrl('http://a/b c') & $decodeUrl('+%20%2F')", "http://a/b%20c+ %2F");
+        // By ISO week numbering, this day belongs to the last week of 2026.
         assertResult("$fromMillis($toMillis('2027-01-01'), '[X0001]-W[W01], [w] of [xNn]')", "2026-W53, 5 of December");
         assertResult("$fromMillis($toMillis('10:20:30.5', '[H]:[m]:[s].[f]'))", "2026-03-02T10:20:30.500Z");
         assertResult("$contains('STÖRUNG', /störung/i)", "true");
@@ -149,11 +153,12 @@ class ExpressionTest {
     }
 
     @Test
-    void timeWithoutAZoneUsesTheZoneOfTheFile() {
+    void timeWithoutAZoneUsesTheConfiguredZone() {
         assertResult("$fromMillis($toMillis('2026-07-01T08:00:00Z'), '[H] [Z]', 'Europe/Berlin')", "10 +02:00");
         Expression times =
                 new Expression("x", "[$now('[H]'), $toMillis('2026-03-02T17:00:00'), $toMillis('17:00', '[H]:[m]')]");
 
+        // ZERO is 17:00 in Tokyo.
         assertThat(times.evaluateToJson(
                         Map.of(), new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
                 .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
@@ -161,6 +166,7 @@ class ExpressionTest {
 
     @Test
     void regularExpressionIsLimitedInEveryFunction() {
+        // T becomes a text with 60 commas, and P a pattern that backtracks catastrophically on it.
         for (String call : List.of("$contains(T, P)", "$match(T, P)", "$split(T, P)", "$replace(T, P, '')", "T ~> P")) {
             assertRefused(
                     call.replace("T", "$string([100..160])").replace("P", "/^" + "(.*),".repeat(10) + "OK$/"),
@@ -173,6 +179,7 @@ class ExpressionTest {
         assertWarns("degrees > $limit", "uses $limit");
         assertWarns("on and 'Motor State' = 'fault'", "a text in quotes");
         assertWarns("'Door Open'", "uses no field");
+        // The full-width space becomes part of the name.
         assertWarns("温度　> 80", "as the name of a field");
         assertWarns("温度(℃) > 80", "calls the field 温度");
         assertWarns("state = 'jam' or 'fault'", "a quoted text instead of a condition");
@@ -182,6 +189,7 @@ class ExpressionTest {
                 List.of("true", "$sender = 'm1'", "`a b` > 1", "($n := 2; a#$i[$i < $n])", "$map(a, $string)")) {
             assertThat(new Expression("when", valid).warnings()).as(valid).isEmpty();
         }
+        // These are syntax errors, with a hint.
         Map.of("Motor State = 1", "backticks", "rows.0.most > 1", "rows[0].max")
                 .forEach((text, hint) -> assertThatThrownBy(() -> value(text))
                         .isInstanceOfSatisfying(

@@ -80,7 +80,7 @@ class LimitRuleTest {
 
         bench.act(5_500, Kind.SEEN, Map.of("tag", "heat")).live(6_000, "{heat: 0.2}");
         assertThat(bench.takeKeys()).containsExactly("raised 3000", "seen 5500", "cleared 6000");
-        assertThat(bench.state.entries()).as("only the machine's clock").hasSize(1);
+        assertThat(bench.state.entries()).as("state entries: only the machine's latest timestamp remains").hasSize(1);
     }
 
     @Test
@@ -88,6 +88,7 @@ class LimitRuleTest {
         RuleBench bench = bench(",heat,,80,,3\n,bar,,9").old(0, "{heat: 90}").old(1_000, "{bar: 1}");
         bench.old(2_000, "{heat: null}").old(4_000, "{bar: 10}").old(5_000, "{heat: null, bar: null}");
 
+        // heat's 3 s delay keeps running, and bar is raised at once.
         assertThat(bench.takeKeys()).containsExactly("raised 3000", "raised 4000");
         assertThat(bench.raised()).hasSize(2);
     }
@@ -117,7 +118,9 @@ class LimitRuleTest {
                 .live(0, reading("p", "gone: 2, stays: 2, wider: 2, sooner: 2"));
         bench.take();
 
+        // A file with an unclosed quote changes no alarm.
         assertThat(bench.change(ALARM, HEADER + "p,stays,,\"1").take()).isEmpty();
+        // "gone" loses its row, "wider" no longer violates its limit, and the delay of "sooner" shrinks to 5 s.
         bench.change(ALARM, HEADER + "p,stays,,1\np,wider,,5,,9s\np,sooner,,1.5,,5s")
                 .live(1, reading("p", "stays: 2, wider: 2, sooner: 2"))
                 .until(60_000);
@@ -129,6 +132,7 @@ class LimitRuleTest {
                                 "{state: cleared, text: 'No longer checked: p, gone is above 1', priority: high, reason: removed, since: '2026-03-02T08:00:00.000Z'}"),
                         json(
                                 "{state: raised, text: 'p, sooner is above 1.5', priority: normal, since: '2026-03-02T08:00:00.000Z'}"));
+        // Replacing the limits with a condition clears "stays" and "sooner".
         assertThat(bench.change("alarm: {when: a > 1}").takeKeys()).containsExactly("cleared 60000", "cleared 60000");
         assertThat(bench.state.entries()).isEmpty();
     }
@@ -141,6 +145,7 @@ class LimitRuleTest {
 
         assertThatThrownBy(() -> bench.old(4_000, reading("p", "heat: 20, bar: 10")))
                 .hasMessageStartingWith("the kanban is late");
+        // The same time is not late for another machine.
         bench.old(4_000, reading("q", "bar: 10"));
 
         assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");
@@ -154,6 +159,7 @@ class LimitRuleTest {
         bench.send(RuleBench.kanban("{mean: 10, heat: 20}"), "window", 10_000);
         bench.send(RuleBench.kanban("{mean: 1}"), "window", 20_000);
 
+        // The sender "window" raises and clears mean, but its older heat does not clear that alarm.
         assertThat(bench.takeKeys()).containsExactly("raised 60000", "raised 10000", "cleared 20000");
     }
 
@@ -178,7 +184,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void overTheAlarmLimitEachMachineGetsOneSummaryAlarmAndTagsStillClear() {
+    void beyondTheMaximumOfAlarmsEachMachineGetsOneSummaryAlarm() {
         RuleBench bench = bench(tags(",t%d,,1", "\n"));
         String high = tags("t%d: 2", ", ");
         for (int machine = 0; machine < 500; machine++) {
@@ -191,11 +197,13 @@ class LimitRuleTest {
                 .filteredOn("(further tags)"::equals)
                 .hasSize(further);
 
+        // Ten machines recover, which frees 1,000 entries.
         for (int machine = 0; machine < 10; machine++) {
             bench.live(1_000, reading("p" + machine, tags("t%d: 0", ", ")));
         }
         assertThat(bench.takeKeys()).hasSize(1_000).containsOnly("cleared 1000");
 
+        // After a restart, p499 gets alarms of its own: one for t0, and then 99 more, which clear its summary alarm.
         bench.change(ALARM, HEADER + tags(",t%d,,1", "\n"));
         bench.live(2_000, "{machine: {name: p499, partial: true}, t0: 2}");
         assertThat(bench.takeKeys()).containsExactly("raised 2000");
@@ -222,7 +230,7 @@ class LimitRuleTest {
     }
 
     @Test
-    void aReduceMayAppendThousandsOfTimes() {
+    void computeExpressionWithThousandsOfAppendsStaysWithinItsWorkLimit() {
         RuleBench bench = new RuleBench(
                 "compute: {set: {n: '$count($reduce([1..4000], function($a, $v){$append($a, $v)}, []))'}}");
 
@@ -238,6 +246,7 @@ class LimitRuleTest {
         bench.act(1, Kind.SHELVE, Map.of("machine.name", "p", "tag", "a")).live(2, reading("p", "a: 0"));
         bench.live(3, reading("p", "a: 2")).act(4, Kind.FORGET, Map.of("machine.name", "q"));
 
+        // p's b is raised, and p's a is shelved. Its new violation at 3 is muted until 60_001. "cleared 4" is q.
         assertThat(bench.listed()).extracting(ListedAlarm::state).containsExactly("raised", "shelved");
         assertThat(bench.until(70_000).takeKeys())
                 .containsExactly("seen 1", "shelved 1", "cleared 2", "cleared 4", "unshelved 60001", "raised 60001");
@@ -252,7 +261,9 @@ class LimitRuleTest {
 
         assertThat(bench.take("alarm.text")).containsExactly("7: air.temp", "7: probes[1]", "7: Motor.Load");
         assertThat(bench.raised()).allMatch(alarm -> alarm.since().equals("2026-03-02T07:00:00.000Z"));
+        // A row for one machine needs the machine's name in the kanban.
         assertThatThrownBy(() -> bench("p,a,,1").live(0, "{a: 2}")).hasMessage("the kanban has no field machine.name");
+        // Invalid settings: both kinds of alarm, and a file outside the configuration folder.
         assertThat(RuleBench.parse("alarm: {limits: a.csv, when: a > 1}")
                         .faults()
                         .toString())
@@ -274,6 +285,7 @@ class LimitRuleTest {
         for (long time = 0; time < 2_000_000; time += 1_000) {
             int before = value;
             value = random.nextInt(3) == 0 ? random.nextInt(11) : value;
+            // A partial reading has the tag only if it has changed, and every 10 s.
             String partial = value != before || time % 10_000 == 0 ? "{a: " + value + "}" : "{b: 1}";
             condition.live(time, "{a: " + value + "}");
             live.live(time, partial);

@@ -45,7 +45,9 @@ class LimitTermsTest {
         // -32768 has bit 15 set. Words have 16 bits, so bit 17 is bit 1 of the second word.
         assertThat(bench.take("alarm.text"))
                 .containsExactly("w.%X15 is true", "words bit 17 is true", "flags bit1 is true", "stop is true");
+        // 2.5 has no bits, and two words have no bit 32.
         assertThat(blind(bench)).containsExactly("real.1 invalid", "words bit 32 invalid");
+        // A doubtful value clears nothing.
         assertThat(bench.live(1, "{w: 0, machine: {partial: true, faults: {w: uncertain}}}")
                         .take())
                 .isEmpty();
@@ -56,9 +58,12 @@ class LimitTermsTest {
         RuleBench bench = bench("tag,priority,value\nw.0,3\nw.1,1\nw.2,1\ncode,2,4\ncode,2,5\nM1.0,2\nM1.1,2");
         String broken = "{w: null, code: null, M1_0: null, M1_1: null, machine: {faults: {w: refused}}}";
 
+        // One alarm for each unreadable field. For w, it is the first row with priority 1. M1.0 and M1.1 are separate
+        // fields.
         assertThat(bench.live(0, broken).live(6_000, broken).until(20_000).take("tag"))
                 .containsExactlyInAnyOrder("w.1", "code", "M1.0", "M1.1");
         assertThat(bench.coverage().checkedCount()).isZero();
+        // 4 has only bit 2 set.
         assertThat(bench.live(21_000, "{w: 4, code: 0, M1_0: false, M1_1: false}")
                         .raised())
                 .extracting(alarm -> alarm.by().get("tag"))
@@ -70,6 +75,7 @@ class LimitTermsTest {
         RuleBench bench = bench("tag,high\nw.0,1\nw.1,1\nw.2,1\nw.3,1").live(0, "{w: 3}");
         bench.act(1, Kind.SHELVE, Map.of("tag", "w.1")).live(2, "{w: 1}").take();
 
+        // w.0 is raised and w.1 is shelved, so w.2 reports the fault. Shelving w.2 then mutes it for the whole word.
         assertThat(bench.live(3, "{w: ERR}").take("alarm.text")).containsExactly("w.2 is not a number");
         bench.act(4, Kind.SHELVE, Map.of("tag", "w.2")).take();
         assertThat(bench.live(5, "{w: ERR}").take()).isEmpty();
@@ -106,6 +112,7 @@ class LimitTermsTest {
 
     @Test
     void aRowAppliesOnlyWhileItsConditionHolds() {
+        // "not state.1" holds while bit 1 of state is clear: 0 enables the row, and 2 disables it.
         RuleBench bench = bench("tag,low,delay,while\nbar,2,10s,not state.1").live(0, "{bar: 1, state: null}");
         assertThat(blind(bench)).containsExactly("bar dependent");
 
@@ -124,14 +131,18 @@ class LimitTermsTest {
                 .live(0, "{heat: 200, bar: 10, rpm: 1, run: true}")
                 .live(61_000, "{heat: 200, bar: 10, rpm: 1}");
 
+        // The tags of the first two conditions have never arrived, so those rows apply. "run" has arrived, but has been
+        // absent for more than a minute.
         assertThat(bench.take("tag")).containsExactly("heat", "bar");
         assertThat(blind(bench)).containsExactly("rpm dependent");
+        // The blind row raises nothing, and "stop" clears the alarm of bar.
         bench.live(62_000, "{rpm: 10}").live(63_000, "{rpm: 10, stop: true}");
         assertThat(bench.take("alarm.reason")).containsExactly("suppressed");
     }
 
     @Test
     void booleanWithinTheRangeColumnsRaisesNoAlarm() {
+        // Beside an alarm column, Min and Max (or Lower and Upper) are the tag's range.
         for (String csv : List.of(
                 "Name,Min,Max,Alarm High\noff,0,1,",
                 "Name,Lower,Upper,Alarm High\noff,0,1,",
@@ -141,6 +152,7 @@ class LimitTermsTest {
                     .as(csv)
                     .isEmpty();
         }
+        // A number outside the range still raises an alarm.
         assertThat(bench("Name,Min,Max,Alarm High\nheat,0,300,")
                         .live(0, "{heat: -1}")
                         .take("side"))
@@ -150,12 +162,14 @@ class LimitTermsTest {
     @Test
     void aNameIsABitOnlyIfNoTagHasThatName() {
         String partial = ", machine: {source: p, faults: {}, partial: true}}";
+        // The tags B10.1 and M1.1 arrive as the fields B10_1 and M1_1. M1.2 has no field, so it is bit 2 of M1.
         RuleBench bench = bench("tag,high\nB10.1,80\nM1.1,0\nM1.2,0")
                 .live(0, "{B10: 20, B10_1: 200, M1: 0, M1_1: true, machine: {source: p, faults: {}, partial: false}}");
         assertThat(bench.take("tag")).containsExactly("B10.1", "M1.1");
 
         bench.live(1, "{other: 1" + partial).live(2, "{B10: 21, M1: 4" + partial);
         assertThat(bench.take("alarm.text")).containsExactly("p, M1.2 is above 0");
+        // A limit of 5 is not applied to a bit.
         assertThat(bench("tag,low\nB10.1,5").live(0, "{B10: 21}").take()).isEmpty();
     }
 
@@ -169,7 +183,9 @@ class LimitTermsTest {
     }
 
     @Test
-    void anAnalogValueBlindsALimitWithoutADirectionUntilTheRowHasOne() {
+    void analogValueBlindsALimitWithoutAnOperatorUntilTheRowGetsOne() {
+        // Without an operator, a value is read as a fault code, and a setpoint as a flag. 79.5 is no code, and 5 is no
+        // flag.
         RuleBench bench = bench("tag,setpoint,value\nheat,,80\nbar,1\ncode,,5\nstop,1")
                 .live(0, "{heat: 79.5, bar: 5, code: 4.0, stop: 0}")
                 .live(1, "{heat: 200, bar: 1, code: 5, stop: true}");
@@ -189,6 +205,7 @@ class LimitTermsTest {
 
     @Test
     void aNamedLevelOnABooleanIsItsState() {
+        // The suffix _LL makes 1 a low limit for a number. For a boolean, it means "is true".
         RuleBench bench = bench("name,tag,setpoint\nTank_LL,empty,1\nAir_LL,bar,1");
 
         assertThat(bench.live(0, "{empty: false, bar: 6}").take()).isEmpty();
@@ -212,6 +229,7 @@ class LimitTermsTest {
 
     @Test
     void aBadSetpointBlindsOnlyItsSide() {
+        // The high limit comes from the tag "most". 91 does not clear the alarm, because of the hysteresis of 2.
         RuleBench bench = bench("tag,low,high,hysteresis\nheat,5,{most},2")
                 .live(0, "{heat: 90, most: 80}")
                 .live(1, "{most: 91}")
@@ -219,6 +237,7 @@ class LimitTermsTest {
 
         assertThat(bench.take("alarm.text")).containsExactly("heat is above 80");
         assertThat(blind(bench)).containsExactly("heat dependent");
+        // The fixed low limit still works, and its alarm replaces the high one.
         assertThat(bench.live(3, "{heat: 1}").takeKeys()).containsExactly("cleared 3", "raised 3");
     }
 
@@ -233,6 +252,7 @@ class LimitTermsTest {
                 .live(20_000, "{heat: 1}")
                 .live(21_000, "{other: 1}");
 
+        // The delay starts at 1_000, 7_000 and 20_000. Only the last one runs for its full 5 s.
         assertThat(bench.until(30_000).takeKeys()).containsExactly("raised 0", "cleared 25000");
     }
 
@@ -243,6 +263,7 @@ class LimitTermsTest {
                 .live(50_000, "{bar: 1, rpm: 1}");
 
         assertThat(blind(bench)).isEmpty();
+        // heat and run last arrived at 0, and the rule's "silence" is one minute.
         assertThat(blind(bench.until(61_000))).containsExactlyInAnyOrder("heat stale", "rpm dependent");
         assertThat(blind(bench.live(62_000, "{heat: 1, run: true}"))).isEmpty();
     }

@@ -51,6 +51,7 @@ class MachineIdTest {
             RuleBench bench = feedUnits(new RuleBench(rule).change(rule + UNITS, LIST), 0, 200);
 
             assertThat(bench.take("machine.name")).containsExactly("m1/left");
+            // Forgetting the healthy unit leaves the alarm, and forgetting the hot one clears it.
             assertThat(bench.act(6_000, Kind.FORGET, Map.of("machine.name", "m1/right"))
                             .raised())
                     .hasSize(1);
@@ -62,6 +63,8 @@ class MachineIdTest {
 
     @Test
     void aFaultDoesNotMakeAWindowsResultAnotherMachine() {
+        // A rule records the sender as a reading's source. A window's result whose "machine" has only faults is not a
+        // reading, and gets no source.
         RuleBench bench = new RuleBench("compute: {set: {copy: heat.max}}")
                 .send(RuleBench.kanban("{window: {}, heat: {max: 20}, machine: {faults: {heat.max: old}}}"), "w", 0)
                 .send(RuleBench.kanban("{window: {}, heat: {max: 20}, machine: {time: t, faults: {}}}"), "m1", 0);
@@ -84,7 +87,8 @@ class MachineIdTest {
                 alarm.send(result.kanban(), "w", result.time() - RuleBench.ZERO);
             }
 
-            // A program may send only events, whose absence ends the alarm.
+            // Without a reader, the sender may be a program that sends only events. An empty window then does end the
+            // alarm.
             assertThat(alarm.take("alarm.state"))
                     .isEqualTo(source.isEmpty() ? List.of("raised", "cleared") : List.of("raised"));
         }
@@ -130,6 +134,7 @@ class MachineIdTest {
                 .until(4_000);
         assertThat(bench.take("alarm.text")).containsExactly("heat is above 80");
 
+        // Adds m2, renames m1 to "press", and removes m2. The alarm must not be raised again.
         bench.change(LIMITS + reader("m1", "") + reader("m2", ""), LIST).live(5_000, hot);
         bench.change(LIMITS + reader("m2", "") + reader("press", "") + "\n    renamedFrom: m1", LIST);
         bench.send(RuleBench.kanban(hot), "press", 5_000)

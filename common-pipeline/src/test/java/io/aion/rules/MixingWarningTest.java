@@ -85,7 +85,8 @@ class MixingWarningTest {
     }
 
     @Test
-    void severalMachinesNeedAByHoweverTheyAreMerged() {
+    void severalMachinesNeedGroupingHoweverTheyAreMerged() {
+        // WHEN and LIMITS get no warning, because they keep machines apart by themselves.
         for (String senders : List.of(
                 from(MACHINES),
                 from("modbus: {machines: machines.csv, read: tags.csv}"),
@@ -105,7 +106,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void aKeySeparatesMachinesUntilItsRoutesMeetAgain() {
+    void routingByMachineAvoidsTheWarningUnlessTwoRoutesReachTheRule() {
         String router = from(MACHINES, "compute: {key: machine.name}");
         String oneRoute = router.replace("default: [{name: a}]", "p1: [{name: a}]");
 
@@ -114,11 +115,11 @@ class MixingWarningTest {
     }
 
     @Test
-    void severalTopicsNeedABy() {
+    void severalTopicsNeedGrouping() {
         for (String filters : List.of("fridges/+", "fridges/#", "fridges/{fridge}", "f1/values f2/values")) {
             assertWarns(from(mqtt(filters)), "by: mqtt.topic", SILENCE, WINDOW, KEEP, WHEN, LIMITS);
         }
-        // These may be the tags of one machine, which a join or a list of limits takes one by one.
+        // These topics may carry different tags of one machine, which KEEP and LIMITS handle correctly.
         assertWarns(from(mqtt("fridges/f1 fridges/f2")), "by: mqtt.topic", SILENCE, WINDOW, WHEN);
         assertWarns(from(mqtt("press/{tag}")), "by: mqtt.topic", WINDOW, WHEN);
     }
@@ -140,7 +141,7 @@ class MixingWarningTest {
     }
 
     @Test
-    void singleOriginNeedsNoBy() {
+    void singleOriginNeedsNoGrouping() {
         for (String senders : List.of(
                 from(PROGRAM),
                 from("webhook: {listen: 8000}"),
@@ -151,10 +152,12 @@ class MixingWarningTest {
                 from(MACHINES, "compute: {where: \"machine.name = 'p1'\"}"),
                 from(mqtt("fridges/{fridge}"), "compute: {where: \"mqtt.levels.fridge = 'f1'\"}"),
                 from(MACHINES, WINDOW.replaceFirst("\\{", "{combine: yes, ")),
+                // A program counts as one origin, whatever it receives.
                 chain("m", "p", PROGRAM) + chain("n", "p", PROGRAM) + chain("p", "a", PROGRAM),
                 chain("m", "p", "schedule: {cron: '0 6 * * *'}")
                         + chain("n", "p", "schedule: {cron: '30 14 * * *'}")
                         + chain("p", "a", PROGRAM),
+                // One reader, by two paths.
                 from(READER).replace("[{name: a}]", "[{name: a}, {name: n}]")
                         + chain("n", "a", "compute: {where: heat > 0}"))) {
             assertWarns(senders, "");
@@ -163,6 +166,8 @@ class MixingWarningTest {
 
     @Test
     void sendersWithDifferentRolesGetNoWarning() {
+        // Each rule with its senders: two joins of different fields, a separate reset, a topic level that is the
+        // measurement, and a window that only lists its values.
         Map.of(
                         "compute: {keep: {heat: null, bar: null, total: 0}}",
                         from(READER) + chain("n", "a", READER.replace("heat", "bar")),

@@ -75,6 +75,7 @@ class OriginTest {
 
     @Test
     void aRuleReportsMixingUntilTheFileAllowsIt() {
+        // Each rule with a topic filter whose devices it can't keep apart. "combine: yes" allows the mixing.
         Map.of(WHEN, "plant/+/values", LIMITS, "plant/{x}", WINDOW, "plant/{press}/values", KEEP, "plant/#")
                 .forEach((rule, filter) -> {
                     String origin = rule.equals(WINDOW) ? TOPIC : "mqtt: {topic: plant/NAME, levels: {x: NAME}}";
@@ -104,6 +105,7 @@ class OriginTest {
 
             assertThat(RuleBench.parse(rule).faults()).isEmpty();
             assertThat(bench.mixing()).isEmpty();
+            // No output names a machine, because the topics were not taken for separate devices.
             assertThat(bench.until(9_000).take())
                     .isNotEmpty()
                     .noneMatch(output -> output.metadata().containsKey("machine"));
@@ -114,6 +116,7 @@ class OriginTest {
     void aConditionOnJoinedMachinesIsOneAlarm() {
         String join =
                 "\n  m1: {readyMade: {compute: {keep: {in: 0, out: 0}, set: {loss: '`in` - out'}}}, nextService: {default: [{name: a}]}}";
+        // loss is computed from both machines, so a reading of either one may clear the alarm.
         RuleBench bench = bench("alarm: {when: loss > 5}" + join)
                 .live(0, "{loss: 9, machine: {source: inlet}}")
                 .live(1, "{loss: 9, machine: {source: outlet}}")
@@ -124,9 +127,10 @@ class OriginTest {
     }
 
     @Test
-    void aCommonResetClearsAnyMachineAndAMachineOnlyItself() {
+    void resetFromASharedPanelClearsTheAlarmButOneFromAnotherMachineDoesNot() {
         RuleBench bench =
                 feed(bench("alarm: {when: heat > 80, until: $exists(reset)}"), "machine: {source: NAME}", 0, 200);
+        // p1 is hot. p2 has sent heat too, so its reset counts as a reading of its own. "panel" sends only resets.
         assertThatThrownBy(() -> bench.live(5_000, "{reset: 1, machine: {source: p2}}"))
                 .hasMessageContaining("no field heat");
         bench.act(5_500, Kind.SEEN, Map.of()).live(6_000, "{reset: 1, machine: {source: panel}}");
@@ -159,6 +163,7 @@ class OriginTest {
     void sharedAlarmsOfThePreviousReleaseMoveToTheirDevice() throws Exception {
         Path written =
                 Path.of(getClass().getResource("mqtt-alarms-9444abe7.json").toURI());
+        // Each state has a title, which starts with the kind of rule and ends with the operator's action.
         RuleBench.json(Files.readString(written)).forEach((title, entries) -> {
             RuleBench bench = new RuleBench(WHEN);
             Metadata.asObject(entries)

@@ -47,6 +47,7 @@ class PartialReadingsTest {
             before = tags;
         }
 
+        // 45 s of readings fill five windows.
         assertThat(partial.until(60_000).take())
                 .hasSize(5)
                 .isEqualTo(full.until(60_000).take());
@@ -97,6 +98,7 @@ class PartialReadingsTest {
                 .singleElement()
                 .asString()
                 .contains("of 'hot' needs heat");
+        // The fixes: keep the last value, filter on the field, supply a default, or need no tag.
         assertThat(warnings("compute: {by: machine.name, keep: {heat: 0}}" + hot))
                 .isEmpty();
         assertThat(warnings("compute: {where: $exists(heat)}" + hot)).isEmpty();
@@ -110,6 +112,8 @@ class PartialReadingsTest {
         String sql = "sql: {url: 'sqlite:a', table: t, perTag: yes, columns: {plc: '%s'}}";
         String sparkplug = "sparkplug: {url: 'mqtt://h', group: g, node: n, device: '%s', metrics: [{name: heat}]}";
         String rule = "compute: {set: {plc: %s}}}, nextService: {default: [{name: b}]}}\n  b: {readyMade: {";
+        // A sink writes to another system. It must label each value with the machine's name, directly or through a
+        // computed field. A constant or the sender is the same for all machines.
         for (String sink : List.of(sql, sparkplug)) {
             assertThat(warnings(rule.formatted("1") + sink.formatted("hall")))
                     .singleElement()

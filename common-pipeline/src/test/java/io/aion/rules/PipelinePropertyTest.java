@@ -34,7 +34,8 @@ class PipelinePropertyTest {
             GeneratedPipeline pipeline = new GeneratedPipeline(random);
             int start = random.nextInt(10);
             int end = start + 5 + random.nextInt(STEPS);
-            // The other tag has a short alarm of its own, whose end must not end an escalation.
+            // In this step, the pressure of "a" raises a short alarm. Its end must not clear a later alarm rule's heat
+            // alarm.
             int dip = start + random.nextInt(12);
             boolean isOtherFirst = random.nextBoolean();
 
@@ -46,7 +47,9 @@ class PipelinePropertyTest {
             });
 
             for (int alarm : pipeline.alarms()) {
-                // The warning for 'by' on a name that two readers share needs the file's folder, so it is missing here.
+                // Exempt are pipelines that allow mixing, or that aionctl check warns of. In HALLS, two readers share a
+                // machine's name. The warning for 'by' on that name needs the configuration folder, which this test
+                // lacks.
                 boolean isExempt = pipeline.usesUpTo(alarm, "combine")
                         || (pipeline.source == Source.HALLS && pipeline.usesUpTo(alarm, "by"));
                 for (int step = 0; step < STEPS && !isExempt && !pipeline.isWarnedUpTo(alarm); step++) {
@@ -77,7 +80,8 @@ class PipelinePropertyTest {
             Run run = pipeline.run(step -> List.of(step > start && step <= end ? bad : reading("a", true, false)));
 
             for (int alarm : pipeline.alarms()) {
-                // The reason for a bad value is lost with the field 'machine'.
+                // Exempt: any kanban clears a silence alarm, dropping the field 'machine' drops the report of the
+                // fault, and aionctl check warns of some empty windows.
                 boolean isExempt = pipeline.usesUpTo(alarm, "silence") || pipeline.dropsMachine();
                 isExempt |= pipeline.isWarnedOfEmptyWindows();
                 if (run.activeAt(alarm, start) > 0 && !isExempt) {
@@ -104,6 +108,7 @@ class PipelinePropertyTest {
             }
         }
 
+        // More than half of the 30 pipelines that were run.
         assertThat(raisedCount).isGreaterThan(15);
         for (String rule : List.of("alarm", "compute", "window")) {
             assertThat(ReadyMadeKeys.schema(rule).child("properties").keywords().keySet())

@@ -37,7 +37,8 @@ class TrackRuleTest {
     private long time;
 
     @Test
-    void aCrossingToTheRightHandSideIsIn() {
+    void crossingDownwardsCountsAsInAndUpwardsAsOut() {
+        // The first argument is x, and the others are the y of successive frames, 200 ms apart.
         walk(0.5, 0.5, 0.55, 0.6, 0.65, 0.7);
         assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
 
@@ -47,6 +48,7 @@ class TrackRuleTest {
 
     @Test
     void standingOnTheLineCountsNothing() {
+        // A crossing counts only beyond a tenth of the person's height, which is 0.03.
         walk(0.5, 0.55, 0.59, 0.62, 0.58, 0.62, 0.58, 0.61, 0.55);
 
         assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
@@ -54,6 +56,7 @@ class TrackRuleTest {
 
     @Test
     void passingBesideTheLineCountsNothing() {
+        // The line starts at x = 0.3.
         walk(0.28, 0.5, 0.55, 0.59, 0.61);
         walk(0.32, 0.62, 0.65, 0.7);
 
@@ -79,6 +82,7 @@ class TrackRuleTest {
 
         assertThat(bench.take().getLast().metadata())
                 .containsEntry("road", json("{in: 1, out: 0}"))
+                // The person has another label, and is not tracked.
                 .satisfies(last -> assertThat(Metadata.get(last, "boxes.1.id")).isNull());
     }
 
@@ -115,6 +119,7 @@ class TrackRuleTest {
             bench.send(RuleBench.kanban("{boxes: [" + person(0.5, 0.65) + "]}"), "own", time);
         }
 
+        // The last frame of each camera. A frame without the field "camera" belongs to its sender, "own".
         assertThat(bench.take().subList(6, 8))
                 .extracting(out -> out.metadata().get("camera"), out -> Metadata.get(out.metadata(), "door.in"))
                 .containsExactly(tuple("a", 1L), tuple("own", 0L));
@@ -124,6 +129,7 @@ class TrackRuleTest {
     @CsvSource({"2000", "-60000"})
     void nothingIsCountedAcrossAGapOrAClockJump(long jump) {
         walk(0.5, 0.55, 0.55);
+        // The person crosses during the jump, which is not counted. The way back is.
         bench.clock(jump);
         walk(0.5, 0.64, 0.65);
         assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
@@ -135,6 +141,7 @@ class TrackRuleTest {
     @Test
     void anOvertakenFrameIsPassedOnWithoutMovingATrack() {
         walk(0.5, 0.5, 0.55, 0.6, 0.65);
+        // An older frame arrives late, with the person still before the line.
         bench.old(time - 300, "{camera: a, boxes: [" + person(0.5, 0.56) + "]}");
 
         assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
@@ -142,7 +149,7 @@ class TrackRuleTest {
 
     /** The camera sends nothing for a minute, twice. Only frames without the person clear the alarm. */
     @Test
-    void aBlindCameraClearsNoAlarm() {
+    void cameraOutageClearsNoAlarm() {
         RuleBench alarm = new RuleBench("alarm: {when: press.seconds >= 1}");
         Runnable forward = () -> bench.take()
                 .forEach(
@@ -163,16 +170,19 @@ class TrackRuleTest {
     @Test
     void anEditKeepsTheTotalsAndCountsNobodyWhoStandsStill() {
         walk(0.5, 0.5, 0.55, 0.6, 0.65, 0.65);
+        // The line moves past the person.
         bench.change(SHOP.replace("0.3,0.6 0.7,0.6", "0.3,0.8 0.7,0.8"));
         walk(0.5, 0.65, 0.65);
         assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
 
+        // The line is renamed, and then gets its name back.
         bench.change(SHOP.replace("door", "gate"));
         walk(0.5, 0.65);
         bench.change(SHOP);
         walk(0.5, 0.65);
         assertThat(last("door")).isEqualTo(json("{in: 1, out: 0}"));
 
+        // Only an operator's "forget" resets the totals.
         bench.act(time, OperatorAction.Kind.FORGET, Map.of());
         walk(0.5, 0.65);
         assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
@@ -212,7 +222,7 @@ class TrackRuleTest {
     }
 
     @Test
-    void framesOfOneFlowNeedATimeField() {
+    void framesWithTheSameKanbanTimeNeedATimeField() {
         bench.old(0, "{boxes: []}");
         assertThatThrownBy(() -> bench.old(0, "{boxes: []}")).hasMessageContaining("'time'");
 
@@ -251,6 +261,7 @@ class TrackRuleTest {
             zones: {a: '0,0 1,0 1,1'}, lines: {a: '0,0 1,1'}   | both        | 26
             """)
     void aBadShapeIsAnErrorWithItsPlace(String settings, String words, int column) {
+        // Each case has the settings, a part of the error message, and the error's column in the YAML line.
         List<Fault> faults = RuleBench.parse("track: {" + settings + "}").faults();
 
         assertThat(faults).singleElement().asString().contains(words);

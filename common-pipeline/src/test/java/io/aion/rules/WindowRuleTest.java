@@ -41,7 +41,7 @@ class WindowRuleTest {
     }
 
     @Test
-    void anOvertakenKanbanCountsAndALateOneIsRefused() {
+    void outOfOrderKanbanCountsUntilItsWindowClosesAndIsThenRefused() {
         RuleBench bench = new RuleBench(SUM).live(10_500, "{v: 1}").old(9_900, "{v: 2}");
 
         assertThat(bench.live(11_000, "{v: 4}").take("v.sum")).containsExactly(2L);
@@ -58,6 +58,7 @@ class WindowRuleTest {
 
         // Machine b's timestamps lag by a day (86_400_000 ms), and both fall in one window.
         assertThat(bench.until(11_000).take("v.sum")).containsExactly(6L, 1L);
+        // Invalid timestamps: no zone, seconds instead of milliseconds, and a future date.
         assertThatThrownBy(() -> bench.old(0, "{m: a, v: 1, at: '2026-03-02T17:00:00'}"))
                 .hasMessageContaining("with an offset");
         assertThatThrownBy(() -> bench.old(0, "{m: a, v: 1, at: 1772438400}")).hasMessageContaining("milliseconds");
@@ -85,7 +86,8 @@ class WindowRuleTest {
     void aCounterRisesAcrossWindowsWrapsAndRestarts() {
         RuleBench bench =
                 new RuleBench("window: {every: 10s, fields: {a: [increase], b: [increase]}, counterBits: {a: 16}}");
-        // Only a is declared as 16 bits wide, so 65_530 to 4 is a wrap for a and a reset for b.
+        // Only a is declared as 16 bits wide, so 65_530 to 4 is a wrap for a and a reset for b. 20_000 to 3 is too far
+        // for a wrap.
         long[] values = {65_000, 65_530, 4, 20_000, 3};
         for (int i = 0; i < values.length; i++) {
             bench.live(i * 10_000L, "{a: %d, b: %<d}".formatted(values[i]));
@@ -103,7 +105,7 @@ class WindowRuleTest {
     }
 
     @Test
-    void changedRuleClosesItsOpenWindow() {
+    void newAggregateKeepsTheOpenWindowButANewLengthClosesIt() {
         RuleBench bench = new RuleBench(SUM)
                 .live(1_000, "{v: 1}")
                 .change("window: {every: 10s, fields: {v: [sum, max]}}")
@@ -122,7 +124,9 @@ class WindowRuleTest {
         }
 
         assertThatThrownBy(() -> bench.old(0, "{m: more, v: 1}")).hasMessageContaining("10000 values of 'by'");
+        // 7.0 is the existing group 7, and is still accepted.
         assertThat(bench.old(0, "{m: 7.0, v: 1}").until(11_000).take()).hasSize(RuleState.MAX_ENTRIES);
+        // The windows are closed now, so a new group replaces an old one.
         assertThat(bench.live(12_000, "{m: more, v: 1}").state.entries()).hasSize(RuleState.MAX_ENTRIES);
     }
 }

@@ -47,6 +47,7 @@ class WrongClockTest {
                     }
                     bench.live(i * 1_000L, "{v: 1}");
                 }
+                // The interim results of "soFar" have another key, and are not counted.
                 assertThat(bench.until(200 * MINUTE).take().stream()
                                 .filter(output -> output.key().equals("default"))
                                 .mapToLong(output -> Metadata.getLong(
@@ -77,6 +78,7 @@ class WrongClockTest {
         assertThatThrownBy(() -> window.live(1, stamped(540 * MINUTE))).hasMessageContaining("in the future");
         assertThat(window.live(2, stamped(2)).until(11 * MINUTE).take("v.count"))
                 .containsExactly(2L);
+        // The 10 minutes of silence count from the reading at 2.
         assertThat(silence.live(1, stamped(540 * MINUTE))
                         .live(2, stamped(2))
                         .until(11 * MINUTE)
@@ -85,7 +87,7 @@ class WrongClockTest {
     }
 
     @Test
-    void aMachineWhoseClockWasSetBackIsFollowedAfterFiveSeconds() {
+    void readingsFromAClockThatWasSetBackAreAcceptedAfterFiveSeconds() {
         RuleBench bench = new RuleBench("alarm: {when: v = 1, time: at}")
                 .live(0, stamped(0).replace("v: 1", "v: 0"));
         for (long time : new long[] {1_000, 5_000}) {
@@ -98,13 +100,15 @@ class WrongClockTest {
 
     @Test
     void scheduleResumesAfterAClockThatWasAhead() {
+        // Once the clock is back, just after minute 2, the next full minute fires.
         assertThat(sent("* * * * *", MINUTE, YEARS, 2 * MINUTE + 1, 3 * MINUTE))
                 .containsExactly(MINUTE, YEARS, 3 * MINUTE);
     }
 
     @Test
     void aScheduleDoesNotRepeatItsLastTime() {
-        // 08:10 is minute 10, and minute 1_450 on the next day.
+        // 08:10 is minute 10, and minute 1_450 on the next day. Setting the clock back to 08:00 or to 1970 does not
+        // repeat it.
         assertThat(sent("10 8 * * *", 10 * MINUTE, 0, 10 * MINUTE, -RuleBench.ZERO, 20 * MINUTE, 1_450 * MINUTE))
                 .containsExactly(10 * MINUTE, 1_450 * MINUTE);
     }

@@ -147,6 +147,7 @@ class ModelTest {
                 .contains(Duration.ofMinutes(1));
         assertThat(serviceA("microservices: {a: {interval: 0x3E8}}").interval()).contains(Duration.ofSeconds(1));
         assertThat(serviceA("microservices: {a: {scale: 2.0}}").scale()).isEqualTo(2);
+        // A leading zero means octal.
         assertThat(serviceA("microservices: {a: {scale: 010}}").scale()).isEqualTo(8);
     }
 
@@ -201,11 +202,14 @@ class ModelTest {
         NamedQueues queues = NamedQueues.of(a).orElseThrow();
         assertThat(queues.virtualHost()).contains("vision/one");
         assertThat(queues.workQueue()).contains("in");
+        // An output variable is QUEUE_TO or starts with QUEUE_TO_, so QUEUE_TOWER is none.
         assertThat(queues.outputQueues()).containsExactly("out", "log");
         assertThat(queues.toString()).doesNotContain("u:p");
+        // An empty variable names no queue.
         assertThat(NamedQueues.of(serviceA("microservices: {a: {env: {QUEUE_ORIGIN: ''}}}")))
                 .isEmpty();
         assertThat(NamedQueues.virtualHost("amqp://h")).contains("/");
+        // The virtual host is unknown for another scheme, and for a URL with an unresolved secret.
         assertThat(NamedQueues.virtualHost("http://h/x")).isEmpty();
         assertThat(NamedQueues.virtualHost("amqp://${secret:x}@h/x")).isEmpty();
     }

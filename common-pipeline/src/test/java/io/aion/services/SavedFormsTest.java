@@ -69,6 +69,7 @@ class SavedFormsTest {
     void aDamagedOrMixedEncodingIsNamed() {
         byte[] utf16 = ("\uFEFF" + FILE).getBytes(UTF_16LE);
         assertThat(error(Arrays.copyOf(utf16, utf16.length - 1))).contains("the file is not valid UTF-16");
+        // A UTF-8 file with a UTF-16 line appended, as by ">>" in Windows PowerShell.
         byte[] appended = Arrays.copyOf(FILE.getBytes(UTF_8), FILE.getBytes(UTF_8).length + 6);
         System.arraycopy("#ab".getBytes(UTF_16LE), 0, appended, appended.length - 6, 6);
         assertThat(error(appended)).contains("f:6:2", "U+0000", "a part of it may be UTF-16");
@@ -100,7 +101,7 @@ class SavedFormsTest {
     }
 
     /**
-     * Users may write a key's name from another tool. That synonym decides the suggestion, not the nearest spelling.
+     * If a user writes another tool's name for a key, the error suggests AION's key, not the nearest spelling.
      */
     @Test
     void synonymFromAnotherToolSuggestsAionsKey() {

@@ -111,6 +111,7 @@ class FullQueueTest {
             scene.fill(queue, 100, 110);
             soon().until(() -> receiver.stats().handled() == 108);
             assertThat(receiver.stats().parked()).isZero();
+            // Draining the dead-letter queue makes room for k0 and k1.
             List<GetResponse> dead = new ArrayList<>();
             soon().until(() -> {
                 boolean all = receiver.stats().parked() == 2;
@@ -124,7 +125,7 @@ class FullQueueTest {
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
-    /** The full {@code dead} queue prolongs the time in which the reader has not yet seen the dead letter's confirm. */
+    /** The full {@code dead} queue delays the confirm. The second "a" is the resend, not a duplicate. */
     @Test
     void kanbanResentBeforeItsDeadLetterIsConfirmedIsHandled() throws Exception {
         fillDead();
@@ -150,7 +151,7 @@ class FullQueueTest {
         }
     }
 
-    /** After a lost channel, the original and the resent one are both marked as redelivered. */
+    /** After a lost channel, both copies of "a" are marked as redelivered. The resent one must still be handled. */
     @Test
     void kanbanResentBeforeItsDeadLetterIsConfirmedIsHandledAfterALostChannel() throws Exception {
         fillDead();
@@ -169,6 +170,7 @@ class FullQueueTest {
                 scene.publish(queue, "application/json", id, "{}");
             }
             soon().until(() -> reader.stats().handled() == 1);
+            // The original, the resent copy, and that copy's redelivery.
             assertThat(received).containsExactly("a", "a", "a");
             soon().until(() -> {
                 scene.drain(Names.DEAD);
@@ -195,6 +197,7 @@ class FullQueueTest {
         boolean allTaken = true;
         for (int i = 0; i < KANBAN_COUNT; i++) {
             channel.basicPublish("after.s", "k.1", null, new byte[500]);
+            // Waits for the confirms after every 32 messages. The result is false if any was a nack.
             if (i % 32 == 31) {
                 allTaken &= channel.waitForConfirms(20_000);
             }
@@ -214,7 +217,7 @@ class FullQueueTest {
             soon().until(() -> sender.stats().nacked() > 3);
             assertThat(sender.stats().outstanding()).isLessThanOrEqualTo(settings.inFlight());
             long before = sender.stats().confirmed();
-            assertThat(before).as("the sender is held back").isLessThan(KANBAN_COUNT);
+            assertThat(before).as("kanban confirmed while the queue is full").isLessThan(KANBAN_COUNT);
             while (sending.isAlive() || sender.stats().outstanding() > 0) {
                 take(taken);
             }
@@ -222,10 +225,10 @@ class FullQueueTest {
             // A quorum queue delivers a kanban shortly after it has confirmed it.
             soon().untilAsserted(() -> {
                 take(taken);
-                assertThat(new LinkedHashSet<>(taken)).as("nothing is missing").hasSize(KANBAN_COUNT);
+                assertThat(new LinkedHashSet<>(taken)).as("distinct kanban in the limited queue").hasSize(KANBAN_COUNT);
             });
             List<Long> copies = BrokerScene.numbers(scene.drain(unlimitedQueue));
-            assertThat(copies).as("the other queue").containsAll(BrokerScene.upTo(KANBAN_COUNT));
+            assertThat(copies).as("kanban in the unlimited queue").containsAll(BrokerScene.upTo(KANBAN_COUNT));
             if (settings.strictOrder() || sender.stats().reordered() == 0) {
                 assertThat(withoutDuplicates(taken)).isEqualTo(BrokerScene.upTo(KANBAN_COUNT));
             }

@@ -128,6 +128,7 @@ class KanbanReceiverTest extends ServiceScene {
                 .containsExactlyElementsOf(
                         BrokerScene.upTo(500).stream().map(i -> "k" + i).toList());
         assertThat(handled).allMatch(trail -> trail.service().equals("b") && trail.number() == 1);
+        // An entry has the id that the kanban's first output would have had.
         assertThat(handled.getLast().id()).isEqualTo(KanbanId.derive("k499", "b", 1, 0));
         assertThat(scene.host.countMessages(queue)).isZero();
     }
@@ -149,6 +150,7 @@ class KanbanReceiverTest extends ServiceScene {
         assertThat(out).hasSizeBetween(2, 50);
         assertThat(Names.isProgressKey(out.getFirst().getEnvelope().getRoutingKey()))
                 .isTrue();
+        // The kanban's id, its flow (trace), the completed fraction and the text.
         assertThat(Progress.read(out.getFirst().getBody())).isEqualTo(new Progress("k0", "k0", 0, "tile 0"));
         assertThat(Names.isProgressKey(out.getLast().getEnvelope().getRoutingKey()))
                 .isFalse();
@@ -177,6 +179,7 @@ class KanbanReceiverTest extends ServiceScene {
         scene.fill(queue, 0, 3);
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
             work.finish(work.kanban());
+            // An outage (an unreachable remote system) is retried beyond the limit on attempts.
             if (BrokerScene.number(work.kanban()) == 1 && work.attempt() <= SETTINGS.attempts() + 1) {
                 throw new IllegalStateException("wrapped", new OutageException("the ERP is unreachable"));
             }
@@ -259,6 +262,7 @@ class KanbanReceiverTest extends ServiceScene {
         AtomicInteger calls = new AtomicInteger();
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
             calls.incrementAndGet();
+            // The first output is too large, and the second has another instance's number.
             long i = BrokerScene.number(work.kanban());
             work.finish(
                     i == 0
@@ -279,6 +283,8 @@ class KanbanReceiverTest extends ServiceScene {
     /** The input stays unacknowledged until the outputs are confirmed. The handler is free in the meantime. */
     @Test
     void theInputIsAcknowledgedAfterItsOutputsAreConfirmed() throws Exception {
+        // Without the output exchange, RabbitMQ closes the sender's channel instead of confirming. "In hand" means
+        // unacknowledged.
         scene.channel.exchangeDelete(Names.afterExchange("b"));
         scene.fill(queue, 0, 1);
         try (KanbanReceiver receiver = receiver(SETTINGS, _ -> {})) {
@@ -303,6 +309,7 @@ class KanbanReceiverTest extends ServiceScene {
         assertThat(entered.await(BrokerScene.SOON.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
         receiver.close();
+        // The first stop interrupted the handler. The second comes during the 5 s pause before a retry.
         KanbanReceiver failing =
                 receiver(SETTINGS.withAttempts(2, Duration.ofSeconds(5), Duration.ofSeconds(5)), work -> {
                     throw new IllegalStateException("always");
@@ -320,6 +327,7 @@ class KanbanReceiverTest extends ServiceScene {
     @Test
     void kanbanThatRepeatedlyCrashesTheProcessIsDeadLettered(@TempDir Path marks) throws Exception {
         scene.fill(queue, 0, 2);
+        // Three crashes use up the three attempts, so the handler gets only k1.
         ReceiverSettings settings = SETTINGS.withMarks(marks);
         for (int i = 0; i < 3; i++) {
             // Simulate a killed process: the kanban stays unacknowledged and its crash mark remains.
@@ -348,6 +356,7 @@ class KanbanReceiverTest extends ServiceScene {
     @Test
     void redeliveredKanbanIsAcknowledgedBeforeTheNextIsHandled() throws Exception {
         scene.fill(queue, 0, 10);
+        // Takes all ten kanban and closes without acknowledging, so that RabbitMQ redelivers them.
         KanbanReader dying = scene.reader(queue, SETTINGS.reader(), _ -> {});
         soon().until(() -> dying.stats().inHand() == 10);
         dying.close(Duration.ZERO);
@@ -378,7 +387,7 @@ class KanbanReceiverTest extends ServiceScene {
             List<GetResponse> out = scene.drain(finished, 2_000);
             assertThat(BrokerScene.numbers(out).stream().distinct().toList()).isEqualTo(BrokerScene.upTo(2_000));
             assertThat(out.stream().map(m -> m.getProps().getMessageId()).distinct())
-                    .as("a kanban handled twice has the same output")
+                    .as("distinct output ids: a kanban that is handled twice repeats its output's id")
                     .hasSize(2_000);
             // This kanban arrives after all redeliveries.
             scene.fill(queue, 2_000, 2_001);

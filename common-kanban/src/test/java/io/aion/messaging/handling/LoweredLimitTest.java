@@ -83,6 +83,7 @@ class LoweredLimitTest {
             assertThat(reason(deadLetter(dead, "k20")))
                     .contains("its output was refused: RabbitMQ rejected the message")
                     .contains("message size");
+            // The oversized body is saved to a file, which the dead letter lists instead.
             Path file = Path.of(KanbanCodec.fromJson(deadLetter(dead, "large").getBody())
                     .fileList()
                     .getFirst());

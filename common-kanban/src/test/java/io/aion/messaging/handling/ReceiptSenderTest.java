@@ -32,7 +32,7 @@ class ReceiptSenderTest extends ServiceScene {
 
     private static final int KANBAN_COUNT = 20;
 
-    /** While the first kanban is unacknowledged, RabbitMQ delivers no others. */
+    /** The first is a special case: while it is unacknowledged, RabbitMQ delivers no other kanban. */
     @Test
     void theFirstReceiptFailsAndAllAreHandled() throws Exception {
         assertAllHandledWhenReceiptFails(0);
@@ -89,9 +89,9 @@ class ReceiptSenderTest extends ServiceScene {
         }
         assertThat(failures).as("receipts that could not be sent").hasValue(1);
         // The kanban of the failed receipt were redelivered.
-        assertThat(calls.get()).as("what it was about came again").isGreaterThan(KANBAN_COUNT + 1);
+        assertThat(calls.get()).as("handler calls, including redeliveries").isGreaterThan(KANBAN_COUNT + 1);
         assertThat(reportedNumbers(scene.drain(finished)))
-                .as("the log knows of each once")
+                .as("each kanban is in exactly one receipt")
                 .containsExactlyInAnyOrderElementsOf(BrokerScene.upTo(KANBAN_COUNT + 1));
         assertThat(scene.host.countMessages(queue)).isZero();
     }

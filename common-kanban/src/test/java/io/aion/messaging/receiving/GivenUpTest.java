@@ -70,6 +70,7 @@ class GivenUpTest extends SharedScene {
             parked = scene.drain(Names.DEAD, 5);
             soon().until(() -> reader.stats().parked() == 5);
         }
+        // The field "i" of the two good kanban.
         assertThat(BrokerScene.handedOut(received)).containsExactly(1L, 2L);
         assertThat(scene.host.countMessages(queue)).isZero();
         assertThat(parked.stream().map(GivenUpTest::reason))
@@ -126,7 +127,7 @@ class GivenUpTest extends SharedScene {
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
-    /** RabbitMQ then redelivers the resent kanban, just as it does one whose acknowledgement was lost. */
+    /** RabbitMQ then marks the resent kanban as redelivered, so it looks like a duplicate of the dead-lettered one. */
     @Test
     void resentDeadLetterIsHandledIfTheConnectionIsLostWhileItIsPrefetched() throws Exception {
         String queue = scene.before("again-lost", 1);
@@ -135,6 +136,8 @@ class GivenUpTest extends SharedScene {
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
             String id = delivery.trail().id();
             received.add(id);
+            // Dead-letters only the first "a". "slow" then blocks the consumer, so that the resent "a" stays
+            // prefetched.
             if (id.equals("a") && received.indexOf("a") == received.size() - 1) {
                 delivery.deadLetter("on purpose");
                 return;

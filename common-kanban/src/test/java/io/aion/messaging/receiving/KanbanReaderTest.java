@@ -74,6 +74,7 @@ class KanbanReaderTest extends SharedScene {
     void theOrderSurvivesSeveralRestarts() throws Exception {
         String queue = scene.before("restarts", 1);
         scene.fill(queue, 0, 70);
+        // Each reader acknowledges one kanban, so the next reader starts one further on.
         for (int handled = 0; handled < 4; handled++) {
             List<Delivery> received = BrokerScene.shared();
             KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, received::add);
@@ -111,11 +112,13 @@ class KanbanReaderTest extends SharedScene {
         String queue = scene.before("copies", 1);
         List<Delivery> received = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, received::add)) {
+            // The reader prefetches several kanban only after it has settled the first.
             scene.publish(queue, "application/json", "first", "{}");
             soon().until(() -> reader.isReading() && settleAll(received, 1));
             scene.publish(queue, "application/json", "a", "{}");
             scene.publish(queue, "application/json", "a", "{}");
             scene.publish(queue, "application/json", "b", "{}");
+            // "first", one "a" and "b".
             soon().until(() -> received.size() == 3);
             assertThat(reader.stats().duplicates()).isEqualTo(1);
             received.forEach(Delivery::acknowledge);
@@ -131,6 +134,7 @@ class KanbanReaderTest extends SharedScene {
         KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), received::add);
         soon().until(() -> received.size() == 4);
         received.getFirst().acknowledge();
+        // Only kanban 2 stays unacknowledged. Acknowledging kanban 1 twice is harmless.
         received.get(3).acknowledge();
         received.get(1).acknowledge();
         received.get(1).acknowledge();
@@ -154,7 +158,7 @@ class KanbanReaderTest extends SharedScene {
             soon().until(() -> received.size() == 5);
             scene.host.closeConnections();
             scene.reconnect();
-            // Kanban 1 is settled while nothing can be acknowledged, 2 to 4 after their second delivery.
+            // Kanban 1 is acknowledged after its channel is lost, and 2 to 4 after RabbitMQ has redelivered them.
             received.get(1).acknowledge();
             soon().until(() -> reader.stats().subscriptions() >= 2);
             soon().until(() -> {
@@ -163,7 +167,7 @@ class KanbanReaderTest extends SharedScene {
             });
             List.copyOf(received).forEach(Delivery::acknowledge);
             assertThat(BrokerScene.handedOut(received))
-                    .as("each handed out once, in order")
+                    .as("the consumer gets each kanban once, in order")
                     .isEqualTo(BrokerScene.upTo(10));
             assertThat(reader.stats().duplicates()).isPositive();
         }

@@ -92,6 +92,7 @@ class KanbanSenderTest extends SharedScene {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT.withWaitForExchange(true))) {
             CompletableFuture<Void> sent =
                     sender.send(PublishTarget.onAfterExchange("later", "k", 1), Kanban.empty(), trail("a"));
+            // RabbitMQ closes the channel for each attempt, so a second connect shows that one has failed.
             soon().until(() -> sender.stats().connects() > 1);
             assertThat(sent).isNotDone();
             scene.after("later");
@@ -100,18 +101,20 @@ class KanbanSenderTest extends SharedScene {
     }
 
     @Test
-    void oversizedKanbanIsRejectedBeforeItIsSent() throws Exception {
+    void oversizedBodyIdOrRoutingKeyIsRejectedBeforeSending() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
             Kanban large = Kanban.of(Map.of("a", "x".repeat(600_000), "b", "x".repeat(600_000)));
             assertThatExceptionOfType(KanbanRefused.class)
                     .isThrownBy(() -> sender.send(PublishTarget.forQueue(Names.DEAD), large, trail("a")))
                     .withMessageContaining("the limit is 1048576");
+            // AMQP limits a message id to 255 bytes.
             assertThatExceptionOfType(KanbanRefused.class)
                     .isThrownBy(() ->
                             sender.send(PublishTarget.forQueue(Names.DEAD), Kanban.empty(), trail("i".repeat(256))))
                     .withMessageContaining("255 bytes");
             assertThat(sender.stats().sent()).isZero();
         }
+        // The same limit applies to a routing key, and "ü" takes two bytes.
         assertThatExceptionOfType(KanbanRefused.class)
                 .isThrownBy(() -> PublishTarget.onAfterExchange("s", "ü".repeat(200), 1));
     }
@@ -119,6 +122,7 @@ class KanbanSenderTest extends SharedScene {
     @Test
     void senderKeepsWorkingAfterAnEncodingError() throws Exception {
         try (KanbanSender sender = sender(SenderSettings.DEFAULT)) {
+            // AMQP can't encode a plain Object as a header.
             var properties = new com.rabbitmq.client.AMQP.BasicProperties.Builder()
                     .headers(Map.of("odd", new Object()))
                     .build();
@@ -153,6 +157,7 @@ class KanbanSenderTest extends SharedScene {
         sender.close();
         assertThat(sender.stats()).matches(stats -> stats.confirmed() == 200 && stats.outstanding() == 0);
         assertThat(BrokerScene.numbers(scene.drain(queue, 200))).isEqualTo(BrokerScene.upTo(200));
+        // A closed sender rejects further kanban.
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> sender.send(PublishTarget.forQueue(queue), Kanban.empty(), trail("x")));
     }

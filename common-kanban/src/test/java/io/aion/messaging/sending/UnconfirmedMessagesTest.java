@@ -59,9 +59,9 @@ class UnconfirmedMessagesTest {
         messages.onAck(sequence, false);
         resend(messages, third);
         messages.onAck(sequence, false);
-        assertThat(messages.pace()).as("three confirms in a row").isInstanceOf(SendPace.FullSpeed.class);
+        assertThat(messages.pace()).as("pace after three confirms").isInstanceOf(SendPace.FullSpeed.class);
         assertThat(messages.stats(1).reordered())
-                .as("all three were refused, in order")
+                .as("reordered messages: none, because all three were nacked and resent in order")
                 .isZero();
     }
 
@@ -89,12 +89,13 @@ class UnconfirmedMessagesTest {
         send(messages, "b");
         send(messages, "a");
         send(messages, "a");
+        // Messages 1 and 2 are nacked, but no later message for "b" is confirmed.
         messages.onAck(3, false);
         messages.onNack(1, false);
         messages.onNack(2, false);
         messages.onAck(4, false);
         assertThat(messages.stats(1).reordered())
-                .as("the first was, the one for b was not")
+                .as("reordered messages: only message 1, which messages 3 and 4 overtook on the way to a")
                 .isEqualTo(1);
     }
 
@@ -119,7 +120,7 @@ class UnconfirmedMessagesTest {
         assertThat(((SendPace.OneAtATime) messages.pace()).pause()).isEqualTo(Duration.ofMillis(50));
     }
 
-    /** The target: a queue that is full for 60 s causes at most 15 copies of one kanban. */
+    /** Each resend puts another copy into the other queues of the same exchange, so resends must be rare. */
     @Test
     void queueThatIsFullForAMinuteCausesAtMostFifteenCopies() {
         SendPace pace = LIMITS.initialState().afterNack();
@@ -141,6 +142,7 @@ class UnconfirmedMessagesTest {
         OutgoingMessage second = send(messages, "b");
         send(messages, "c");
         messages.onAck(3, false);
+        // The empty arguments mean that no missing exchange caused the loss, so no message is rejected.
         assertThat(messages.onChannelLost("", "")).isEmpty();
         assertThat(messages.hasCapacity()).isFalse();
         assertThat(messages.oldestPending()).isSameAs(first);
@@ -156,7 +158,7 @@ class UnconfirmedMessagesTest {
         UnconfirmedMessages messages = new UnconfirmedMessages(LIMITS, false);
         List<OutgoingMessage> all = List.of(send(messages, "a"), send(messages, "b"), send(messages, "c"));
         assertThat(messages.onChannelLostByRejection("too large"))
-                .as("it may be any of them")
+                .as("with three in flight, the rejected message is unknown")
                 .isEmpty();
         for (OutgoingMessage kanban : all) {
             assertThat(messages.oldestPending()).isSameAs(kanban);

@@ -70,6 +70,7 @@ class ListenerIdiomsTest {
 
     @Test
     void inactiveScopeOrAsyncFailsTheStartup() {
+        // Each listener with a part of its error message. The scope "refresh" is not registered here.
         Map.of(Refreshed.class, "refresh", AsyncListener.class, "remove @Async")
                 .forEach((listener, cause) -> application
                         .withUserConfiguration(listener)
@@ -84,6 +85,7 @@ class ListenerIdiomsTest {
         application.withBean(Tree.class).run(context -> {
             assertThat(outputs(context, Map.of("it", tree))).containsExactly(tree);
             assertThat(outputs(context, Map.of("it", List.of(tree, tree)))).containsExactly(tree, tree);
+            // The listener returns the field "it", and a bare number is not a valid output.
             assertThat(context.getBean(KanbanTester.class).hand(Map.of("it", 1)).givenUp())
                     .contains("JSON object");
         });
@@ -91,7 +93,8 @@ class ListenerIdiomsTest {
 
     @Test
     void propertiesAffectedByAionsRedisVariablesAreFoundUnlessOverridden() {
-        // AION sets REDIS_HOST and REDIS_PORT to its own cache, which redirects the properties that use them.
+        // AION sets REDIS_HOST and REDIS_PORT to its own cache, which redirects the properties that use them. Spring
+        // also binds REDIS_HOST to redis.host. The port is safe, because SPRING_DATA_REDIS_PORT overrides it.
         MockEnvironment environment = new MockEnvironment()
                 .withProperty("spring.data.redis.host", "${REDIS_HOST:localhost}")
                 .withProperty("spring.data.redis.port", "${REDIS_PORT}")

@@ -116,9 +116,11 @@ class SeveralListenersTest {
     void aTimerGoesToTheListenerThatSetItLast() {
         application.withUserConfiguration(ByKey.class, Rest.class).run(context -> {
             Simulation run = new Simulation(context.getBean(KanbanTester.class).listener());
+            // AION's record of the timer's listener must not show among the names in the state.
             assertThat(run.hand(withKey("order")).get(0).metadata()).containsEntry("names", List.of());
             assertThat(producers(run.advance(Duration.ofSeconds(10)))).containsExactly("key");
             assertThat(run.state().names()).isEmpty();
+            // ByKey sets the timer "expire", and then Rest sets it again.
             run.hand(withKey("order"));
             run.hand(withKey("postpone"));
             assertThat(producers(run.advance(Duration.ofSeconds(10)))).containsExactly("rest");
@@ -162,6 +164,7 @@ class SeveralListenersTest {
         failing.run(context -> assertThat(
                         context.getBean(KanbanTester.class).hand(Map.of()).failure())
                 .isInstanceOf(UncheckedIOException.class));
+        // The cause, a ConnectException, is a SocketException. A listed class that does not exist is ignored.
         failing.withPropertyValues("aion.microservice.outage-exceptions=com.absent.Failure,java.net.SocketException")
                 .run(context -> assertThat(context.getBean(KanbanTester.class)
                                 .hand(Map.of())

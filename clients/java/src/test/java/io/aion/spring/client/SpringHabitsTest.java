@@ -81,8 +81,8 @@ class SpringHabitsTest {
             KanbanTester aion = context.getBean(KanbanTester.class);
             Kanban output = aion.hand(order).outputs().get(0);
             assertThat(aion.read(output, Order.class)).isEqualTo(order);
+            // A decimal with more digits than a double holds is sent as a string.
             assertThat(output.metadata())
-                    // A decimal with more digits than a double holds is sent as a string.
                     .containsEntry("id", order.id().toString())
                     .containsEntry("at", "2026-03-01T06:00:00.123456789Z")
                     .containsEntry(
@@ -97,9 +97,11 @@ class SpringHabitsTest {
     void invalidKanbanIsDeadLetteredAndItsFieldIsNamed() {
         application.withBean(Echo.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
+            // 5.0 is accepted as an int, whereas 0 violates @Positive.
             assertThat(aion.hand(orderWithCount(5.0)).handled()).isTrue();
             assertThat(aion.hand(orderWithCount(0)).givenUp())
                     .startsWith("the kanban's metadata are not valid: lines[0].count ");
+            // None of these is an int. The reason must not quote the value.
             for (Object wrong : List.of(1.5, "secret", 1L << 40, List.of())) {
                 assertThat(aion.hand(orderWithCount(wrong)).givenUp())
                         .startsWith("the kanban's metadata do not match the listener's parameter: lines[0].count ")
@@ -115,6 +117,7 @@ class SpringHabitsTest {
     void everyOutputPathUsesTheApplicationsJacksonSettings() {
         application.withBean(EveryWay.class).run(context -> {
             KanbanTester aion = context.getBean(KanbanTester.class);
+            // Snake case, no password, and the key in Base64.
             Map<String, Object> login = Map.of("user_name", "ada", "share", 0.1, "key", "AQ==");
             Handling handling = aion.hand(Map.of());
             assertThat(handling.outputs())
@@ -182,6 +185,7 @@ class SpringHabitsTest {
 
             assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
                         send(client, "rolled back");
+                        // JSON has no NaN, so this send throws and rolls the transaction back.
                         send(client, Double.NaN);
                     }))
                     .isInstanceOf(KanbanRefused.class);
@@ -204,6 +208,7 @@ class SpringHabitsTest {
                 .run(context -> assertThat(context.getStartupFailure())
                         .rootCause()
                         .hasMessageContaining("returns java.util.concurrent.CompletableFuture"));
+        // Echo uses @Valid, but this application has no validator.
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(KanbanAutoConfiguration.class))
                 .withBean(Echo.class)

@@ -92,7 +92,7 @@ class StarterTest {
     }
 
     @Test
-    void listenersReturnValueIsPublishedAndCounted() {
+    void listenersReturnValueIsPublishedAndHealthAndMetricsAreReported() {
         application.withUserConfiguration(Watch.class).run(context -> {
             publishInput("k1", 0.5);
             publishInput("k2", 0.93);
@@ -115,6 +115,7 @@ class StarterTest {
                                     .functionCounter()
                                     .count()
                             == 2);
+            // "In hand" counts the kanban that are received but not yet acknowledged.
             assertThat(meters.get("aion.microservice.kanban.in.hand").gauge().value())
                     .isZero();
         });
@@ -127,6 +128,8 @@ class StarterTest {
                 .withBean(Prices.class)
                 .run(_ -> {
                     String prices = "\"net\":19.90,\"gross\":12345678901234567.891";
+                    // The prices as plain JSON, as a kanban's metadata, and beside a member that is named like a kanban
+                    // field. A decimal with more digits than a double holds is output as a string.
                     for (String body : List.of("{%s}", "{\"metadata\":{%s}}", "{\"startAt\":6,%s}")) {
                         channel.basicPublish(
                                 "", QUEUE, null, body.formatted(prices).getBytes(StandardCharsets.UTF_8));
@@ -215,6 +218,7 @@ class StarterTest {
                 .run(context -> {
                     MicroserviceClient client = context.getBean(MicroserviceClient.class);
                     await().atMost(TIMEOUT).until(client::isConnected);
+                    // The task sends only once the shutdown has reached its executor.
                     var _ = tasks.submit(() -> {
                         destroying.await();
                         return client.send(Kanban.of(Map.of("listening", client.isConnected())));
@@ -258,12 +262,14 @@ class StarterTest {
                         .getPropertySources()
                         .addLast(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
                 .withInitializer(new ConfigDataApplicationContextInitializer());
-        // Environment variables and system properties alone must not make a test connect.
+        // Environment variables and system properties alone must not make a test connect, so it has no receive
+        // statistics.
         for (var unasked : List.of(exported, exported.withSystemProperties(imported))) {
             unasked.run(context -> assertThat(
                             context.getBean(MicroserviceClient.class).received())
                     .isEmpty());
         }
+        // The test's own properties do: the switch, an imported file, or the address.
         for (var asking : List.of(
                 exported.withPropertyValues("aion.microservice.connect-in-tests=true"),
                 exported.withPropertyValues(imported),
@@ -286,12 +292,14 @@ class StarterTest {
                 .run(context -> {
                     MicroserviceClient client = context.getBean(MicroserviceClient.class);
                     Kanban kanban = Kanban.of(Map.of("load", 0.5));
+                    // Outside an observation, there is no trace to propagate.
                     client.send(kanban).get();
                     assertThat(awaitMessage("out").getProps().getHeaders()).doesNotContainKey("traceparent");
 
                     Observation.createNotStarted("request", registry)
                             .observeChecked(() -> client.send(kanban).get());
                     GetResponse sent = awaitMessage("out");
+                    // Feeds the traced output back in as the listener's input.
                     channel.basicPublish("", QUEUE, sent.getProps(), sent.getBody());
                     assertThat(awaitMessage("out").getProps().getHeaders().get("traceparent"))
                             .asString()
