@@ -61,6 +61,7 @@ class CloserTest(unittest.TestCase):
         model = CroppingModel(bright, 3)
         for _ in range(5):
             model.look(street(1000), 0.3)
+        # One model run per frame, on the whole picture.
         self.assertEqual(5, bright.looks)
 
     def test_person_found_in_both_picture_and_crop_gives_one_box(self) -> None:
@@ -80,6 +81,7 @@ class CloserTest(unittest.TestCase):
         for pause, places in ((0.2, [900]), (1.0, [200, 900, 1600])):
             model, counting, totals = CroppingModel(Faint(), 1), ObjectCounter(["person"], 0, 0.4), []
             for number in range(60):
+                # The people walk until frame 10, stand until frame 30, and are then gone.
                 picture = np.max([street(x + 5 * min(number, 10), 120) for x in places], axis=0) if number < 30 else street(None)
                 boxes, regions = model.detect_next(picture, 0.25, number * pause)
                 totals.append(counting.update(without_dropped(boxes), number * pause, regions).counts["person"])
@@ -87,16 +89,18 @@ class CloserTest(unittest.TestCase):
             self.assertEqual(0, totals[-1])
 
     def test_constant_motion_does_not_monopolise_the_crop(self) -> None:
-        """The picture has a busy road at the bottom, and a small person above it who stops after two seconds."""
+        """The picture has a busy road at the bottom, and a small person above it who stops at frame 10."""
         model, found = CroppingModel(Bright(), 1), []
         for number in range(60):
             picture = np.roll(street(900 + 20 * min(number, 10)), -600, axis=0)
             picture[900:] = ((np.arange(1920) // 40 + number) % 2 * 190)[:, np.newaxis]
             found.append(len(model.look(picture, 0.3)))
+        # The crop returns to the person in at least 4 of the last 30 frames.
         self.assertGreaterEqual(sum(found[30:]), 4)
 
     def test_fast_frames_alternate_picture_and_crop_and_slow_frames_get_both(self) -> None:
         # Seconds between frames, expected model runs, and expected frames that get both the whole picture and a crop.
+        # The first frame shows no motion yet, so it gets no crop: 39 = 1 + 19 * 2.
         for pause, looks, both in ((0.2, 20, 0), (1.0, 39, 19)):
             bright = Bright()
             model = CroppingModel(bright, 1)
@@ -120,6 +124,7 @@ class CloserTest(unittest.TestCase):
         for x in range(1000, 1060, 6):
             model, found = CroppingModel(Bright(), 1), []
             for number in range(10):
+                # The person walks for four frames, and then stands at x.
                 found.append(len(model.look(street(x - 30 * max(4 - number, 0)), 0.3)))
             self.assertEqual([1] * 5, found[5:], x)
 
@@ -132,6 +137,7 @@ class CloserTest(unittest.TestCase):
 
     def test_crops_are_distinct_and_inside_the_picture(self) -> None:
         moving = np.zeros((18, 32))
+        # Motion in two opposite corners needs only 2 of the 9 allowed crops.
         moving[17, 31] = moving[0, 0] = 5
         found = best_crops(moving, 1920, 1080, 9)
         self.assertEqual(2, len(found))

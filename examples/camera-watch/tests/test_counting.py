@@ -28,6 +28,7 @@ class CountingTest(unittest.TestCase):
         counting = ObjectCounter(["person"], debounce_seconds=3, min_score=0.5)
         for at in range(100):
             counting.update([person(0.2), person(0.8)], at / 5)
+        # The model misses the second person in this frame, who still counts.
         seen = counting.update([person(0.2)], 20)
         self.assertEqual({"person": 2}, seen.counts)
         self.assertEqual(["", "not seen now"], [box.drop_reason for box in seen.boxes_to_draw])
@@ -59,6 +60,7 @@ class CountingTest(unittest.TestCase):
 
     def test_car_that_replaces_a_long_parked_car_is_a_change(self) -> None:
         # The first car leaves at 300 s, visibly or at once, and the second arrives from 390 s. An x of 2.0 is outside the picture.
+        # A car that just vanishes might only be hidden, so it still counts when the second arrives.
         for seen_leaving, expected in ((True, [(0, 1), (1, 0), (0, 1)]), (False, [(0, 1), (1, 2), (2, 1)])):
             counting, changes = ObjectCounter(["car"], debounce_seconds=3, min_score=0.5), []
             for at in range(5 * 450):
@@ -89,6 +91,7 @@ class CountingTest(unittest.TestCase):
         counting = ObjectCounter(["person"], 0, 0.5, line=[(0.5, 0), (0.5, 1)])
         for at in range(60):
             x = 0.3 + 0.01 * (at if at < 30 else 60 - at)  # there and back
+            # Two people cross the line and return. The third never reaches it.
             seen = counting.update([person(x), person(1 - x, y=0.9), person(0.1)], at / 5)
         self.assertEqual({"person": 2}, seen.counts)
 
@@ -114,10 +117,13 @@ class CountingTest(unittest.TestCase):
 
     def test_static_object_with_occasional_high_scores_is_not_counted(self) -> None:
         counting = ObjectCounter(["person"], 0, 0.4)
+        # The minimum score is 0.4. A static object must reach it in 3 of its last 15 detections, and this one reaches
+        # it in only 2.
         scores = [0.42, 0.38, 0.41, *(0.4 if at % 20 > 17 else 0.3 for at in range(1000))]
         self.assertEqual({0}, {counting.update([person(0.5 + at % 2 * 0.01, score)], at / 5).counts["person"] for at, score in enumerate(scores)})
 
     def test_moving_person_is_counted_despite_mostly_low_scores(self) -> None:
+        # Scores per frame. A moving object needs the minimum score of 0.4 only to start its track.
         runner, walker = [0.45, 0.42, 0.3], [0.42, *[0.35] * 9] * 3
         for scores, pace in ((runner, 0.1), (walker, 0.02)):
             counting = ObjectCounter(["person"], 0, 0.4)
@@ -146,12 +152,16 @@ class CountingTest(unittest.TestCase):
         counting, numbers = ObjectCounter(["person"], 0, 0.5), []
         near, far = person(0.2), Box("Person", 0.8, 0.8, 0.4, 0.81, 0.45)  # only a crop finds the second person
         for at in range(40):
+            # Even frames are examined whole. Odd frames alternate between an empty crop and the crop with the far
+            # person.
             boxes, parts = (([far], [(0.7, 0.3, 0.3, 0.5)]) if at % 4 == 3 else ([], [(0, 0.6, 0.3, 0.4)])) if at % 2 else ([near], [])
             numbers.append(counting.update(boxes, at / 5, parts).counts["person"])
         self.assertEqual([2] * 20, numbers[20:])
+        # Both have left.
         self.assertEqual(0, [counting.update([], 8 + at / 5).counts["person"] for at in range(20)][-1])
 
     def test_class_can_be_selected_by_its_number(self) -> None:
+        # "person" is class 0 in the COCO data set.
         for label in "person", "class 0":
             counting = ObjectCounter(["Class 0", "car"], 0, 0.5)
             for at in range(3):
@@ -159,6 +169,7 @@ class CountingTest(unittest.TestCase):
             self.assertEqual({"class 0": 1, "car": 1}, seen.counts)
 
     def test_unmatched_labels_are_reported_once(self) -> None:
+        # If no configured label matches, the counter reports the model's labels. One match is enough to prevent that.
         counting = ObjectCounter(["people", "cars"], 0, 0.5)
         told = [seen.unmatched_labels for at in range(300) if (seen := counting.update([person(0.5), person(0.2, label="Car")], at)).unmatched_labels]
         self.assertEqual([["Car", "Person"]], told)
@@ -167,6 +178,7 @@ class CountingTest(unittest.TestCase):
 
     def test_retried_frame_gives_the_same_change_and_an_older_frame_gives_none(self) -> None:
         counting = ObjectCounter(["person"], 0, 0.5)
+        # The numbers are times. Time 3 is the third distinct frame, so the person counts from there.
         changes = [counting.update([person(0.5)], at).changes for at in (1, 1, 1, 2, 3, 3, 2, 4)]
         found = {"person": (0, 1)}
         self.assertEqual([{}, {}, {}, {}, found, found, {}, {}], changes)

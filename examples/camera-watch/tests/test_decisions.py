@@ -18,6 +18,7 @@ class SettledTest(unittest.TestCase):
 
     def test_debounced_count_is_the_minimum_over_the_whole_period(self) -> None:
         settled = DebouncedCount(3)
+        # One observed number per second. `update` returns whether the count has changed.
         self.assertEqual([False, False, False, True], [settled.update(number, at) for at, number in enumerate([2, 3, 2, 4])])
         self.assertEqual(2, settled.value)
 
@@ -51,6 +52,7 @@ class TurnTest(unittest.TestCase):
         self.assertFalse(self.turn.may_send(1))
         turn.mark_taken(self.folder, "one")
         self.assertTrue(self.turn.may_send(1))
+        # The mark is a file that holds the frame's ID, so a shorter ID must replace a longer one completely.
         for id in "a longer one", "short":
             self.turn.record_sent(id, 1)
             turn.mark_taken(self.folder, id)

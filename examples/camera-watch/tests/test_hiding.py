@@ -32,6 +32,7 @@ class HidingTest(unittest.TestCase):
         self.assertFalse(hidden[190:].any() or hidden[:, :240].any() or hidden[:, 340:].any())
 
     def test_person_cut_off_at_the_chest_gets_a_larger_blurred_area(self) -> None:
+        # The blurred height is at least 0.7 of the box's width, here about 270 rows instead of 108.
         self.assertGreater(changed("faces", Box("person", 0.8, 0.2, 0.1, 0.8, 1))[48:310, 128:512].mean(), 0.95)
 
     def test_whole_person_and_face_boxes_are_blurred_to_their_bottom_edge(self) -> None:
@@ -51,6 +52,7 @@ class HidingTest(unittest.TestCase):
         for step in range(5):
             hiding.update([PERSON.shifted(step * 0.02, 0)], step / 5)
         [box] = hiding.update([], 1)
+        # The person moves 0.02 per frame, and this is five frames after the first.
         self.assertAlmostEqual(PERSON.left + 0.1, box.left, delta=0.01)
 
     def test_partly_visible_new_person_is_blurred_including_the_area_above(self) -> None:
@@ -58,6 +60,7 @@ class HidingTest(unittest.TestCase):
         picture, hiding, legs = NOISE.copy(), PersonBlurrer("faces"), Box("Person", 0.8, 0.4, 0.5, 0.5, 0.8)
         hiding.blur(picture, hiding.update([], 1, [(0.3, 0.5, 0.4, 0.5)], [legs]))
         self.assertGreater((picture != NOISE).any(axis=2)[96:384, 256:320].mean(), 0.95)
+        # Once the whole person is known, the legs add no second box.
         hiding.update([PERSON], 2)
         self.assertEqual([PERSON], hiding.update([], 2.2, [(0.3, 0.5, 0.4, 0.5)], [legs]))
 
@@ -72,6 +75,7 @@ class HidingTest(unittest.TestCase):
             picture = NOISE.copy()
             PersonBlurrer(mode).blur(picture, [], [(0.25, 0.5, 0.5, 0.25)])
             same = (picture == NOISE).all(axis=2)
+            # The examined crop stays sharp.
             self.assertTrue(same[240:360, 160:480].all())
             same[240:360, 160:480] = False
             self.assertEqual(hidden, same.mean() < 0.01)

@@ -34,7 +34,7 @@ class OwnModelTest(unittest.TestCase):
         self.folder = Path(folder.name)
 
     def found(self, output: np.ndarray, facts: dict[str, str] = NAMES, sides: onnx_file.Sides = ()) -> list[tuple[str, float, list[float]]]:
-        """Returns the label, score and edges of each box found by a model with this output. ``sides`` is its dynamic output shape."""
+        """Returns the label, score and edges of each box found by a model with this output, metadata and dynamic shape (``sides``)."""
         size = ("height", "width") if sides else (320, 320)
         path = onnx_file.write(self.folder / "model.onnx", size, {"output0": output}, facts, "batch" if sides else 1, sides)
         model = open_model(path, threads=1)
@@ -86,6 +86,7 @@ class OwnModelTest(unittest.TestCase):
             open_model(path, threads=1)
 
     def test_another_model_is_refused_with_what_was_found_and_expected(self) -> None:
+        # A pose model, a classifier, and an output whose size does not fit the three class names.
         for output, facts in ((rows(2100, [1] * 7), {"task": "pose"}), (np.zeros((1, 1000), np.float32), {}), (rows(2100, [1] * 11), NAMES)):
             with (
                 self.subTest(output.shape),
@@ -103,6 +104,7 @@ class OwnModelTest(unittest.TestCase):
     def test_unusable_gpu_is_logged(self) -> None:
         """ONNX Runtime falls back to the CPU, as onnxruntime-gpu does on a machine without the driver or the libraries."""
         path = onnx_file.write(self.folder / "model.onnx", (320, 320), {"output0": rows(300, [80, 120, 240, 240, 0.81, 2])}, NAMES)
+        # An older ONNX Runtime has no preload_dlls.
         for older in (False, True):
             with (
                 self.subTest(older=older),
@@ -148,6 +150,7 @@ class OwnModelTest(unittest.TestCase):
                     scores[0, 0, row, column] = 0.9
                     x, y = column * 16 + 0.5, row * 16 + 0.5
                     sides[0, :4, row, column] = (x - left * 16) / 35, (y - 20) / 35, (left * 16 + 160 - x) / 35, (240 - y) / 35
+        # The small person is seen by one cell, with a lower score.
         scores[0, 0, 30, 55], sides[0, :4, 30, 55] = 0.5, (0.2, 0.5, 0.2, 0.5)
         outputs = {"output_bbox/BiasAdd:0": sides, "output_cov/Sigmoid:0": scores}
         model = open_model(onnx_file.write(self.folder / "model.onnx", (544, 960), outputs, {}), threads=1)

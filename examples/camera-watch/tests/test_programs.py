@@ -88,9 +88,11 @@ class ProgramsTest(unittest.TestCase):
         outcome = self.detect(data)
         self.assertEqual(to_metadata([PERSON]), outcome.outputs[0].metadata["boxes"])
         self.assertEqual([{"frame": data}], outcome.payloads)
+        # The detector acknowledges a frame by writing its ID to this file.
         self.assertEqual("the frame", (self.folder / "taken").read_text())
 
     def test_detector_skips_broken_and_old_frames_and_continues(self) -> None:
+        # Three broken JPEGs, and a valid one that exceeds the maximum age of 10 s.
         for data, age in ((b"no picture", 0), (b"", 0), (jpeg()[:300], 0), (jpeg(), 60)):
             outcome = self.detect(data, age)
             self.assertEqual((None, []), (outcome.failure, outcome.outputs))
@@ -105,6 +107,7 @@ class ProgramsTest(unittest.TestCase):
         self.assertEqual([{"frame": jpeg()}], outcome.payloads)
         self.assertFalse(frames.is_stale(outcome.outputs[0].metadata))
         path.write_text("no picture")
+        # An invalid or missing file moves the message to the dead-letter queue.
         for wrong in path, self.folder / "none.jpg":
             self.assertTrue(hand(handle, Kanban(file_list=[str(wrong)])).given_up)
 
@@ -154,6 +157,7 @@ class ProgramsTest(unittest.TestCase):
                 self.assertEqual([], found.metadata["boxes"])
                 hand(counter.handle, found.metadata, payloads={"frame": data})
                 shown = pictures.decode(page.picture())
+            # "cut" lists the boxes that the border of a crop has cut off.
             self.assertTrue(found.metadata["cut"])
             assert shown is not None
             head = shown[40:120, 290:350].astype(int)
@@ -167,6 +171,8 @@ class ProgramsTest(unittest.TestCase):
         noise = np.random.default_rng(1).integers(0, 256, (480, 640, 3), np.uint8)
         page, line = Page(1), [(0.75, 0.0), (0.75, 1.0)]
         counter = Counter(ObjectCounter(["car"], 3, 0.5, line=line), PersonBlurrer("faces"), page, line)
+        # A car crosses the line in the last frame. Only that frame shows noise, and only one crop of it ("parts") was
+        # examined.
         for number in range(4):
             x = 0.6 + 0.04 * number
             facts = {**frame(1 - number / 5), "boxes": to_metadata([Box("Car", 0.9, x, 0.5, x + 0.1, 0.6)])}
@@ -178,9 +184,10 @@ class ProgramsTest(unittest.TestCase):
         # The differences between neighbouring pixels outside the crop (blurred) and inside it (sharp).
         elsewhere, there = (np.abs(np.diff(kept[130:220, left : left + 150].astype(int), axis=1)) for left in (100, 330))
         self.assertEqual((True, True), (np.median(elsewhere) < 3, np.median(there) > 20))
+        # The live view still shows the previous, black frame.
         self.assertLess(shown[130:220].mean(), 20)
 
-    def test_an_alert_has_its_frame_and_comes_once(self) -> None:
+    def test_alert_stores_its_frame_in_one_file_even_if_repeated(self) -> None:
         alert = Alert(self.folder)
         change = {**frame(), "changes": {"person": {"before": 0, "now": 1}}}
         for _ in range(2):  # a repetition writes the same file
@@ -213,6 +220,7 @@ class ProgramsTest(unittest.TestCase):
             facts["clock"] = time.monotonic() - age
             self.assertEqual(0, outputs(changes.handle, 1))
         facts["clock"] = time.monotonic()
+        # The third frame changes the count. Both handlers retry, and send without the picture on the last attempt.
         for handle in Alert(self.folder).handle, changes.handle:
             for attempt in range(1, ATTEMPTS):
                 with self.assertRaises(aion.CacheError):
@@ -227,6 +235,7 @@ class ProgramsTest(unittest.TestCase):
         def reads() -> bool:
             return bool(hand(counter.handle, {**frame(), "aion-payloads": {"frame": gone}}).log)  # reading the missing payload logs a line
 
+        # The live view needs a first frame, and then no other until a viewer requests its picture.
         self.assertTrue(reads())
         hand(counter.handle, frame(), payloads={"frame": jpeg()})
         self.assertFalse(reads())
@@ -276,6 +285,7 @@ class ProgramsTest(unittest.TestCase):
         (self.folder / "c.state").write_text("")  # the machine lost its power
         alert = Alert(self.folder)
         tell("silent", "f")
+        # Each message gives an alert, whether or not the previous state could be saved. A new Alert is a restart.
         self.assertEqual([1] * 6, alerts)
 
     def test_the_state_of_a_camera_is_kept_longer_than_pictures(self) -> None:

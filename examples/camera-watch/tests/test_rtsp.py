@@ -43,7 +43,7 @@ class RtspTest(unittest.TestCase):
             self.assertIsNotNone(source.take(20))
             server.kill()
             server.wait()
-            while source.take(0.5):
+            while source.take(0.5):  # discards the buffered frames
                 """What was under way."""
             self.serve()
             self.assertIsNotNone(source.take(30))
@@ -56,7 +56,7 @@ class RtspTest(unittest.TestCase):
             source = self.source()
             self.assertIsNotNone(source.take(20))
             server.send_signal(signal.SIGSTOP)
-            while source.take(1.5):
+            while source.take(1.5):  # discards the buffered frames
                 """What was under way."""
             server.send_signal(signal.SIGCONT)
             self.assertIsNotNone(source.take(30))

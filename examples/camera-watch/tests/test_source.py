@@ -71,7 +71,7 @@ def wait_until_passed_over(source: Source, frames: int) -> None:
     """Waits at most a minute until the source has skipped the given number of frames."""
     end = time.monotonic() + 60
     while source.passed_over < frames:
-        assert time.monotonic() < end, "it passes over no frames"
+        assert time.monotonic() < end, "the source has not skipped enough frames"
         time.sleep(0.02)
 
 
@@ -122,7 +122,9 @@ class SourceTest(unittest.TestCase):
             wait_for_line(log, self.source(path))
         self.assertIn("can't be opened", log.output[0])
 
-    def test_a_usb_camera_gives_its_largest_usual_size_at_this_rate(self) -> None:
+    def test_usb_camera_uses_the_largest_size_that_reaches_the_frame_rate(self) -> None:
+        # The camera's sizes and rates, and the picture expected at 8 frames per second. The last camera has no size
+        # that is fast enough.
         for sizes, shape in (
             ({(1920, 1080): 30.0, (640, 480): 30.0}, (1080, 1920, 3)),
             ({(1920, 1080): 5.0, (1280, 720): 10.0, (640, 480): 30.0}, (720, 1280, 3)),
@@ -143,6 +145,7 @@ class SourceTest(unittest.TestCase):
     def test_each_camera_stop_is_logged(self) -> None:
         with (
             self.assertLogs("camera", "WARNING") as log,
+            # The camera stops after three frames each time that it is opened.
             mock.patch("cv2.VideoCapture", side_effect=lambda *_: Webcam({(640, 480): 30.0}, frames=3)),
             mock.patch("video_source.FIRST_PAUSE", 0.01),
         ):

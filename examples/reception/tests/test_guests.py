@@ -55,14 +55,17 @@ class GuestsTest(unittest.TestCase):
     def test_an_old_consent_does_not_take_the_face_of_the_next_visitor(self):
         self.guests.model = OneFace()
         self.frame()
+        # The face must come from a frame within 5 s of the consent.
         self.assertEqual(self.refusal(seconds_ago=60), "no face")
 
     def test_no_file_is_written_that_an_erasure_could_not_find(self):
         self.guests.model = OneFace()
         self.frame()
-        self.assertEqual(self.refusal(), "unavailable")  # there is no static kanban
+        # An erasure finds a guest's file through the static kanban, which is unreachable.
+        self.assertEqual(self.refusal(), "unavailable")
 
     def test_name_must_be_a_short_text(self):
+        # The limit is 60 characters.
         self.assertEqual({self.refusal(name) for name in (None, " ", ["a"], "a" * 61)}, {"no name"})
 
     def test_files_of_another_model_and_broken_ones_greet_nobody(self):

@@ -83,6 +83,7 @@ class SFaceTest(unittest.TestCase):
         write_models(self.folder)
         model = SFace(self.folder)
         both = sorted(model.embeddings(frame("red", "yellow")))
+        # Yellow and red, as RGB vectors of length one.
         np.testing.assert_allclose(both, [[0.707, 0.707, 0], [1, 0, 0]], atol=0.02)
         # A face is near if it spans a tenth of the picture's width: 64 pixels suffice for 640, but not for 800.
         self.assertEqual(len(model.embeddings(frame("red", width=640))), 1)

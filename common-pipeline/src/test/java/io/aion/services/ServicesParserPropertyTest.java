@@ -40,7 +40,7 @@ class ServicesParserPropertyTest {
         });
         // Both outcomes must occur: 10 % to 99 % of the mutated files are invalid.
         if (runs > 1) {
-            assertThat(wrong.get()).as("mutations that are wrong").isBetween(runs / 10, runs - runs / 100);
+            assertThat(wrong.get()).as("invalid files among the mutations").isBetween(runs / 10, runs - runs / 100);
         }
     }
 
@@ -51,9 +51,9 @@ class ServicesParserPropertyTest {
             ParsedServices parsed = ServicesParser.parse(content, "f");
             boolean errors = parsed.faults().stream().anyMatch(fault -> fault.severity() == Fault.Severity.ERROR);
             assertThat(parsed.file().isEmpty())
-                    .as("no file exactly when there are errors")
+                    .as("the result has no file if and only if it has errors")
                     .isEqualTo(errors);
-            // YAML has more line ends than \n.
+            // YAML also ends lines at characters other than \n.
             int lines = text.split("\\R", -1).length + 1;
             assertThat(parsed.faults()).allSatisfy(fault -> {
                 assertThat(fault.line()).isBetween(1, lines);

@@ -56,7 +56,7 @@ class ServicesParserTest {
         assertThat(parsed.file().orElseThrow().microservices()).hasSize(4);
         assertThat(parsed.faults())
                 .extracting(Fault::line)
-                .as("the queues that none of the four reads")
+                .as("lines of the warnings about queues that no microservice reads")
                 .containsExactly(10, 11);
     }
 
@@ -66,6 +66,7 @@ class ServicesParserTest {
         assertThat(large.faults()).hasSize(1).first().asString().contains("at most 1048576 are allowed");
     }
 
+    /** Each of the 1,000 microservices has one error, because the minimum scale is 1. */
     @Test
     void parserReportsTheFirstErrorsAndCountsTheRest() {
         StringBuilder text = new StringBuilder("microservices:\n");
@@ -78,6 +79,7 @@ class ServicesParserTest {
         assertThat(parsed.faults().getLast().message()).isEqualTo("and 500 more errors");
     }
 
+    /** Each of the 600 microservices gets one warning, because "description" is an unknown key. */
     @Test
     void anyNumberOfWarningsLeavesAFileValid() {
         StringBuilder text = new StringBuilder("microservices:\n");
@@ -87,12 +89,14 @@ class ServicesParserTest {
         ParsedServices parsed = ServicesParser.parse(text.toString().getBytes(StandardCharsets.UTF_8), "f");
         assertThat(parsed.file()).isPresent();
         assertThat(parsed.faults()).hasSize(501).allMatch(fault -> fault.severity() == Fault.Severity.WARNING);
+        // An error after all these warnings is still listed.
         text.append("  last: {scale: 0}\n");
         ParsedServices wrong = ServicesParser.parse(text.toString().getBytes(StandardCharsets.UTF_8), "f");
         assertThat(wrong.file()).isEmpty();
         assertThat(wrong.faults()).anyMatch(fault -> fault.line() == 602 && fault.severity() == Fault.Severity.ERROR);
     }
 
+    /** Each value with the secret "hunter2" is invalid, so that the parser has to report it. */
     @Test
     void messagesContainNoSecrets() {
         String text = """
@@ -127,10 +131,10 @@ class ServicesParserTest {
     /** Asserts that the parser reports exactly the faults that the sample announces. */
     private static void assertExpectedFaults(Sample sample, ParsedServices parsed) {
         for (Fault fault : parsed.faults()) {
-            assertThat(sample.expected()).as("announced: %s", fault).anyMatch(expected -> expected.announces(fault));
+            assertThat(sample.expected()).as("the sample must announce this fault: %s", fault).anyMatch(expected -> expected.announces(fault));
         }
         for (Expected expected : sample.expected()) {
-            assertThat(parsed.faults()).as("found: %s", expected).anyMatch(expected::announces);
+            assertThat(parsed.faults()).as("the parser must report this fault: %s", expected).anyMatch(expected::announces);
         }
         assertThat(parsed.faults()).hasSameSizeAs(sample.expected());
     }

@@ -59,7 +59,7 @@ class UserPageTest {
     }
 
     @Test
-    void pageDefaultsToSignInOnLocalhostWithNoPermissions() {
+    void pageWithOnlyAPortGetsTheDefaultOfEveryOtherKey() {
         List<String> none = List.of();
         assertThat(file("  desk: {port: 8100}").pages().values())
                 .containsExactly(new UserPage(
@@ -103,6 +103,7 @@ class UserPageTest {
                         2048,
                         "Desk",
                         List.of(new ShowItem.Alarms(List.of()))));
+        // Every key differs from its default, so each one is listed as a change.
         assertThat(ServicesDiff.between(file("  desk: {port: 8100}"), all))
                 .extracting(Change::key)
                 .containsExactlyElementsOf(
@@ -123,11 +124,12 @@ class UserPageTest {
                         "'receptoin' is in 'sends' of the page 'a' but not in 'microservices' (did you mean reception?)")
                 .contains("'screen' is in 'sends' of the page 'a' but has 'withoutKanban: yes'")
                 .contains("port 8100 is already taken by the page 'a'")
+                // Line 13 is the page "b", counting the 11 lines of SERVICES.
                 .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:13:");
     }
 
     @Test
-    void showMakesAScreenAndKeepsTheTypesOfWhatAButtonSends() {
+    void screenIsParsedAndAButtonsValuesKeepTheirTypes() {
         UserPage page = file("""
                   wall:
                     port: 8100
@@ -136,6 +138,7 @@ class UserPageTest {
                       - {input: line.press.speed}
                       - {button: Call, send: {reception: {lamp: true, order: "4711", code: 007, id: 340123450000000017}}}
                 """).pages().get("wall");
+        // A screen has no folder, and its entries add nothing to "sends" or "follows".
         assertThat(page)
                 .extracting(UserPage::folder, UserPage::sends, UserPage::follows)
                 .containsExactly("", List.of(), List.of());
@@ -149,6 +152,7 @@ class UserPageTest {
                                 "bar", // unit
                                 Optional.of(new BigDecimal("180.5")), // limit
                                 OptionalInt.of(1)), // decimals
+                        // Field, label, unit, and whether numbers are sent as text.
                         new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", "", false),
                         new ShowItem.Button(
                                 "Call",
@@ -195,6 +199,7 @@ class UserPageTest {
                         "'screen', which does not accept kanban");
     }
 
+    /** Both repeat their nested {@code show} for each value of a field. They cannot be nested in each other. */
     @Test
     void tilesAndRowsAreCheckedLikeOtherEntries() {
         var parsed = parse("""
@@ -217,8 +222,9 @@ class UserPageTest {
                         "'show' can't be used with 'value'");
     }
 
+    /** A lookup is a search form. It needs a query that reads rows, and an input for each placeholder. */
     @Test
-    void aLookupOnlyReadsAndGetsAllFieldsOfItsQuery() {
+    void lookupsAndPicturesAreValidated() {
         assertThat(file("  wall: {port: 1, show: [{lookup: find, fields: {serial: Serial}}]}")
                         .pages()
                         .get("wall"))
@@ -244,6 +250,10 @@ class UserPageTest {
                         "'good' is in 'show' but not in the 'write' tags");
     }
 
+    /**
+     * "own" writes to the PLC directly, and "tile" through "recipe". "wall" only reads from it, and "shift" is not open
+     * to viewers.
+     */
     @Test
     void aPageThatLetsAViewerWriteToAMachineGetsAWarning() {
         ParsedServices parsed = parse("""

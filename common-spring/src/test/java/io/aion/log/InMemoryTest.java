@@ -83,6 +83,7 @@ class InMemoryTest {
         try (MicroserviceClient client = client()) {
             client.receive(work -> work.finish(work.kanban()));
             soon().until(() -> client.received().orElseThrow().handled() == 300);
+            // Two more kanban are sent outside of a handler.
             client.send(numbered(300));
             client.send(numbered(301));
         }
@@ -118,10 +119,14 @@ class InMemoryTest {
         assertThat(read(new LogStart.After(last, new LogStart.Oldest()), 1))
                 .extracting(LogEntry::routingKey)
                 .containsExactly("alert.1");
+        // Delivery mode 2 is persistent.
         assertThat(drain(51).getLast().getProps().getDeliveryMode()).isEqualTo(2);
     }
 
-    /** A kill before that point then causes a redelivery, so the log misses nothing. */
+    /**
+     * The log gets nothing until {@code bindLog}. A kill before the acknowledgement causes a redelivery, so the log
+     * misses nothing.
+     */
     @Test
     void aKanbanIsAcknowledgedOnlyWhenTheLogHasItsOutput() throws Exception {
         fillInputQueue(1);

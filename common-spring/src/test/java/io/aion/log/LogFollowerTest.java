@@ -57,7 +57,7 @@ class LogFollowerTest {
     void startsAtTheOldestEntryTheNextEntryOrAGivenTime() throws Exception {
         publish(0, 5);
         Instant moment = CLOCK.instant().plusSeconds(2);
-        // The stream compares times in whole seconds here.
+        // The margin of 2 s is needed because the start time has a precision of whole seconds.
         await().until(() -> CLOCK.instant().isAfter(moment));
         publish(5, 10);
         try (RecordingHandler all = follow(OLDEST);
@@ -112,7 +112,7 @@ class LogFollowerTest {
         }
     }
 
-    /** 64 such kanban would not fit into the heap of a service. */
+    /** The prefetch limit alone would allow 64 kanban of 1 MiB, which would not fit into the heap of a service. */
     @Test
     void pausesReadingWhileLargeKanbanArePending() throws Exception {
         int kanban = 60; // fewer than are fetched ahead, so only their size can stop the reader
@@ -121,6 +121,7 @@ class LogFollowerTest {
         try (LogReader reader = new LogReader(new BrokerAddress(host.amqp()), "test", SETTINGS);
                 LogSubscription subscription = reader.open(OLDEST)) {
             await().atMost(SOON).until(() -> subscription.pendingBytes() > BatchingSocketFactory.MAX_PENDING_BYTES);
+            // The reader stays paused, and does not fetch the rest.
             await().during(Duration.ofSeconds(1))
                     .atMost(SOON)
                     .until(() -> subscription.pendingBytes() < (long) kanban * size);
@@ -146,13 +147,17 @@ class LogFollowerTest {
             publish(20, 23);
             handler.awaitIds(0, 23);
             assertThat(handler.recreated).isTrue();
+            // The follower also reports that it has caught up.
             await().atMost(SOON).until(() -> handler.idle);
         }
     }
 
-    /** Positions that an earlier release stored are compared with this id. */
+    /**
+     * An entry without a message ID gets one that is derived from the entry. Stored positions contain it, so it must
+     * never change.
+     */
     @Test
-    void derivedIdOfAnEntryIsStableAcrossReleases() {
+    void derivedIdOfAnEntryHasAFixedValue() {
         LogEntry entry =
                 new LogEntry(42, 1, new AMQP.BasicProperties(), "after.camera", "default.1", new byte[] {1, 2, 3});
         assertThat(entry.id()).isEqualTo("677bd7ad-f2fb-8691-851f-9efe5cd59d11");

@@ -43,14 +43,15 @@ class LogTailTest {
         assertThat(tail.join(position(0), SETTINGS)).as("too old").isNull();
         assertThat(tail.join(position(end), SETTINGS)).as("not read yet").isNull();
         assertThat(tail.join(new LogPosition(1, "other"), SETTINGS))
-                .as("of an earlier stream")
+                .as("another ID at this offset, as in a recreated stream")
                 .isNull();
     }
 
     @Test
-    void entriesAreKeptOnlyWhileAFollowerTriesToJoin() throws Exception {
+    void recentEntriesAreKeptOnlyAfterAnAttemptToJoin() throws Exception {
         long end = LogTail.MAX_BACKLOG_ENTRIES + 1;
         append(0, end, 1);
+        // Nobody has tried to join for so long that only the newest entry is kept. This attempt ends that state.
         assertThat(tail.join(position(end - 2), SETTINGS)).isNull();
 
         append(end, end + 2, 1);
@@ -64,6 +65,7 @@ class LogTailTest {
         TailListener slow = join(0);
         append(1, 1 + LogTail.MAX_BACKLOG_ENTRIES, 1);
         assertThat(nextOffsets(slow)).containsExactly(1L, 2L, 3L);
+        // Three entries were taken, so four more exceed the limit by one.
         append(1 + LogTail.MAX_BACKLOG_ENTRIES, 5 + LogTail.MAX_BACKLOG_ENTRIES, 1);
         assertThat(slow.next(NONE)).isNull();
     }
@@ -73,6 +75,7 @@ class LogTailTest {
         append(0, 1, 1);
         TailListener slow = join(0);
         TailListener fast = join(0);
+        // Each entry is a quarter of the limit, so the fifth exceeds it.
         for (long offset = 1; offset <= 5; offset++) {
             append(offset, offset + 1, (int) LogTail.MAX_BACKLOG_BYTES / 4);
             assertThat(nextOffsets(fast)).containsExactly(offset);

@@ -82,7 +82,7 @@ class SharedLogTest {
         first.awaitAll();
         second.running.release();
         awaitSharing();
-        assertThat(second.opened).as("it has caught up by itself").isGreaterThan(opened);
+        assertThat(second.opened).as("the blocked follower has opened its own consumer to catch up").isGreaterThan(opened);
     }
 
     @Test
@@ -94,11 +94,11 @@ class SharedLogTest {
         soon().until(() -> second.follower.state() instanceof LogState.Waiting);
         second.failing = false;
         awaitSharing();
-        assertThat(first.opened).as("the other one was not disturbed").isEqualTo(opened);
+        assertThat(first.opened).as("the healthy follower has not reopened the stream").isEqualTo(opened);
     }
 
     @Test
-    void followerResumesAndRejoinsAfterABatch() throws Exception {
+    void failedFollowerResumesAndRejoinsWhenMessagesHoldManyKanban() throws Exception {
         publishBatch();
         second.awaitAll();
         second.failing = true;
@@ -118,7 +118,7 @@ class SharedLogTest {
         awaitSharing();
     }
 
-    /** The live status and the data-sweeper use this connection to query queue depths. */
+    /** Each follower keeps a connection beside the shared one, which other code uses to query queue depths. */
     @Test
     void aFollowerReopensItsOwnConnection() throws Exception {
         first.reader.connection().orElseThrow().abort();
@@ -216,6 +216,7 @@ class SharedLogTest {
 
         volatile boolean failing;
         volatile boolean recreated;
+        /** How often the follower has opened the stream. */
         volatile int opened;
 
         CollectingHandler(String name) {

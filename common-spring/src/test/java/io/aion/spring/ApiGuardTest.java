@@ -51,6 +51,7 @@ class ApiGuardTest {
         fromPage.addHeader("Origin", "https://elsewhere.example");
         assertThat(responseStatus(fromPage)).isEqualTo(403);
         MockHttpServletRequest opaque = request("GET", "localhost");
+        // Browsers send this origin for sandboxed frames and local files.
         opaque.addHeader("Origin", "null");
         assertThat(responseStatus(opaque)).isEqualTo(403);
     }
@@ -99,7 +100,7 @@ class ApiGuardTest {
     }
 
     @Test
-    void topicMayContainDotsAndEncodedCharacters() throws Exception {
+    void openPathMayContainHarmlessDotsAndEncodedCharacters() throws Exception {
         for (String path : List.of("/open/a.b", "/open/..a..b", "/open/...", "/open/a%20b", "/open/%E6%B8%A9")) {
             assertThat(responseStatus(postTo(path, "localhost"))).as(path).isEqualTo(200);
         }

@@ -60,6 +60,7 @@ class SerialSchedulerTest {
                 LONG,
                 () -> threadName.complete(Thread.currentThread().getName()));
 
+        // The task runs on a thread from the given builder.
         assertThat(threadName.get()).isEqualTo("ticks");
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
         assertThat(runs).hasValue(0);

@@ -68,13 +68,14 @@ class ApplicationTest {
                         "--aion.data-sweeper.grace=0s",
                         "--aion.data-sweeper.sweeper.enabled=true",
                         "--aion.data-sweeper.sweeper.port=" + ORIGINAL_API_PORT);
+        // Waits until the plan no longer says that AION "can't see" which messages (kanban) are queued.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> !call("GET", "/api/sweeps/plan", false)
                         .body()
                         .path("note")
                         .stringValue()
                         .contains("can't see"));
-        // Write the file after the first poll of RabbitMQ, because an earlier kanban may need any older file.
+        // A file from before the first poll of RabbitMQ would be kept, because an unknown kanban might need it.
         Files.writeString(home.resolve("Data/camera_1/a.jpg"), "12345");
     }
 
@@ -105,6 +106,7 @@ class ApplicationTest {
     @Test
     void apiProtectsFilesShowsThePlanAndSweeps() throws Exception {
         String kept = "/api/sweeps/kept?path=Data/camera_1/a.jpg";
+        // "kept" is the list of protected files. Changes need the token (true), and an existing path in Data.
         assertThat(call("POST", "/api/sweeps", false).status()).isEqualTo(401);
         assertThat(call("PUT", kept, false).status()).isEqualTo(401);
         assertThat(call("PUT", "/api/sweeps/kept?path=config/services.yml", true)
@@ -118,6 +120,7 @@ class ApplicationTest {
         assertThat(call("PUT", kept, true).body().path("path").stringValue()).isEqualTo("Data/camera_1/a.jpg");
         assertThat(call("GET", "/api/sweeps/kept", false).body().get(0).stringValue())
                 .isEqualTo("Data/camera_1/a.jpg");
+        // A sweep deletes nothing while the file is protected.
         assertThat(call("POST", "/api/sweeps", true).body().path("files").intValue())
                 .isZero();
         assertThat(call("DELETE", kept, true).status()).isEqualTo(200);
@@ -129,6 +132,7 @@ class ApplicationTest {
         assertThat(call("POST", "/api/sweeps", true).body().path("files").intValue())
                 .isEqualTo(1);
         assertThat(home.resolve("Data/camera_1/a.jpg")).doesNotExist();
+        // The history starts with this sweep, which was requested ("asked") and freed the file's 5 bytes.
         JsonNode last = call("GET", "/api/sweeps", false).body().get(0);
         assertThat(last.path("cause").stringValue()).isEqualTo("asked");
         assertThat(last.path("bytes").intValue()).isEqualTo(5);
@@ -146,6 +150,7 @@ class ApplicationTest {
         assertThat(disk.path("bytes").longValue())
                 .isLessThanOrEqualTo(home.toFile().getTotalSpace())
                 .isGreaterThan(disk.path("freeBytes").longValue());
+        // There is no forecast yet.
         assertThat(disk.path("hoursUntilFull").isNull()).isTrue();
     }
 
@@ -193,8 +198,9 @@ class ApplicationTest {
         assertThat(callOriginalApi(false, day + "}").status()).isEqualTo(401);
         assertThat(call(ORIGINAL_API_PORT, "GET", "/api/sweeps", true, HttpRequest.BodyPublishers.noBody())
                         .status())
-                .as("only this call is answered there")
+                .as("the port of the original API serves nothing else")
                 .isEqualTo(404);
+        // Rejected: folders outside Data, no folder, values of the wrong type, and wildcards.
         for (String wrong : List.of(
                 "{\"dir_path\": \"HOME/config\"}",
                 "{\"dir_path\": \"HOME/Data/../config\"}",
@@ -206,6 +212,7 @@ class ApplicationTest {
                 day + ", \"is_recursive\": \"no\"}")) {
             assertThat(callOriginalApi(true, wrong).status()).as(wrong).isEqualTo(400);
         }
+        // Only b.jpg is neither excluded nor in a subfolder.
         String except =
                 ", \"exclude_files\": [\"a.jpg\"], \"exclude_file_extensions\": [\"mp4\", \".json\", \"tar.gz\"]";
         assertThat(callOriginalApi(true, day + except + "}")
@@ -221,6 +228,7 @@ class ApplicationTest {
                         .path("files")
                         .intValue())
                 .isEqualTo(5);
+        // Nothing outside the folder is deleted, not even through the link.
         assertThat(folder.resolveSibling("e.jpg")).exists();
         assertThat(outside.resolve("precious")).exists();
     }

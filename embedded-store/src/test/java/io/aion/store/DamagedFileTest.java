@@ -33,6 +33,7 @@ class DamagedFileTest {
 
     @Test
     void fileThatCannotBeOpenedIsMovedAsideAndTheStoreStartsEmpty() throws IOException {
+        // The three damaged files are all zeros, plain text, and a truncated store.
         byte[] cutOff = Arrays.copyOf(fill(), 5_000);
         for (byte[] damaged :
                 List.of(new byte[20_000], "no data at all".repeat(1_000).getBytes(UTF_8), cutOff)) {

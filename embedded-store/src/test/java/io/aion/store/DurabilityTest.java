@@ -67,7 +67,7 @@ class DurabilityTest {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(written).as("batches were written at all").isGreaterThan(KILLS * BATCH);
+        assertThat(written).as("documents written, more than one batch per kill").isGreaterThan(KILLS * BATCH);
     }
 
     /**
@@ -106,6 +106,7 @@ class DurabilityTest {
         MongoCollection<Document> kanban = database.getCollection("kanban");
         kanban.createIndex(Indexes.ascending("flow"));
         kanban.createIndex(Indexes.descending("at"));
+        // Removes the documents that were written after the last stored offset.
         kanban.deleteMany(new Document("_id", new Document("$gte", from)));
         MongoCollection<Document> offset = database.getCollection("offset").withWriteConcern(WriteConcern.JOURNALED);
         int batches = 2 + random.nextInt(100);
@@ -225,6 +226,7 @@ class DurabilityTest {
                     .isInstanceOf(StoreUnavailableException.class)
                     .hasMessageContaining(folder.toString())
                     .hasMessageContaining("another store");
+            // The first store is still open.
             assertThat(store.port()).isPositive();
         }
     }
@@ -248,6 +250,7 @@ class DurabilityTest {
                 collection.deleteOne(new Document("_id", round - 20));
                 written += bytes.length;
             }
+            // The file stays below 60 % of the bytes written, or below 20 MB if the machine wrote little.
             assertThat(store.fileBytes()).isLessThan(Math.max(20_000_000, written * 6 / 10));
         }
     }

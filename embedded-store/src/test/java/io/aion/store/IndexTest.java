@@ -204,6 +204,7 @@ class IndexTest {
         MongoCollection<Document> collection = collection("unique");
         collection.createIndex(Indexes.ascending("key"), new IndexOptions().unique(true));
         collection.insertOne(new Document("key", 1));
+        // A long equals an int of the same value. E11000 is MongoDB's error for a duplicate key.
         assertThatThrownBy(() -> collection.insertOne(new Document("key", 1L)))
                 .isInstanceOf(MongoWriteException.class)
                 .hasMessageContaining("E11000");
@@ -214,6 +215,7 @@ class IndexTest {
     void documentThatCannotBeIndexedIsRejectedWithoutAPartialWrite() {
         MongoCollection<Document> collection = collection("parallel");
         collection.createIndex(Indexes.ascending("a", "b"));
+        // A compound index cannot cover two arrays. The repeated insert would find the _id of a partial write.
         Document arrays = new Document("_id", 1).append("a", List.of(1, 2)).append("b", List.of(3, 4));
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> collection.insertOne(arrays)).hasMessageContaining("parallel arrays");
@@ -230,6 +232,7 @@ class IndexTest {
     void oversizedResultIsRejectedButALimitedOneIsReturned() {
         MongoCollection<Document> collection = collection("large");
         collection.createIndex(Indexes.ascending("n"));
+        // 20 documents of 1 MiB exceed the limit for a result.
         String text = "x".repeat(1 << 20);
         for (int i = 0; i < 20; i++) {
             collection.insertOne(new Document("n", i).append("text", text));
@@ -246,6 +249,7 @@ class IndexTest {
     void aQueryEndsAtItsTimeLimit() {
         MongoCollection<Document> collection = collection("slow");
         List<Document> some = new ArrayList<>();
+        // Scanning this many documents takes longer than 1 ms.
         for (int i = 0; i < 50_000; i++) {
             some.add(new Document("n", i));
         }

@@ -52,6 +52,7 @@ class StoreFileTest {
             MVMap<Long, byte[]> documents = file.openDocumentMap("d");
             Random random = new Random(1);
             LongStream.range(0, 50).forEach(round -> replaceOne(file, documents, random, round));
+            // From here on the file only grows, and is copied piece by piece while writes continue.
             file.beginAppendOnly();
             for (long round = 50; round < 150; round++) {
                 out.write(in.readNBytes(BYTES / 4));
@@ -60,6 +61,7 @@ class StoreFileTest {
             in.transferTo(out);
         }
         try (StoreFile file = StoreFile.open(StoreOptions.inFolder(copy), failure::set)) {
+            // The copy has at least the last document from before the copying started.
             assertThat(file.openDocumentMap("d").lastKey()).isGreaterThanOrEqualTo(49);
             assertThat(file.openDocumentMap("d").values()).hasSize(KEPT).allMatch(bytes -> bytes.length == BYTES);
         }
@@ -91,6 +93,7 @@ class StoreFileTest {
                     LongStream.range(0, 50).forEach(id -> documents.put(id, bytes));
                     return null;
                 });
+                // Waits until the background commit is running, or has already finished.
                 while (file.fileBytes() < 50 * BYTES && !isCommitting()) {
                     LockSupport.parkNanos(1_000_000);
                 }
@@ -107,6 +110,7 @@ class StoreFileTest {
         CompletableFuture<Void> reading = new CompletableFuture<>();
         CompletableFuture<Void> committing = new CompletableFuture<>();
         CompletableFuture<Void> read = new CompletableFuture<>();
+        // The futures force this order: the read starts, the commit starts, the read ends, the commit ends.
         OrderedFileStore disk = new OrderedFileStore(1) {
             @Override
             public void sync() {
@@ -156,6 +160,7 @@ class StoreFileTest {
             }
             // Deletes the oldest documents, as the kanban log does.
             LongStream.range(0, 1_500).forEach(id -> file.write(id % 10 == 0, () -> documents.remove(id)));
+            // Counts only the syncs of close().
             syncs.set(0);
         }
         assertThat(syncs).hasValueLessThan(20);
@@ -176,12 +181,13 @@ class StoreFileTest {
                 long key = id;
                 file.write(true, () -> {
                     documents.put(key, bytes);
+                    // The next commit replaces this placeholder, which leaves dead space in each chunk.
                     return documents.put(key + 1, new byte[0]);
                 });
             }
             Map<String, String> facts = new HashMap<>();
             disk.populateInfo(facts::put);
-            // Without merging, each of the 2,000 commits would be a chunk.
+            // Without merging, each of the 2,000 commits would be a chunk, H2's unit of storage.
             assertThat(facts.get("info.CHUNK_COUNT")).asInt().isLessThan(800);
             // A commit of one document takes up to 8 blocks.
             assertThat(disk.bytesWritten()).isLessThan(2 * 2_000L * 8 * OrderedFileStore.BLOCK_BYTES);

@@ -94,6 +94,7 @@ class ApplicationTest {
         assertThat(page.path("kanban").get(0).path("metadata").path("number").intValue())
                 .isEqualTo(29);
         assertThat(page.path("kanban").get(1).path("id").stringValue()).isEqualTo("k28");
+        // Searches by a metadata field, and then by flow.
         JsonNode one = get("/api/kanban?meta.number=7").body().path("kanban");
         assertThat(one).hasSize(1);
         assertThat(one.get(0).path("sent").stringValue()).matches("20\\d\\d-.*T.*\\.\\d{6}Z");
@@ -143,9 +144,9 @@ class ApplicationTest {
                         + "/actuator/prometheus"))
                 .build();
         assertThat(get("local.management.port", "/actuator/health").status())
-                .as("with Boot's check of MongoDB")
+                .as("overall health, which includes Spring Boot's check of MongoDB")
                 .isEqualTo(200);
-        // The counter is updated at the flush, which must happen without another kanban arriving.
+        // The counter is updated when the replicator flushes its writes, which it must also do while idle.
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(HTTP.send(metrics, HttpResponse.BodyHandlers.ofString())
                                 .body())

@@ -98,6 +98,7 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 1_500);
             assertAllStored(running, 1_500);
+            // close() flushes, which updates the meters. They count only this run.
             running.replicator().close();
             assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(300);
             assertThat(running.count(AionMeter.KNOWN)).isZero();
@@ -105,6 +106,7 @@ class ReplicatorTest {
         }
     }
 
+    /** A batch is one message with many kanban. Older clients also summarize its kanban in the headers. */
     @Test
     void batchesAreStoredFromTheirBodiesAndTheirSummariesAreIgnored() throws Exception {
         stream.make(Map.of());
@@ -119,13 +121,14 @@ class ReplicatorTest {
                 assertThat(running.count(AionMeter.KNOWN)).isZero();
                 assertThat(running.count(AionMeter.BAD)).isEqualTo(2);
                 assertAllStored(running, from + 74);
+                // Each kanban has its own flow from the body, and not the summary's.
                 assertThat(running.store().findByFlows(List.of("k" + from), 10).kanban())
                         .hasSize(1);
             }
         }
     }
 
-    /** Adds the properties and headers that the clients of release 33a86859 send, with wrong values. */
+    /** Adds the properties and headers that older clients send, with wrong values. */
     private static LogEntry withWrongSummary(LogEntry batch) {
         Map<String, Object> headers = new HashMap<>(batch.properties().getHeaders());
         headers.putAll(Map.of("aion-summary", new byte[74 * 48], "aion-key", "other.1", "aion-parent", "other"));
@@ -177,12 +180,14 @@ class ReplicatorTest {
                 .messageId("bad")
                 .correlationId("k0")
                 .build();
+        // Three invalid bodies: truncated JSON, too deep nesting, and 9 MiB of zeros.
         stream.publish(json, "{\"metadata\": {\"a\"".getBytes(StandardCharsets.UTF_8));
         stream.publish(
                 json.builder().messageId("deep").build(),
                 ("{\"metadata\": {\"a\": " + "[".repeat(10_000) + "]".repeat(10_000) + "}}")
                         .getBytes(StandardCharsets.UTF_8));
         stream.publish(json.builder().messageId("large").build(), new byte[9 << 20]);
+        // A large kanban that is valid.
         stream.publish(
                 json.builder().messageId("through gRPC").build(),
                 ("{\"metadata\": {\"text\": \"" + "x".repeat(3_000_000) + "\"}}").getBytes(StandardCharsets.UTF_8));
@@ -263,6 +268,7 @@ class ReplicatorTest {
         }
         // Each is padded with 1,000 bytes, so together they exceed the stream's limit.
         stream.publish(10, 1_010, 1_000);
+        // Waits until RabbitMQ has dropped k10, by replicating into a new database each time.
         await().atMost(TIMEOUT).until(() -> {
             try (Running running = Running.start(host.amqp(), Stores.newDatabase(embedded.url()))) {
                 await().atMost(TIMEOUT).until(() -> running.progress().readCount() > 0);
@@ -289,6 +295,7 @@ class ReplicatorTest {
     void recreatedStreamIsReadFromItsBeginning() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 300);
+        // After 2 s without an entry, the replicator notices a stream that is shorter than its position.
         try (Running running = Running.start(host.amqp(), url, Duration.ofSeconds(2))) {
             awaitStored(running, 300);
             stream.delete();

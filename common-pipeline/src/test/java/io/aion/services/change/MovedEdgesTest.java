@@ -41,13 +41,15 @@ class MovedEdgesTest {
             """;
 
     @Test
-    void changeWaitsIfAServiceGetsTheSameFlowsFromAnotherSender() {
+    void changeWaitsIfAMicroserviceGetsTheSameMessagesFromAnotherSender() {
         CASES.lines().map(line -> line.split(" *\\| ", -1)).forEach(row -> check(row[0], row[1], row[2]));
     }
 
     /**
      * Each row has the pipeline before and after, a microservice with a backlog, the reason, and the result as "[held
-     * sources] [microservices not waited for]". SPILLED means that the backlog is in a disk buffer.
+     * sources] [microservices not waited for]". A STALLED microservice releases only the source of its own path. A
+     * SPILLED one (its backlog is in a disk buffer) releases all sources. A backlog before or after the changed routes
+     * releases none.
      */
     @Test
     void noSourceIsHeldForABacklogThatCannotShrink() {
@@ -68,9 +70,12 @@ class MovedEdgesTest {
                 .isEqualTo(row[4]));
     }
 
-    /** The connector b is bypassed. The change waits (true) if b answers a's messages, but not if b starts its own. */
+    /**
+     * The route from b to c becomes one from a to c. The change waits (true) if the built-in connector b only answers
+     * a's messages, but not if its settings make it a source of its own.
+     */
     @Test
-    void aReadyMadeIsASourceOnlyIfItsSettingsMakeItOne() {
+    void bypassingAConnectorWaitsUnlessTheConnectorIsASource() {
         Map.of(
                         "webhook: {url: 'http://erp/', answer: yes}", true,
                         "webhook: {listen: 8080}", false,
@@ -93,7 +98,11 @@ class MovedEdgesTest {
                 });
     }
 
-    /** The sender is a. An empty name stands for a full queue that no local microservice reads. */
+    /**
+     * A microservice is inserted into a route from a, or removed from it, while a queue is full and rejects a's
+     * messages. Waiting is needless if only the route to that queue changes. An empty name stands for a queue that no
+     * local microservice reads.
+     */
     @ParameterizedTest(name = "from {0} to {1}, with a full queue at {2}")
     @CsvSource({
         "abc b c, afc fb b c, b, false",

@@ -32,6 +32,7 @@ class ServicesDiffTest {
 
     @Test
     void equivalentFileHasNoChanges() {
+        // "scale: 1" and "startup: no" are defaults, and "on" means "yes".
         String other = BEFORE.replace("{scale: 1}", "{startup: no}").replace("always: yes", "always: on");
         assertThat(between(BEFORE, other)).isEmpty();
     }
@@ -72,6 +73,7 @@ class ServicesDiffTest {
                         "+ device near",
                         "~ microservice a env.LEVEL: info -> debug",
                         "- edge a -(default)-> b",
+                        // The pattern "0" selects instance 1 of the receiver.
                         "+ edge a -(default)-> b (number 1)",
                         "+ edge a -(far)-> b on near",
                         "+ edge a -(end)-> nothing",
@@ -109,14 +111,17 @@ class ServicesDiffTest {
         // withRenamesOf carries over the rename history of the previous file.
         ServicesFile both = file("microservices: {a: {}, b: {}}").withRenamesOf(renamed);
 
+        // Once "a" has existed beside "b", it is no longer a former name of "b".
         assertThat(file("microservices: {b: {}}").withRenamesOf(both).servicesByFormerName())
                 .isEmpty();
+        // Without that reuse, "a" still refers to "b", so "c" inherits both names.
         assertThat(file("microservices: {c: {renamedFrom: a}}")
                         .withRenamesOf(renamed)
                         .formerNames("c"))
                 .containsExactly("b", "a");
     }
 
+    /** A rule is a built-in microservice. "keep" stores fields, and "by" is the field that its state is grouped by. */
     @Test
     void warningNamesTheStateThatARuleWouldLose() {
         String keep = "a: {readyMade: {compute: {by: m, keep: {order: null, lot: null}}}}";
@@ -135,6 +140,7 @@ class ServicesDiffTest {
                 .singleElement()
                 .asString()
                 .endsWith("of the removed instances, because its scale drops to 1");
+        // A new condition loses nothing, and neither does undoing a rename.
         assertThat(loss(alarm, alarm.replace("hot", "warm"))).isEmpty();
         assertThat(loss(keep.replace("a: {", "b: {renamedFrom: a, "), keep)).isEmpty();
     }

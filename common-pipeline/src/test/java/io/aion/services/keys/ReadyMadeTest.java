@@ -56,6 +56,7 @@ class ReadyMadeTest {
                     .filteredOn(error -> !error.getInstanceNode().toString().contains("${secret:"))
                     .isEmpty();
         }
+        // The editor schema does reject a misspelled key.
         assertThat(editors.validate(file("folder: {path: a, setle: 5}"), InputFormat.YAML))
                 .isNotEmpty();
     }
@@ -71,7 +72,8 @@ class ReadyMadeTest {
     }
 
     @Test
-    void readNamesATagListWhoseValuesAScreenMayShow() throws IOException {
+    void readMayNameATagListButNoOtherKindOfFile() throws IOException {
+        // The parser does not open the list, so it accepts any of its tags on a dashboard (a page with "show").
         String file =
                 file("modbus: {host: plc, read: Meter.CSV}") + "pages: {hall: {port: 8100, show: [{value: a.power}]}}";
         assertThat(faults(file)).isEmpty();
@@ -85,16 +87,18 @@ class ReadyMadeTest {
     }
 
     @Test
-    void machinesReplaceTheHostAndTheirListCountsAsANamedFile() throws IOException {
+    void listOfMachinesCanReplaceTheHost() throws IOException {
         String listed = file("s7: {machines: {a: {host: 10.0.0.1, slot: 2}, b: {host: plc-2}}, read: {n: MW0}}");
         assertThat(faults(listed)).isEmpty();
         assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(listed, InputFormat.YAML))
                 .isEmpty();
+        // NamedFiles lists the files that the settings refer to.
         Microservice service = service(file("modbus: {machines: hall/plcs.csv, port: 503, read: tags.csv}"));
         assertThat(NamedFiles.of(service)).containsExactly("tags.csv", "hall/plcs.csv");
         String units =
                 "modbus: {host: a, read: a.csv, units: [{unit: 1}, {unit: 2, read: b.csv}, {unit: 3, read: {n: 40001 INT}}]}";
         assertThat(NamedFiles.of(service(file(units)))).containsExactly("a.csv", "b.csv");
+        // Invalid settings, each with a part of its error.
         Map.of(
                         "s7: {host: a, machines: a.csv, read: a.csv}", "exclude each other",
                         "modbus: {units: [{unit: 1}], machines: a.csv, read: a.csv}", "exclude each other",
@@ -181,7 +185,7 @@ class ReadyMadeTest {
     }
 
     @Test
-    void aSecretMayStandForAnyTextAndIsShownNowhere() {
+    void secretReferenceMayReplaceAUrlAndPasswordsAreNeverShown() {
         assertThat(faults(file("webhook: {url: '${secret:hook}'}"))).isEmpty();
         assertThat(faults(file("sql: {url: 'postgresql://me:sesame@db/a', table: t}")))
                 .singleElement()
@@ -213,13 +217,15 @@ class ReadyMadeTest {
                             .contains(words);
                     assertThat(parse(file(settings)).file()).isPresent();
                 });
+        // These braces are not placeholders: a secret reference, JSON and a GUID.
         String braces = "{A: '${secret:a}', B: '{\"on\": 1}', C: '{FB1F6A52-7C1E-4D0A-9F6E-3A5B8C9D0E1F}'}";
         assertThat(faults(file("odata: {url: 'http://h', read: A, headers: " + braces + "}")))
                 .isEmpty();
     }
 
+    /** Without that route, clients would show an unreachable PLC's last values as current. */
     @Test
-    void aMachineThatSendsToSparkplugWithoutTheEntryOfflineIsAWarning() {
+    void plcThatFeedsSparkplugWithoutAnOfflineRouteGetsAWarning() {
         String file = file("s7: {host: plc, read: {n: MW0}}") + """
                     nextService: {default: [{name: scada}]%s}
                   scada:
@@ -236,6 +242,7 @@ class ReadyMadeTest {
         String plc = "mitsubishi: {host: h, port: 1, series: %s, read: {a: X18, b: X17 BOOL}, write: {c: Y1A}}";
         assertThat(faults(file(plc.formatted("FX5")))).hasSize(2).allMatch(fault -> fault.contains("are octal"));
         assertThat(faults(file(plc.formatted("Q")))).isEmpty();
+        // "block" applies only to a tag list.
         assertThat(faults(file("s7: {host: h, block: 1, read: {a: MW0}}")))
                 .singleElement()
                 .asString()
@@ -245,16 +252,18 @@ class ReadyMadeTest {
     @Test
     void patternIsValidatedByPythonsSyntax() {
         String lines = "lines: {serial: /dev/a, pattern: '%s', numbers: [net_g]}";
+        // Three syntax errors, a class that Python lacks, and a pattern without the group that "numbers" names.
         assertThat(List.of("(?<net_g>.", "(?<net_g>[0-9)", "*(?<net_g>.)", "(?<net_g>\\p{L})", "(?<net>.)"))
                 .allSatisfy(broken ->
                         assertThat(parse(file(lines.formatted(broken))).file()).isEmpty());
+        // Unusual patterns that are valid.
         assertThat(List.of("{(?P<net_g>[][(]{,3})}(?P=net_g)", "\\0\\((?<net_g>\\d{2})(?<!x)(?<重さ>.)$"))
                 .allSatisfy(valid ->
                         assertThat(faults(file(lines.formatted(valid)))).isEmpty());
     }
 
     @Test
-    void picturesAndModelOfInspectCountAsNamedFiles() {
+    void picturesAndModelOfInspectAreListedAsReferencedFiles() {
         assertThat(NamedFiles.of(service(file("inspect: {pictures: good, model: models/dino}"))))
                 .containsExactly("good", "models/dino");
     }

@@ -75,7 +75,7 @@ class ServicesSchemaTest {
         return SampleFiles.in("right").stream()
                 .filter(sample -> !NOT_FOR_EDITORS.contains(sample.name()))
                 .map(sample -> dynamicTest(sample.name(), () -> {
-                    // The schema rejects two things of which the parser only warns.
+                    // The schema rejects unknown keys and needless quotes, for which the parser only warns.
                     boolean marked = sample.expected().stream()
                             .anyMatch(e ->
                                     e.text().contains("unknown key") || e.text().contains("is in quotes"));
@@ -107,6 +107,7 @@ class ServicesSchemaTest {
                             ports: [{name: web, port: "${value:port}"}]
                             resources: {limits: {memory: "${value:megabytes}Mi"}}
                         """)).isEmpty();
+        // A placeholder without a name, and three places where AION does not substitute one.
         assertThat(List.of(
                         "microservices: {press: {scale: '${value:}'}}",
                         "microservices: {press: {targetNode: '${value:node}'}}",

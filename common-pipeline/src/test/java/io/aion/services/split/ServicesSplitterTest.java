@@ -93,12 +93,13 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void aKanbanGoesToEveryWorkerOfAGroupUnlessOneIsNamed() {
+    void routeGoesToEveryWorkerThatRunsTheTargetUnlessItNamesOne() {
         ServicesFile own = split(FILE, PLANT).masterFile().orElseThrow();
 
         var next = own.microservice("orders").orElseThrow().nextService();
         assertThat(next.get("default")).extracting(Next::device).containsExactly("press-1", "press-2");
         assertThat(next.get("second")).extracting(Next::device).containsExactly("press-2");
+        // "allow" lists the microservices that another device may send to.
         assertThat(own.devices().values()).extracting(Device::allow).containsOnly(List.of("recorder"));
     }
 
@@ -134,6 +135,7 @@ class ServicesSplitterTest {
 
         String part = part(split(written, PLANT), "press-1").text();
 
+        // The part has no targetNode. "tag: latest" is a default, and only fills the gap.
         assertThat(valid(part).microservices())
                 .usingRecursiveComparison()
                 .ignoringFieldsMatchingRegexes(".*line")
@@ -150,6 +152,7 @@ class ServicesSplitterTest {
 
         assertThat(errors(split))
                 .containsExactly(
+                        // The error is reported where the value is defined, for press-2.
                         "4: 'scale: many' is not a whole number",
                         "12: 'press-3' has no value 'plc'",
                         "12: 'press-3' has no secret 'plc'",
@@ -159,7 +162,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void faultsAcrossDevicesAreFoundOnce() {
+    void errorThatAffectsSeveralDevicesIsReportedOnce() {
         SplitFile split = split("""
                 microservices:
                   a: {targetNode: press-*, nextService: {default: [{name: b}]}}
@@ -178,6 +181,7 @@ class ServicesSplitterTest {
                         error -> assertThat(error)
                                 .startsWith("4: 'bb' is the next service of 'c' but is not defined in 'microservices'"),
                         error -> assertThat(error).isEqualTo("4: 'b' does not run on 'press-1'"),
+                        // Neither worker has an address in "devices".
                         error -> assertThat(error).startsWith("5: kanban go from 'press-1' to 'Pack_1', but neither"),
                         error -> assertThat(error).startsWith("5: no worker runs 'f' yet"),
                         error -> assertThat(error).startsWith("8: 'Pack_2' is not a worker"));
@@ -202,6 +206,7 @@ class ServicesSplitterTest {
         assertThat(part(split, "press-2").file().devices()).containsOnlyKeys("hq");
     }
 
+    /** Such a targetNode may name a Kubernetes node, so the file is not split. A likely mistake gets a warning. */
     @Test
     void targetThatIsNotAWorkerRemainsANodeName() {
         String file = "microservices:\n  a: {targetNode: pres-1, env: {A: '${value:a}'}}\n";
@@ -217,7 +222,7 @@ class ServicesSplitterTest {
     }
 
     @Test
-    void aRemovedWorkerLeavesItsGroupUnlessTheFileNeedsIt() {
+    void removedWorkerIsDroppedUnlessNoOtherWorkerRunsItsMicroservice() {
         String file = "microservices:\n  a: {nextService: {default: [{name: b}]}}\n  b: {targetNode: press-*}\n";
         Worker removed = worker("press-2").asRemoved();
 

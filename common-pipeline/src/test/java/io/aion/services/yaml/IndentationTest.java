@@ -55,6 +55,7 @@ class IndentationTest {
                 }
             }
         }
+        // Guards against a loop that has tested almost nothing.
         assertThat(shifts).isGreaterThan(700);
         assertThat(unreported).isEmpty();
     }
@@ -77,8 +78,9 @@ class IndentationTest {
                         "f:7:3: error: wrong indentation: 'env' belongs in 'store', but is in 'microservices' (indent it further)");
     }
 
+    /** The routing key is "alert", and the other error is "scale: 0". */
     @Test
-    void aConnectionKeyInANextServiceIsAnErrorBesideTheOtherErrors() {
+    void overIndentedRoutingKeyIsReportedBesideOtherErrors() {
         assertThat(faults("""
                         microservices:
                           convert:
@@ -139,8 +141,9 @@ class IndentationTest {
     }
 
     @Test
-    void aVariableMayHaveTheNameOfAKey() {
+    void variableNamedLikeAMicroserviceKeyIsReportedOnlyIfItLooksMisplaced() {
         String env = "microservices:\n  a:\n    env:\n";
+        // "interval" is also a key of a microservice. It is an error after upper-case names, and otherwise a warning.
         assertThat(faults(env + "      LEVEL: debug\n      interval: 100\n"))
                 .singleElement()
                 .asString()
@@ -149,12 +152,14 @@ class IndentationTest {
                 .singleElement()
                 .asString()
                 .contains("warning: check the indentation");
+        // Not reported: a quoted name, a value that does not fit the key "order", and the first variable.
         assertThat(faults(env + "      LEVEL: debug\n      'interval': 100\n")).isEmpty();
         assertThat(faults(env + "      LEVEL: debug\n      order: newest first\n"))
                 .isEmpty();
         assertThat(faults(env + "      interval: 100\n      LEVEL: debug\n")).isEmpty();
     }
 
+    /** Every name after "reader" is also a key of services.yml. */
     @Test
     void aMicroserviceMayHaveTheNameOfAKey() {
         assertThat(faults("""
@@ -174,6 +179,7 @@ class IndentationTest {
                         """)).isEmpty();
     }
 
+    /** Seven keys are unknown at their level: five in "reader", and the last two at the top. */
     @Test
     void keysOfOtherToolsStayWarnings() {
         assertThat(faults("""

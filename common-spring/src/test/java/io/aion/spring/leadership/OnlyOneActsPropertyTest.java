@@ -33,14 +33,15 @@ class OnlyOneActsPropertyTest {
             World world = new World(new Random(seed + i), DEADLINE);
             world.run();
             assertThat(world.momentsWithTwoLeaders)
-                    .as("two acted, -Daion.seed=%d", seed + i)
+                    .as("moments with two leaders, -Daion.seed=%d", seed + i)
                     .isZero();
             assertThat(world.acting())
-                    .as("nobody acts after a calm, -Daion.seed=%d", seed + i)
+                    .as("leaders after a minute without faults, -Daion.seed=%d", seed + i)
                     .isEqualTo(1);
             termsStarted += world.termsStarted();
         }
-        assertThat(termsStarted).as("terms, -Daion.seed=%d", seed).isGreaterThan(WORLDS * 2);
+        // A term is one period of leadership. The faults must have caused enough changes of leader.
+        assertThat(termsStarted).as("terms started, -Daion.seed=%d", seed).isGreaterThan(WORLDS * 2);
     }
 
     /** Proves that the simulation can detect two leaders. */

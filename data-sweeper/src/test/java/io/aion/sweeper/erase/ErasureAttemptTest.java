@@ -123,6 +123,7 @@ class ErasureAttemptTest {
         Files.createDirectories(home.resolve("Data/door_1"));
         Files.createSymbolicLink(home.resolve("Data/door_1/usb"), usb);
         Item linked = new Item("linked", "f", "door", "default", "", "door_1/usb", List.of("picture"), List.of());
+        // The search of the log finds four kanban. The queued kanban still needs the file "needed".
         HttpServer server = startStubServices(new LogCalls.SearchResponse(
                 List.of(kanban("free"), kanban("needed"), outside, linked), "", false, LOG_START));
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
@@ -158,12 +159,14 @@ class ErasureAttemptTest {
                     .containsExactly("[free, outside, linked] true", "[needed] false");
             assertThat(home.resolve("Data/door_1/free")).doesNotExist();
             assertThat(channel.messageCount(Names.deviceQueue("before")))
-                    .as("nextService may have named it when the kanban went")
+                    .as("every listed device is notified, because routes may have changed")
                     .isEqualTo(1);
             assertThat(nextNotice(channel))
-                    .as("a file that AION can't delete does not keep the others from hearing of it")
+                    .as("the notice names each removed kanban, even if its file cannot be erased")
                     .contains("free", "outside", "linked")
                     .doesNotContain("needed");
+            // The notice to "far" is still queued, which needs a retry. Problems that no retry can fix are only
+            // reported.
             assertThat(attempt.retryReasons().messages())
                     .anyMatch(reason -> reason.startsWith("device far may not have received"))
                     .noneMatch(reason -> reason.contains("outside") || reason.contains("link"))

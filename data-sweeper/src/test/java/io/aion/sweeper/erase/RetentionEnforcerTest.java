@@ -94,6 +94,10 @@ class RetentionEnforcerTest {
         }
     }
 
+    /**
+     * An erasure searches an alarm's text for a person's ID only if a placeholder in it names the ID's field, a part of
+     * it, or its parent. A trailing ? makes a placeholder optional.
+     */
     @Test
     void alarmTextsAreSearchedOnlyIfAPlaceholderCanQuoteTheId() {
         FormerServices former = new FormerServices(new AtomicFile(home.resolve("personal")));
@@ -120,12 +124,14 @@ class RetentionEnforcerTest {
         // "trouble.reason" is the text of a health alert, which may quote an ID.
         assertThat(former.searchedFields(after)).containsExactly("worker", "person.id", "trouble.reason");
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
+        // "old" is forgotten one retention period (1 h) after its removal. "new" is still listed, so it never is.
         former.forgetIfExpired("old", start.plusSeconds(3_599));
-        assertThat(former.update(after, start)).as("its kanban may be younger").containsOnlyKeys("new", "old");
+        assertThat(former.update(after, start)).as("the log may still hold its kanban").containsOnlyKeys("new", "old");
         former.forgetIfExpired("old", start.plusSeconds(3_600));
         former.forgetIfExpired("new", start.plusSeconds(9_999));
         assertThat(former.update(after, start)).containsOnlyKeys("new");
 
+        // The files of a renamed microservice also expire under its former name.
         file("door_1/x");
         RetentionEnforcer enforcer =
                 newEnforcer(new KeptFiles(home, new AtomicFile(home.resolve("Data/.sweeper/kept"))));
@@ -160,6 +166,7 @@ class RetentionEnforcerTest {
                 "camera_1/frames/kept.jpg")) {
             file(name);
         }
+        // By the enforcer's clock, new.jpg is only 30 minutes old.
         Files.setLastModifiedTime(
                 home.resolve("Data/camera_1/frames/new.jpg"),
                 FileTime.from(Instant.now().plus(Duration.ofMinutes(90))));
@@ -179,9 +186,9 @@ class RetentionEnforcerTest {
                         "camera_1/frames/needed.jpg",
                         "camera_1/frames/new.jpg",
                         "camera_1/other/c.jpg",
-                        "door_1/.in-hand/mark",
-                        "door_x/y",
-                        "other_1/frames/d.jpg",
+                        "door_1/.in-hand/mark", // AION needs this folder after a crash
+                        "door_x/y", // not the folder of an instance
+                        "other_1/frames/d.jpg", // no retention period
                         "plain_1/e",
                         "unsaid_1/g",
                         "unsure_1/f");
@@ -201,6 +208,7 @@ class RetentionEnforcerTest {
                         "service-broker has not started yet",
                         "status-kanban has not started yet",
                         "avis-backend has not started yet");
+        // The two blocked files are erased once they are released.
         needed.clear();
         kept.unprotect("Data/camera_1/frames/kept.jpg");
         enforcer.enforce(file);

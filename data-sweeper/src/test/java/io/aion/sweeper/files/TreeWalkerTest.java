@@ -121,6 +121,7 @@ class TreeWalkerTest {
             }
         });
         assertThat(outside.resolve("precious")).exists();
+        // The walker has continued in the folder that it had opened, at its new place.
         assertThat(home.resolve("moved/file")).doesNotExist();
     }
 
@@ -174,7 +175,7 @@ class TreeWalkerTest {
         atFirstFile = this::writeAll;
         deleteAll(entered -> {});
         assertThat(deleted).hasSize(101);
-        // A size of 0 was read before writeAll(). The walker may read 8 files ahead.
+        // writeAll() fills the empty files, so a size of 0 is stale. The walker may read 8 files ahead.
         assertThat(deleted.stream().filter(bytes -> bytes == 0)).hasSizeLessThanOrEqualTo(8);
         assertThat(maxPendingDeletions).isLessThanOrEqualTo(8);
         assertThat(problems).isEmpty();

@@ -63,16 +63,19 @@ class OriginalKeysTest {
         assertThat(matchingRule(set, "Data/camera_1/x", "a.jpg")).isEqualTo("line 2: picture 500");
         assertThat(matchingRule(set, "Data/camera_1", "a.csv")).isEqualTo("line 5: table 86400000");
         assertThat(matchingRule(set, "Data/camera_1", "a.txt")).isEmpty();
+        // ignoreMicroservices protects each path that contains the name and ends with a listed suffix, if it has any.
         assertThat(matchingRule(set, "Data/front-camera_1/x", "a.jpg"))
                 .isEqualTo("line 9: ignoreMicroservices front-camera keeps");
         assertThat(matchingRule(set, "Data/front-camera_1", "a.png")).isEqualTo("line 2: picture 500");
         assertThat(matchingRule(set, "Data/front-camera_1", "the-last.csv")).endsWith("keeps");
         assertThat(matchingRule(set, "Data/x_1", "front-camera-7.jpg")).endsWith("keeps");
         assertThat(matchingRule(set, "Data/lidar_2", "a.csv")).endsWith("keeps");
+        // The start type "alarm" means daily, at sweepCheckAlarm.
         assertThat(set.rules().get(set.userRuleCount() - 1).schedule())
                 .isEqualTo(new SweepSchedule.Daily(LocalTime.of(2, 30)));
     }
 
+    /** The default start type is "alarm", which means daily, by default at midnight. */
     @Test
     void sweepSettingsDetermineTheSchedule() {
         String targets = "sweepTargets: [{name: a, fileExtention: [a], interval: 1}]\n";
@@ -110,6 +113,7 @@ class OriginalKeysTest {
             database: {host: a, name: b, user: c, password: secret1}
             """);
         assertThat(parsed.rules()).isEmpty();
+        // Not a number, a wildcard, no interval, no extension (twice), a typo, an invalid time, a literal password.
         assertThat(parsed.faults()).extracting(fault -> fault.line()).containsExactly(3, 4, 5, 6, 7, 9, 10, 11);
         assertThat(parsed.faults().toString())
                 .contains("the units", "${secret:")
@@ -122,6 +126,10 @@ class OriginalKeysTest {
                 .isEmpty();
     }
 
+    /**
+     * aion-core reads a list of protected files from MySQL, so its users may rely on that. The key "rules" gets no
+     * warning.
+     */
     @Test
     void targetsWithoutADatabaseGetAWarning() {
         RulesFile.ParseResult parsed = parse("sweepTargets: [{name: a, fileExtention: [jpg], interval: 1}]");

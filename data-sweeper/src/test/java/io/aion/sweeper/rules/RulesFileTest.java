@@ -119,17 +119,17 @@ class RulesFileTest {
         assertThat(parsed.faults())
                 .extracting(fault -> fault.line() + " " + fault.severity())
                 .containsExactly(
-                        "2 ERROR",
-                        "3 ERROR",
-                        "4 ERROR",
-                        "5 ERROR",
-                        "6 ERROR",
-                        "7 ERROR",
-                        "8 ERROR",
-                        "9 ERROR",
-                        "11 ERROR",
-                        "13 ERROR",
-                        "14 ERROR");
+                        "2 ERROR", // absolute path
+                        "3 ERROR", // no unit
+                        "4 ERROR", // outside Data
+                        "5 ERROR", // unknown unit
+                        "6 ERROR", // no limit
+                        "7 ERROR", // unknown key
+                        "8 ERROR", // selects no files
+                        "9 ERROR", // both folder and service
+                        "11 ERROR", // negative
+                        "13 ERROR", // unknown unit
+                        "14 ERROR"); // both olderThan and unusedFor
         assertThat(parsed.faults()).extracting(Fault::hint).doesNotContain("");
         assertThat(parsed.faults().get(5).hint()).isEqualTo("did you mean keepLast?");
     }
@@ -149,13 +149,13 @@ class RulesFileTest {
                     .satisfies(fault -> assertThat(fault.severity()).isEqualTo(Fault.Severity.WARNING));
             List<SweepRule> rules = parsed.rules().orElseThrow();
             assertThat(rules.getFirst().protects())
-                    .as("what protects files stays in effect")
+                    .as("ignoreMicroservices stays in effect")
                     .isTrue();
             // Without a key that narrows it, the rule would delete too much, so it becomes a dry run.
             assertThat(rules.getLast().dryRun()).as(key).isEqualTo(narrowingKeys.contains(key));
         }
         assertThat(parse("rules: [{pattern: a, olderThan: 1d, keepLast: 0}]").faults())
-                .as("the default itself")
+                .as("an explicit default value gets no warning")
                 .isEmpty();
     }
 
@@ -163,6 +163,7 @@ class RulesFileTest {
     void anEmptyFileHasNoRules() {
         assertThat(parse("").rules().orElseThrow()).isEmpty();
         assertThat(parse("rules:\n").rules().orElseThrow()).isEmpty();
+        // In contrast, an invalid file gives no result at all.
         assertThat(parse("rules: [").rules()).isEmpty();
     }
 

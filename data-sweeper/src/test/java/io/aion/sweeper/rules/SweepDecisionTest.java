@@ -46,6 +46,7 @@ class SweepDecisionTest {
                     : files.get(random.nextInt(files.size())).written();
             files.add(new File(random.nextInt(rules.size()), written, random.nextLong(20_000)));
         }
+        // Half of the runs have a full disk, which needs some bytes and inodes freed.
         SpaceToFree need = random.nextBoolean()
                 ? SpaceToFree.NONE
                 : new SpaceToFree(random.nextLong(1_000_000), random.nextInt(100));
@@ -58,6 +59,7 @@ class SweepDecisionTest {
                             .filter(outcome -> outcome.file().rule() == number)
                             .toList());
         }
+        // The deletions by age, count and size already free a part of that.
         List<File> byRules = outcomes.stream()
                 .filter(outcome -> outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER)
                 .map(Outcome::file)
@@ -94,14 +96,14 @@ class SweepDecisionTest {
         while (decision.needsPass()) {
             files.forEach(file -> decision.count(file.rule(), file.rule(), file.written(), file.bytes()));
             decision.endPass();
-            assertThat(++passes).as("looks at all files").isLessThanOrEqualTo(6);
+            assertThat(++passes).as("passes over all files").isLessThanOrEqualTo(6);
         }
         return files.stream()
                 .map(file -> {
                     boolean stays = decision.isCertainlyKept(file.rule(), file.written());
                     FileVerdict verdict = decision.decide(file.rule(), file.rule(), file.written(), file.bytes());
                     assertThat(stays && verdict.isDeletion())
-                            .as("surely stays, and goes")
+                            .as("deleted although isCertainlyKept is true")
                             .isFalse();
                     return new Outcome(file, verdict);
                 })
@@ -188,11 +190,12 @@ class SweepDecisionTest {
                     .max()
                     .orElse(0);
             assertThat(deleted.size() - 1 < need.files() || bytes - largest < need.bytes())
-                    .as("no more than needed")
+                    .as("one file fewer would not have freed enough")
                     .isTrue();
         }
     }
 
+    /** Rounds the size up to whole blocks of 4 KiB. */
     private static long bytesOnDisk(File file) {
         return (file.bytes() + 4095) / 4096 * 4096;
     }
@@ -209,6 +212,7 @@ class SweepDecisionTest {
                 false,
                 new SweepSchedule.FixedDelay(Duration.ZERO),
                 false);
+        // The first file is dated a year in the future.
         List<File> files = List.of(new File(0, NOW + 365 * DAY, 1), new File(0, NOW - DAY, 1));
         assertThat(decide(List.of(rule), files, SpaceToFree.NONE))
                 .extracting(Outcome::verdict)

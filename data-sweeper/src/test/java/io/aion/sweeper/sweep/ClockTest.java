@@ -50,7 +50,10 @@ class ClockTest {
         return file;
     }
 
-    /** All files are created at the same moment, so the test gives them modification times after that moment. */
+    /**
+     * A file's age counts from its creation at the earliest, so the test dates files ahead and runs on day 30. "recent"
+     * is then 2 days old, and "old" 28.
+     */
     @Test
     void clockJumpOfAYearNeitherExpiresFilesNorMakesThemNewest() throws Exception {
         Files.createDirectories(home.resolve("config"));
@@ -65,20 +68,23 @@ class ClockTest {
             assertThat(sweep(sweeper).files()).isEqualTo(1);
             assertThat(old).doesNotExist();
             sweeper.start();
+            // The sweeper stores the trusted date in this file.
             Path note = home.resolve("Data/.sweeper/date");
             await("the date is noted").until(() -> Files.exists(note));
+            // The clock jumps, which must not expire "recent".
             clock.offset = clock.offset.plus(YEAR);
             assertThat(sweep(sweeper).files()).isZero();
             assertThat(sweeper.plan().get(50, TimeUnit.SECONDS).note()).contains("the clock has jumped forward");
         }
         try (Sweeper sweeper = Sweepers.of(home, QUICK, clock)) {
             assertThat(sweep(sweeper).files()).as("after a restart").isZero();
+            // Two files get the wrong date. Then the clock is corrected, and a second video exceeds maxFiles.
             Path since = picture("since.jpg", clock.instant());
             Path before = picture("before.mp4", clock.instant());
             clock.offset = Duration.ofDays(30);
             Path now = picture("now.mp4", clock.instant().minusSeconds(100));
             assertThat(sweep(sweeper).files()).isEqualTo(1);
-            assertThat(before).as("it is from before the clock was set back").doesNotExist();
+            assertThat(before).as("a video dated in the future counts as the oldest").doesNotExist();
             assertThat(now).exists();
             assertThat(since).exists();
             assertThat(recent).exists();
@@ -91,6 +97,7 @@ class ClockTest {
     void deviceWithShortUptimesTrustsTheDateOnTheSecondDay() {
         Path data = home.resolve("Data");
         runFourHours(data, Duration.ZERO);
+        // The weekend looks like a jump. It is trusted after 4 + 4 hours, and the next weekend is a new jump.
         assertThat(runFourHours(data, Duration.ofDays(3)).hasJumped()).isTrue();
         assertThat(runFourHours(data, Duration.ofDays(4)).hasJumped()).isFalse();
         assertThat(runFourHours(data, Duration.ofDays(7)).hasJumped()).isTrue();
@@ -106,6 +113,7 @@ class ClockTest {
         clock.offset = to1970;
         SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, () -> 0));
         assertThat(sweepClock.now().trustedNow()).isLessThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
+        // The time server sets the clock.
         clock.offset = Duration.ofHours(9);
         assertThat(sweepClock.now().hasJumped()).isFalse();
         assertThat(sweepClock.now().trustedNow()).isGreaterThan(TrustedClock.EARLIEST_PLAUSIBLE.toEpochMilli());
@@ -122,17 +130,19 @@ class ClockTest {
         clock.offset = Duration.between(Instant.now(), Instant.EPOCH);
         SweepClock sweepClock = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         long written = clock.instant().toEpochMilli();
+        // The time server sets the clock. Files with a plausible date still expire.
         clock.offset = Duration.ofHours(9);
         assertThat(sweepClock.now().isOlder(written, week)).isFalse();
         assertThat(sweepClock.now().isOlder(earliestPlausible, week)).isTrue();
         sweepClock.save(sweepClock.now());
         assertThat(TrustedTimeFiles.trustedTime(
                         data, Files.createDirectories(data.resolve("camera_1/payload")), clock.instant()))
-                .as("what clients read")
+                .as("the stored time by which client libraries age their files")
                 .isBefore(TrustedClock.EARLIEST_PLAUSIBLE);
         SweepClock restarted = new SweepClock(data, clock, new SteadyClock(clock, nanos::get));
         assertThat(restarted.now().isOlder(written, week)).as("after a restart").isFalse();
         assertThat(restarted.now().isOlder(earliestPlausible, week)).isTrue();
+        // After six hours of uptime, the files from 1970 expire too.
         nanos.addAndGet(TrustedClock.JUMP_GRACE_PERIOD.toNanos());
         clock.offset = clock.offset.plus(TrustedClock.JUMP_GRACE_PERIOD);
         assertThat(restarted.now().isOlder(written, week)).isTrue();

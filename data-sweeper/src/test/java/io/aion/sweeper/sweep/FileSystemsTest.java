@@ -83,6 +83,7 @@ class FileSystemsTest {
             mounts.image(image, data);
             try (Sweeper sweeper = sweeper();
                     RandomAccessFile card = new RandomAccessFile(image.toFile(), "rw")) {
+                // Emptying the image removes the card. Its copy is the card that comes back.
                 card.setLength(0);
                 SweepResult swept = sweep(sweeper);
                 assertThat(swept.files()).isZero();

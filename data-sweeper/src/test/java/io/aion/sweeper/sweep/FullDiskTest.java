@@ -98,12 +98,14 @@ class FullDiskTest {
         write("run/camera-001/output.log.1", 100_000, 5_000);
         Files.createDirectories(home.resolve("Data/recorder_1/received/11111111-2222-8333-8444-555555555555/day"));
         write("Data/recorder_1/received/11111111-2222-8333-8444-555555555555/day/clip", 100_000, 5_000);
+        // These two are the oldest files, but a sweep may not delete the current log or the process record.
         write("run/camera-001/output.log", 10, 6_000);
         write("run/camera-001/record", 10, 6_000);
         fill();
         try (Sweeper sweeper = sweeper()) {
             SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
             assertThat(plan.disks().getFirst().usedPercent()).isEqualTo(100);
+            // Gives the automatic sweep 20 s to free the space, and then requests one more sweep.
             sweeper.start();
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
             while (new DiskMeter(home).usage().usedBytesPercent() > 70.5 && System.nanoTime() < end) {
@@ -122,7 +124,10 @@ class FullDiskTest {
         assertThat(home.resolve("Data/camera_1/payload/p0")).exists();
     }
 
-    /** AION has promised the sending device space for its files. */
+    /**
+     * AION has promised the sending device space for its files, so only ignoreMicroservices and keepLast protect
+     * received files from a full disk.
+     */
     @Test
     void fullDiskDeletesReceivedFilesThatARuleHasNotExpired() throws Exception {
         String received = "Data/recorder_1/received/11111111-2222-8333-8444-555555555555/";
@@ -141,6 +146,7 @@ class FullDiskTest {
             try (Sweeper sweeper = sweeper()) {
                 sweeper.sweep().get(50, TimeUnit.SECONDS);
             }
+            // File 69 is the oldest, and file 0 the newest.
             boolean stay = rules.startsWith("ignore") || rules.contains("keepLast");
             assertThat(home.resolve(received + 69).toFile().exists()).as(rules).isEqualTo(stay);
             assertThat(home.resolve(received + 0)).as(rules).exists();
@@ -169,7 +175,7 @@ class FullDiskTest {
         }
     }
 
-    /** The pause after a sweep is longer than this test waits. */
+    /** The pause after a sweep is 10 minutes here, so only the higher usage can trigger the later sweeps. */
     @Test
     void fillingFurtherEndsThePauseAfterASweep() throws Exception {
         Files.writeString(home.resolve("config/data-sweeper.yml"), "rules: [{service: camera, whenFull: yes}]");

@@ -52,6 +52,7 @@ class LinkedFolderTest {
                     .filteredOn(SweepPlan.Line::goes)
                     .extracting(SweepPlan.Line::example)
                     .containsExactly("Data/camera_1/day/1.jpg");
+            // The plan does not list the link itself.
             assertThat(scene.plan().files()).noneMatch(line -> line.example().equals("Data/camera_1"));
             assertThat(scene.sweep().files()).isEqualTo(1);
             assertThat(picture).doesNotExist();
@@ -80,6 +81,7 @@ class LinkedFolderTest {
         }
     }
 
+    /** Only the first matching rule applies to a file, so the rule for "camera" in the second case has no effect. */
     @Test
     void ruleForAllOfDataDeletesNothingInTheLinkedFolder() throws Exception {
         for (String rules : List.of(

@@ -77,6 +77,7 @@ class ReceivedOnSecondDiskTest {
                     new SweepSettings(80, 70, Duration.ofDays(1), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
             try (Sweeper sweeper =
                     Sweepers.of(scene.home(), usual, Clock.offset(Clock.systemUTC(), Duration.ofDays(8)))) {
+                // No warning says that the folder was skipped.
                 assertThat(sweeper.plan().get().troubles()).noneMatch(text -> text.startsWith(RECEIVED));
                 assertThat(sweeper.sweep().get().files()).isEqualTo(2);
             }
@@ -89,6 +90,7 @@ class ReceivedOnSecondDiskTest {
         Path received = scene.file(usb + "/" + KANBAN + "/1.jpg");
         // The folder .in-hand holds files that are still arriving.
         Path arriving = scene.file(usb + "/.in-hand/" + KANBAN + "/2.jpg");
+        // This folder is not named after a message, so AION did not create it.
         Path foreign = scene.file(usb + "/holiday/3.jpg");
         scene.rules("rules: [{folder: Data, olderThan: 7d}]");
         assertThat(scene.sweep().files()).isEqualTo(1);
@@ -129,6 +131,7 @@ class ReceivedOnSecondDiskTest {
     @Test
     void personalDataIsErasedOnTheSecondDisk() throws Exception {
         link(RECEIVED, usb);
+        // "" stands for the whole folder of the instance.
         for (String folder : List.of("", "received/" + KANBAN)) {
             Path picture = scene.file(usb + "/" + KANBAN + "/1.jpg");
             FileEraser.ErasureRun run = scene.erasure();

@@ -162,6 +162,7 @@ class SweeperTest {
                         "true unused for longer than the rule allows 1", "false a kanban may have used it recently 2");
         assertThat(sweep().files()).isEqualTo(1);
         assertThat(remainingFiles()).containsExactly("day/1", "used");
+        // That use is now 8 days ago.
         restartAfter(Duration.ofDays(13));
         assertThat(sweep().files()).isEqualTo(2);
     }
@@ -172,6 +173,7 @@ class SweeperTest {
         rules("rules: [{service: camera, olderThan: 7d}]");
         Path copied = file("copied");
         Files.setLastModifiedTime(copied, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
+        // This file will be modified again a month later, so it stays.
         Path modifiedLater = file("known");
         boolean hasCreationTime = Files.readAttributes(copied, BasicFileAttributes.class)
                 .creationTime()
@@ -210,6 +212,7 @@ class SweeperTest {
         assertThat(sweeper.keptCount(FileVerdict.KEPT)).isEqualTo(2);
         kept.unprotect("Data/camera_1/d/0.jpg");
         assertThat(sweep().files()).isEqualTo(1);
+        // The history lists both sweeps.
         assertThat(sweeper.history()).hasSize(2);
     }
 
@@ -219,6 +222,7 @@ class SweeperTest {
         file("a.tmp");
         file("a.jpg");
         sweep();
+        // Invalid, because the age has no unit.
         rules("rules: [{service: camera, olderThan: 7}]");
         restartAfter(MONTH);
         assertThat(sweep().files()).isEqualTo(1);
@@ -231,6 +235,7 @@ class SweeperTest {
 
     @Test
     void planListsARuleThatMatchesNoFile() throws Exception {
+        // "camera-1" is a typo for "camera_1".
         rules("rules: [{pattern: '*.jpg', olderThan: 7d}, {folder: Data/camera-1, olderThan: 7d}]");
         file("a.jpg");
         // Each line: the rule's name, and the number of files that it matches.

@@ -100,8 +100,10 @@ class IgnoreTableReaderTest {
         assertThat(listed.protectsFile(camera, "odd.jpg")).isTrue();
         assertThat(listed.protectsFile(camera, "plain.jpg")).isTrue();
         assertThat(listed.protectsFile(camera, "other.jpg")).isFalse();
+        // The argument of read() limits the number of paths.
         assertThat(read(1).error()).endsWith("the tables list more than 1 files");
 
+        // Without quoting, this name would read the table "images". With it, the table is not found.
         run("INSERT INTO data_sweeper_ignore_tables (table_name, table_column) VALUES ('images` -- ', 'path')");
         assertThat(read(10).error()).contains("images` -- ");
     }
@@ -143,6 +145,7 @@ class IgnoreTableReaderTest {
                 new KeptFiles(home, new AtomicFile(own.resolve("kept"))),
                 new NothingInUse(),
                 Clock.offset(Clock.systemUTC(), Duration.ofDays(30)))) {
+            // Nothing listens on this port.
             rules(FreePorts.next());
             assertThat(sweeper.sweep().get(50, TimeUnit.SECONDS).files()).isZero();
             SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);

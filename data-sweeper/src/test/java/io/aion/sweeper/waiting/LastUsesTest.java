@@ -132,6 +132,7 @@ class LastUsesTest {
                 device.used.forEach((file, used) -> {
                     long unused = device.now - used;
                     assertThat(device.idleEstimate(file)).as("file %d", file).isLessThanOrEqualTo(unused);
+                    // With a correct clock, the estimate is also at most one grace period too low.
                     if (!device.clockWasSet) {
                         long idle = Math.min(unused, device.now - device.written.getOrDefault(file, 0L));
                         assertThat(device.idleEstimate(file)).isGreaterThanOrEqualTo(idle - SweepRule.USE_GRACE_MILLIS);
@@ -145,6 +146,7 @@ class LastUsesTest {
     void fewOfAMillionUnusedFilesAreMistakenForUsedOnes() throws IOException {
         LastUses uses = new LastUses();
         long date = 20_000 * DAY;
+        // A file that is 5 s old has most of its 10-minute grace period left, in which uses are not recorded.
         assertThat(LastUses.remainingGraceMillis(date - 5_000, date, DAY)).isGreaterThan(8 * MINUTE);
         for (long old = 0; old < 50_000; old++) {
             uses.recordUse(PathHash.of("Data/camera_1/" + old), date);
@@ -156,6 +158,7 @@ class LastUsesTest {
         assertThat(falsePositives).isLessThan(20_000);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         uses.write(new DataOutputStream(bytes));
+        // The saved record stays below 2 MiB.
         assertThat(bytes.size()).isLessThan(2 << 20);
     }
 }

@@ -45,17 +45,18 @@ class WaitingKanbanIndexTest {
             assertThat(world.needed()).isEmpty();
             assertThat(world.waiting().size()).isZero();
             assertThat(world.waiting().hasUnseen()).isFalse();
+            // The index has released no file before the last time that it was needed.
             needed.forEach(
                     (file, last) -> assertThat(world.released(file)).as(file).isGreaterThanOrEqualTo(last));
         });
     }
 
     /**
-     * Each of the two queues is empty at some time, but never both at once. The service broker moves the kanban when
-     * its service is removed.
+     * Each of the two queues is empty at some time, but never both at once. At 500 ms, the microservice "a" is removed,
+     * and its kanban moves to the queue of "b".
      */
     @Test
-    void aKanbanThatMovesIntoAQueueThatWasEmptyStillWaits() {
+    void fileStaysNeededWhenItsKanbanMovesIntoAQueueThatWasEmpty() {
         TargetQueues targets = new TargetQueues(0);
         targets.update(servicesFile("a", "b"), 0);
         // Statistics may be 10 ms old, and a kanban counts as queued for 10 ms after it has left.
@@ -85,7 +86,7 @@ class WaitingKanbanIndexTest {
 
     /** A spill is the disk buffer of a stalled receiver. Here it holds the kanban for the first 500 ms. */
     @Test
-    void aKanbanInASpillWaitsAlthoughItsQueueIsEmpty() {
+    void fileStaysNeededWhileItsKanbanIsInASpill() {
         TargetQueues targets = new TargetQueues(0);
         targets.update(servicesFile("a"), 0);
         QueueTracker queues = new QueueTracker(new SafetyMargins(10, 10), targets);
@@ -129,6 +130,7 @@ class WaitingKanbanIndexTest {
         // One extra entry stands for all unseen kanban.
         assertThat(index.size()).isEqualTo(WaitingKanbanIndex.MAX_ENTRIES + 1);
         assertThat(index.hasUnseen()).isTrue();
+        // The kanban that fitted are still known. Then the queue is reported empty.
         assertThat(index.locate(PathHash.of("Data/7")))
                 .isEqualTo(new WaitingKanbanIndex.KanbanLocation.Queue("before.a.001"));
         for (long now = 100; now < 1_000; now += 20) {

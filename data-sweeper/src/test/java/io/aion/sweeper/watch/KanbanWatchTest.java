@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Tests on a real RabbitMQ how the watch decides that a queued message (kanban) still needs a file, so that the file is
  * not deleted. In the base class, {@code send(receiver, file)} sends a kanban that lists the file, and
  * {@code why(file)} returns why the file is in use, or "" if it is not. {@code uncertaintyReason} is empty once the
- * watch knows all queued kanban.
+ * watch knows all queued kanban. Until it has caught up, its {@code note} says that AION "can't see" them.
  */
 @Tag("more")
 class KanbanWatchTest extends WatchScene {
@@ -33,6 +33,7 @@ class KanbanWatchTest extends WatchScene {
                 .until(() -> watch.uncertaintyReason(CLOCK.millis()).isEmpty()
                         && !watch.note().contains("can't see"));
         // Nobody consumes from "slow". "detector" logs what it has handled, while "silent" and "busy" only acknowledge.
+        // This kanban reaches the log inside a batch.
         logInBatch("slow", "Data/camera_1/batched");
         send("slow", "Data/camera_1/slow");
         send("detector", "Data/camera_1/detector");
@@ -65,11 +66,11 @@ class KanbanWatchTest extends WatchScene {
             awaitWhy("Data/camera_1/busy", "");
             assertThat(why("Data/camera_1/other")).isEqualTo("a kanban for busy-001 needs it");
         }
-        // By now, all queues but one have been empty, and no kanban was moved to the dead-letter queue.
+        // Progress in the other queues does not release the file of "slow".
         assertThat(why("Data/camera_1/slow")).isEqualTo("a kanban for slow-001 needs it");
     }
 
-    /** The rules have an exclusive queue, and so do users' programs that wait for replies. */
+    /** AION's built-in microservices use an exclusive queue, and so do users' programs that wait for replies. */
     @Test
     void anExclusiveQueueKeepsAFileOnlyWhileItHoldsKanban() throws Exception {
         // services.yml does not name this sender, so its kanban may be in any queue.
@@ -113,6 +114,7 @@ class KanbanWatchTest extends WatchScene {
         Notices notices = new Notices(new AionHome(home));
         // This notice means that AION has stopped RabbitMQ on purpose, so no kanban can be sent.
         notices.write("blocked.RabbitMQ", "The disk is almost full.");
+        // Without the stream, the watch loses its input, as if RabbitMQ had stopped.
         channel.queueDelete(Names.LOG_STREAM);
 
         await().during(Duration.ofSeconds(12))

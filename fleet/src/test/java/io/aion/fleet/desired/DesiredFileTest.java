@@ -77,6 +77,7 @@ class DesiredFileTest {
         ApplyResult back = file.apply(first);
 
         assertThat(back.changes().toString()).contains("a renamed from c");
+        // endsEverything() would mean that every running microservice is removed.
         assertThat(back.endsEverything()).isFalse();
         assertThat(notified.getLast().formerNames("a")).containsExactly("c", "b");
         assertThat(open(List.of()).current().formerNames("a")).containsExactly("c", "b");
@@ -102,6 +103,7 @@ class DesiredFileTest {
     /** The other services follow the newest revision, so without it the file is only partly in effect. */
     @Test
     void anApplyFailsUntilItsRevisionCanBeWritten() throws Exception {
+        // A file blocks the folder of the revisions, which fails like a full disk.
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
         DesiredFile file = open(List.of());
         byte[] text = ONLY_A.getBytes(StandardCharsets.UTF_8);
@@ -167,6 +169,7 @@ class DesiredFileTest {
         assertThat(file.current().microservices()).containsOnlyKeys("a");
     }
 
+    /** The parameter is the file's content at the restart. The empty string stands for a deleted file. */
     @ParameterizedTest
     @ValueSource(strings = {INVALID, "microservices: [", ""})
     void lastValidFileStaysInEffectAfterARestart(String now) throws Exception {
@@ -191,11 +194,14 @@ class DesiredFileTest {
             assertThat(file.apply(bytes(ONLY_A + "# " + i + "\n")).changed()).isTrue();
         }
         assertThat(file.revisions()).hasSize(20);
+        // Revisions are listed newest first.
         assertThat(file.revisionText(file.revisions().get(1).id()).orElseThrow())
                 .isEqualTo(bytes(ONLY_A + "# 23\n"));
+        // An ID cannot reach outside the revisions.
         assertThat(file.revisionText("../services.yml")).isEmpty();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A + "# 24\n");
         assertThat(notified).hasSize(1); // comments change nothing
+        // No temporary file remains.
         try (var files = Files.list(folder)) {
             assertThat(files.map(path -> path.getFileName().toString()))
                     .containsExactlyInAnyOrder("services.yml", "revisions");
@@ -212,6 +218,7 @@ class DesiredFileTest {
                 .anySatisfy(change -> assertThat(change.name()).isEqualTo("b"));
         assertThat(applied.faults()).extracting(Fault::message).containsExactly("too much");
         assertThat(file.current().microservices()).containsOnlyKeys("a");
+        // The current text changes nothing (false), but gets the same warning.
         assertThat(file.preview(bytes(ONLY_A))).isEqualTo(new ApplyResult(false, applied.faults()));
     }
 
@@ -223,6 +230,7 @@ class DesiredFileTest {
         assertThat(applied.wasRejected()).isTrue();
         assertThat(applied.changed()).isFalse();
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A);
+        // An oversized file is rejected too.
         assertThat(file.apply(new byte[20_000]).faults())
                 .singleElement()
                 .satisfies(fault -> assertThat(fault.message()).contains("10000"));
@@ -236,6 +244,7 @@ class DesiredFileTest {
         write(INVALID);
         // The new text is returned immediately, before the watch has noticed it.
         assertThat(file.sourceText()).isEqualTo(bytes(INVALID));
+        // The predicate is a precondition on the current text, as with If-Match.
         assertThatThrownBy(() -> file.apply(bytes(WITH_B), current -> Arrays.equals(current, read), Author.UNKNOWN))
                 .isInstanceOf(ConcurrentChangeException.class)
                 .hasMessageContaining("services.yml has changed since you read it");
@@ -257,11 +266,13 @@ class DesiredFileTest {
         file.apply(bytes(ONLY_A));
         ApplyResult applied = file.preview(bytes(
                 WITH_B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
+        // An entry has a microservice and its targets by routing key. "c@far" is c on the device "far".
         assertThat(applied.pipelineBefore()).containsExactly(new PipelineEntry("a", Map.of()));
         assertThat(applied.pipelineAfter())
                 .containsExactly(
                         new PipelineEntry("a", Map.of()),
                         new PipelineEntry("b", Map.of("default", List.of("a", "c@far"))));
+        // Without a change, the preview has no pipeline.
         assertThat(file.preview(bytes(ONLY_A + "# more\n")).pipelineAfter()).isEmpty();
     }
 
@@ -287,7 +298,7 @@ class DesiredFileTest {
         assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(ONLY_A);
     }
 
-    /** Masking must work here too: secrets in UTF-16 text or after a document marker would otherwise be shown. */
+    /** Masking must also find secrets in a file that was UTF-16, and that ends with a document marker (---). */
     @Test
     void aFileInUtf16IsKeptInUtf8AndItsSecretsStayHidden() throws Exception {
         String text = ONLY_A + "    env: {DB_PASSWORD: hunter2}\n---\n";
@@ -309,7 +320,10 @@ class DesiredFileTest {
         assertThat(open(List.of()).current().microservices()).containsOnlyKeys("a");
     }
 
-    /** The other services read the broker's revisions. Reading the folder would miss a ConfigMap and project.yml. */
+    /**
+     * AION's other services use a {@code ServicesView}, which reads the revisions. Reading services.yml itself would
+     * miss a ConfigMap and project.yml.
+     */
     @Test
     void otherServicesFollowTheFileThatIsInEffect() throws Exception {
         ServicesView view = new ServicesView(folder.resolve("services.yml"));

@@ -105,6 +105,7 @@ class DesiredFromElsewhereTest {
     void missingInvalidOrUnreadableSourceIsReportedAndChangesNothing() throws Exception {
         DesiredFile file = open();
         changeSource(text(SERVICE_A));
+        // The argument is the source's hint for the user.
         changeSource(new ServicesSource.SourceContent.Missing("make one"));
         assertThat(file.faults()).singleElement().satisfies(fault -> {
             assertThat(fault.message()).isEqualTo("the place does not exist");
@@ -137,6 +138,7 @@ class DesiredFromElsewhereTest {
     /** AION's other services follow the newest revision. */
     @Test
     void revisionThatCouldNotBeWrittenIsStoredAtTheNextCheck() throws Exception {
+        // A file blocks the folder of the revisions.
         Path inTheWay = Files.createFile(folder.resolve("revisions"));
         DesiredFile file = open();
         changeSource(text(SERVICE_A));

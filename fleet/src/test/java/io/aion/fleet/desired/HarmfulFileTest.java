@@ -41,6 +41,7 @@ class HarmfulFileTest {
             assertThat(file.preview(bytes("microservices: {c: {renamedFrom: a}}"))
                             .endsEverything())
                     .isFalse();
+            // After an explicit apply, only the result says so, and no warning remains.
             assertThat(file.apply(bytes("microservices: {c: {}}")).endsEverything())
                     .isTrue();
             assertThat(file.faults()).isEmpty();
@@ -73,7 +74,10 @@ class HarmfulFileTest {
         }
     }
 
-    /** Otherwise an upgrade would go back to an older revision, or run nothing. */
+    /**
+     * The newest revision has "d" indented wrongly. It stands for a file that an older AION accepted, and that is now
+     * an error. An upgrade must not go back to an older revision, or run nothing.
+     */
     @Test
     void aRevisionThatAnEarlierVersionAcceptedStaysInEffect() throws Exception {
         String misplaced = "microservices:\n  c:\n    always: yes\n    d:\n      always: yes\n";
@@ -84,6 +88,7 @@ class HarmfulFileTest {
         try (DesiredFile file = open()) {
             assertThat(file.current().microservices()).containsOnlyKeys("c");
             assertThat(file.faults()).singleElement().asString().contains("wrong indentation");
+            // AION's other services see the same file.
             ServicesView view = new ServicesView(folder.resolve("services.yml"));
             view.reload();
             assertThat(view.current()).isEqualTo(file.current());
@@ -97,7 +102,8 @@ class HarmfulFileTest {
         Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));
         // The services folder, AION's home, and that microservices run as local processes.
         ServicesDir dir = new ServicesDir(folder.resolve("config"), folder, true);
-        // Expects the folder, the paths needed in it, and the commands among them that are missing.
+        // Expects the folder, the paths needed in it, and the commands among them that are missing. "installed" is
+        // found in Runtime instead, and the web page "desk" needs a folder with its name.
         assertThat(dir.pathsUsedBy(bytes("""
                         microservices:
                           reader: {command: [./reader/run], env: {IN: $(AION_SERVICES_DIR)/in}}

@@ -136,6 +136,7 @@ class MaskedYamlTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageNotContaining("hunter2")
                 .hasNoCause();
+        // A byte order mark does not make the text unparsable.
         assertThat(MaskedYaml.mask(bytes("\uFEFFDB_PASSWORD: hunter2\n"))).doesNotContain("hunter2");
     }
 

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Feeds rounds of health facts about a microservice "press" to the tally, and checks the health report and its alerts
  * (troubles). Kanban are messages; "dead", "parked" and "given up" all refer to dead letters. The "board" is the live
- * status of the traffic.
+ * status of the traffic, and the headline "well" means healthy.
  */
 class HealthTallyTest {
 
@@ -50,6 +50,7 @@ class HealthTallyTest {
 
     @Test
     void onlyNewDeadKanbanRaiseAnAlertAndTheAlertExpires() {
+        // The 40 dead letters at the start are not new. Then 3 are added at 2 s, and 2 removed at 6 s.
         assertThat(round(0, RUNNING, 0, 40).severity()).isEqualTo("ok");
         round(2_000, RUNNING, 0, 43);
 
@@ -64,6 +65,10 @@ class HealthTallyTest {
         assertThat(round(302_000, RUNNING, 0, 41).severity()).isEqualTo("ok");
     }
 
+    /**
+     * Two failed runs in a row mean "keeps exiting", and three mean "down" until the instance has run for a while.
+     * OBSTRUCTED counts as down after 30 s, and STARTING after 300 s.
+     */
     @ParameterizedTest
     @CsvSource({
         "BACKING_OFF, 0, 1, well",
@@ -85,6 +90,7 @@ class HealthTallyTest {
     void unresponsiveServiceRaisesAnAlertAndClearsNoOther() {
         DeviceTrouble outage =
                 round(0, press(Condition.OUTAGE, 0, 0), 0, 0).troubles().getFirst();
+        // While an AION service is silent, the facts are incomplete, so the outage alert stays.
         silent.put("status-kanban", "no connection");
 
         assertThat(round(2_000, RUNNING, 0, 0).complete()).isFalse();
@@ -99,11 +105,13 @@ class HealthTallyTest {
     }
 
     @Test
-    void notesAndWorkerAlertsLeaveThePipelineHealthy() {
+    void oldDeadKanbanAndWorkerAlertsAreListedButLeaveThePipelineHealthy() {
         // Workers are managed devices. This report has the older format, with one alert ("plc" is down) and no list.
         WorkerHealth old = new WorkerHealth(0, true, "bad", "down", "plc", "", "", 0, 0, 0, 0, 0, List.of(), List.of());
+        // This alert lacks "since", so it gets the time of the first round.
         DeviceTrouble withoutStart = JsonMapper.shared().readValue("""
                 {"code":"wear","worker":"","subject":"","text":"wears","reason":"","at":""}""", DeviceTrouble.class);
+        // A worker is "away" if it is unreachable, and "current" if it is up to date.
         workers.add(new HealthFacts.Worker("a", "away", "", 0, List.of()));
         workers.add(new HealthFacts.Worker("b", "current", "", 0, old.ownTroubles()));
         workers.add(new HealthFacts.Worker("c", "current", "", 0, List.of(withoutStart)));
@@ -118,6 +126,7 @@ class HealthTallyTest {
 
     @Test
     void warningIsListedAndLeavesThePipelineHealthy() {
+        // A microservice "total" reports a warning.
         warnings.put("total", "it mixes two machines");
 
         assertThat(round(0, RUNNING, 0, 0).trouble()).isEmpty();
@@ -130,11 +139,12 @@ class HealthTallyTest {
                 new HealthWatch((_, _) -> new byte[] {'{', '}'}, _ -> List.of(), Clock.systemUTC()).current(true);
 
         assertThat(health.trouble()).isEqualTo("unknown");
+        // The reason names a missing field.
         assertThat(health.reason()).contains("errorLines");
     }
 
     @Test
-    void deadKanbanRemovedBetweenTwoCountsLeavesNoAlert() {
+    void deadLetterAlertClearsWhenTheTotalDropsBeforeTheCountPerMicroservice() {
         Map<String, Object> answers = new ConcurrentHashMap<>();
         HealthWatch watch = new HealthWatch(
                 (path, _) -> JsonMapper.shared().writeValueAsBytes(answers.getOrDefault(path, Map.of())),
@@ -147,6 +157,7 @@ class HealthTallyTest {
         WorkerHealth first = watch.current(true);
         assertThat(first.troubles()).extracting(DeviceTrouble::code).contains("dead");
 
+        // The total is 0 for at least one round, while the count for "press" is still 1.
         answers.put("/api/facts/status-kanban", boardWithParked(0));
         await().until(() -> watch.current(true).uptimeMs() > first.uptimeMs());
         answers.remove("/api/dead/by/service");

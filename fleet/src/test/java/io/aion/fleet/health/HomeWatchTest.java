@@ -89,6 +89,7 @@ class HomeWatchTest {
         await().until(() -> watch.troubles(BOARD).isEmpty());
     }
 
+    /** The alert needs more than 10 GB a day for 10 minutes, on a memory card (mmcblk). */
     @Test
     void warnsOfMemoryCardWearWhileSteadyWritesLast() throws IOException {
         HomeWatch watch = encryptedOn("mmcblk0");
@@ -98,6 +99,7 @@ class HomeWatchTest {
                 .singleElement()
                 .asString()
                 .contains("92 GB a day", "mmcblk0", "press -> table", "Set 'inMemory: yes' on table");
+        // The alert clears when the writes drop.
         assertThat(alertsAfterWriting(watch, 2, 1)).isEmpty();
     }
 
@@ -106,6 +108,7 @@ class HomeWatchTest {
         HomeWatch watch = encryptedOn("mmcblk0");
         alertsAfterWriting(watch, 20, 1);
         assertThat(alertsAfterWriting(watch, 3, 500)).isEmpty();
+        // One minute of 500 MB in every five.
         for (int burst = 0; burst < 20; burst++) {
             alertsAfterWriting(watch, 1, 500);
             alertsAfterWriting(watch, 4, 0);
@@ -118,6 +121,7 @@ class HomeWatchTest {
         HomeWatch watch = encryptedOn("nvme0n1");
 
         assertThat(alertsAfterWriting(watch, 30, 64)).isEmpty();
+        // Not a memory card (false), and 64 MB a minute as bytes per day.
         assertThat(watch.diskWrites()).contains(new DiskWrites("nvme0n1", false, 92_160_000_000L));
     }
 

@@ -57,6 +57,7 @@ class AlertNotifierTest {
         Notices notices = new Notices(new AionHome(folder));
         AlertNotifier notifier;
         try {
+            // The second run is a restart with the alert still open.
             notices.write("backup-failed", "no room");
             startAndRun(5);
             startAndRun(5);
@@ -74,9 +75,11 @@ class AlertNotifierTest {
                         notification -> notification.at("/metadata/alarm/state").asString() + " "
                                 + notification.at("/metadata/alarm/text").asString())
                 .containsExactly("raised hall: the backup has failed", "cleared hall: the backup has failed");
+        // The alert's start time has survived the restarts.
         assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
         // One heartbeat every two minutes for an hour.
         assertThat(beats).hasValue(30);
+        // The monitor is stopped now. The failure must not reveal its secret URL.
         notifier.check(Duration.ofHours(2).toMillis());
         assertThat(notifier.failure()).contains("the monitor did not respond").doesNotContain("key-4711");
     }
@@ -96,11 +99,12 @@ class AlertNotifierTest {
 
         assertThat(sent)
                 .extracting(notification -> notification.toString().contains("B-4711"))
+                // The notification that raises the alert has the reason, and the one that clears it does not.
                 .containsExactly(true, false);
     }
 
     @Test
-    void aStoredReasonStaysUntilTheFileHasPersonalData() throws IOException {
+    void storedReasonIsDroppedOnceServicesYmlDeclaresPersonalData() throws IOException {
         new Notices(new AionHome(folder)).write("dead.erp", "unknown badge B-4711");
         startAndRun(5);
         assertThat(folder.resolve("devices/help.json")).content().contains("B-4711");

@@ -30,6 +30,7 @@ class OpenTroublesTest {
     @Test
     void eachTroubleIsRaisedOnceWithinThreeMinutesAndClearedOnce() {
         for (PipelineTrouble kind : PipelineTrouble.values()) {
+            // An event is a one-time alert, which is never cleared.
             if (kind != PipelineTrouble.NONE && !kind.isEvent()) {
                 DeviceTrouble trouble = kind.createAlert("", "");
                 assertThat(during(160, trouble)).containsExactly("raised " + trouble.code());
@@ -49,6 +50,7 @@ class OpenTroublesTest {
 
     @Test
     void crashLoopAndItsDeadKanbanAreOneAlertEvenAcrossARestart() {
+        // DEAD means that the microservice has dead letters.
         assertThat(during(120, DOWN, PipelineTrouble.DEAD.createAlert("press", "")))
                 .containsExactly("raised down");
         assertThat(during(120, PipelineTrouble.CRASHING.createAlert("press", "")))
@@ -83,6 +85,7 @@ class OpenTroublesTest {
     @Test
     void hungServerCausesOneNotificationPerRestart() {
         sendable = false;
+        // A hung RabbitMQ causes these alerts, and blocks their notifications. Its restart then replaces them.
         during(200, BLOCKED, DOWN);
         sendable = true;
 
@@ -92,6 +95,7 @@ class OpenTroublesTest {
         assertThat(open.raisedNotifications()).isEmpty();
     }
 
+    /** AION restarts the stuck microservice "table" (instance table-001) before the 80 s are over. */
     @Test
     void hungConnectorCausesOneNotification() {
         DeviceTrouble stuck = PipelineTrouble.STUCK.createAlert("table", "");
@@ -101,6 +105,7 @@ class OpenTroublesTest {
         assertThat(during(600)).isEmpty();
     }
 
+    /** Each alert is 10 s short of being raised when an instance of the unrelated microservice "table" restarts. */
     @Test
     void restartOfAMicroserviceDelaysNoUnrelatedNotification() {
         DeviceTrouble silent = PipelineTrouble.UNKNOWN.createAlert("status-kanban", "");
@@ -131,6 +136,7 @@ class OpenTroublesTest {
 
         assertThat(List.of(deadMail, restarted("mail-001", "08:00"))).allMatch(route::isAffectedBy);
         assertThat(List.of(DOWN, BLOCKED, deadMail.withWorker("w"))).noneMatch(route::isAffectedBy);
+        // Serious local alerts also stop the heartbeat. Other dead letters, warnings and workers' alerts do not.
         assertThat(List.of(deadMail, DOWN)).allMatch(route::stopsHeartbeat);
         assertThat(List.of(
                         PipelineTrouble.DEAD.createAlert("press", ""),
@@ -140,7 +146,7 @@ class OpenTroublesTest {
     }
 
     @Test
-    void aTargetThatCanNeverWorkIsRefused() {
+    void unknownRecipientAndInvalidHeartbeatUrlAreReported() {
         assertThat(parse("trouble: {to: mial, heartbeat: monitor/ping}\nmicroservices: {mail: {always: yes}}")
                         .faults()
                         .toString())

@@ -57,11 +57,13 @@ class DeliveringSourceTest {
     @Test
     void referencedFilesAreDeliveredAndAChangedFileCreatesARevision() throws IOException {
         assertThat(home.resolve("config/watch/run")).isExecutable();
+        // services.yml does not refer to this file.
         assertThat(home.resolve("config/watchers.txt")).doesNotExist();
         changeLimits("two");
         assertThat(home.resolve("config/limits.csv")).hasContent("two");
         assertThat(file.revisions()).hasSize(2);
 
+        // A restart adds no revision.
         file.close();
         open();
         assertThat(file.revisions()).hasSize(2);
@@ -77,6 +79,7 @@ class DeliveringSourceTest {
 
     @Test
     void unwritableFileIsReportedUntilItCanBeWritten() throws IOException {
+        // A folder takes the name of the temporary file.
         Path obstacle = Files.createDirectories(home.resolve("config/.limits.csv.part/in-the-way"));
         changeLimits("two");
         assertThat(file.faults()).isNotEmpty();
@@ -100,7 +103,7 @@ class DeliveringSourceTest {
     }
 
     @Test
-    void theLimitsOfAnAlarmReachAClusterAndAWorker() throws IOException {
+    void limitsFileOfAnAlarmIsDeliveredLocallyAndToAWorker() throws IOException {
         text = "microservices:\n  beyond: {readyMade: {alarm: {limits: limits.csv}}}\n";
         changeLimits("two");
         assertThat(home.resolve("config/limits.csv")).hasContent("two");

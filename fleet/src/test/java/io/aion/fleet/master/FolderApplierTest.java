@@ -79,6 +79,7 @@ class FolderApplierTest {
         master.file.close();
     }
 
+    /** The data files are the inbox and the SQLite databases. Nothing refers to private.txt. */
     @Test
     void referencedFilesAreUploadedButDataFilesAreNot() throws Exception {
         assertThat(files(master.upload(FILE)))
@@ -113,6 +114,7 @@ class FolderApplierTest {
     @Test
     void filesWrittenOnTheDeviceAreKept() throws Exception {
         write("master/config/limits.csv", "by hand");
+        // Nothing may be written through this link either.
         Files.createSymbolicLink(root.resolve("master/config/tags"), Files.createDirectory(root.resolve("elsewhere")));
         master.upload(FILE);
         write("master/config/watch/old.py", "edited");
@@ -126,13 +128,15 @@ class FolderApplierTest {
     }
 
     @Test
-    void aFileThatAionHasNotWrittenIsNotDeletedAfterItWasUploadedUnchanged() throws Exception {
+    void fileWrittenOnTheDeviceIsNotDeletedEvenIfAnIdenticalOneWasUploaded() throws Exception {
         master.upload(FILE);
+        // Three files are written on the device, and the user has identical copies.
         for (String path : List.of("watch/zero.txt", "watch/old.py", "watch/copied.py")) {
             write("master/config/" + path, "12.7");
             write("user/" + path, "12.7");
         }
         master.upload(FILE);
+        // AION overwrites this one, so it may later delete it.
         write("user/watch/copied.py", "two");
         master.upload(FILE);
         assertThat(root.resolve("master/config/watch/copied.py")).hasContent("two");
@@ -147,6 +151,7 @@ class FolderApplierTest {
         assertThat(applied.faults()).anyMatch(fault -> fault.message().startsWith("watch/zero.txt was written"));
         assertThat(root.resolve("master/config/watch/zero.txt")).hasContent("12.7");
         assertThat(root.resolve("master/config/watch/old.py")).hasContent("12.7");
+        // The warning is given only once.
         assertThat(master.upload(FILE).faults())
                 .noneMatch(fault -> fault.message().contains("zero.txt"));
     }
@@ -171,6 +176,7 @@ class FolderApplierTest {
         Node worker = new Node("shop", processes);
         assertThat(worker.place.missingPrograms(part.file().programs())).containsOnlyKeys("./watch", "file limits.csv");
 
+        // Stands in for the worker's download.
         FileSystemUtils.copyRecursively(root.resolve("master/programs"), root.resolve("shop/programs"));
         ApplyResult applied =
                 worker.folder.apply(part.text().getBytes(StandardCharsets.UTF_8), "", false, _ -> true, Author.UNKNOWN);

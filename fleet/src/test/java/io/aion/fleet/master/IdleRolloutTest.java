@@ -57,19 +57,21 @@ class IdleRolloutTest {
     void kanbanOfAnotherMicroserviceDoNotCountForTheEvaluation() throws Exception {
         setKanbanPerSecond(10);
         fleet.run(310);
+        // The new microservice "alarm" gets no kanban, while "press" does.
         fleet.apply(text("good") + "  alarm: {targetNode: press-*}\n");
         fleet.run(400);
         fleet.idle.add("press-01");
         fleet.run(900);
 
         assertThat(fleet.rollout().summary())
-                .as("nor does the end of a shift stop it")
+                .as("the rollout still waits after the worker has become idle")
                 .contains("waiting for enough kanban to evaluate alarm on press-01");
     }
 
     @Test
     void failuresThatAreFarApartAddUp() throws Exception {
         fleet.apply(text("failsAll"));
+        // About 20 kanban in 20,000 s.
         setKanbanPerSecond(0.001);
 
         fleet.run(20_000);
@@ -88,6 +90,7 @@ class IdleRolloutTest {
         assertThat(fleet.rollout().steps()).extracting(StepView::state).containsOnly("skipped");
         fleet.run(400);
         assertThat(fleet.running("failsAll")).hasSize(3);
+        // The evaluation survives a restart of the master.
         fleet.close();
         fleet.open();
         setKanbanPerSecond(1);
@@ -99,6 +102,7 @@ class IdleRolloutTest {
 
     @Test
     void evaluationContinuesAfterTheLastStepUntilEnoughKanbanHaveArrived() throws Exception {
+        // The steps pass with a few kanban, but the evaluation needs 100.
         setKanbanPerSecond(0.02);
         fleet.apply(text("better"));
         fleet.runToEnd();
@@ -119,6 +123,7 @@ class IdleRolloutTest {
         fleet.apply(text("better"));
         fleet.runToEnd();
 
+        // The first worker is idle, and all kanban on the others fail. So they return to "good".
         fleet.idle.add("press-01");
         fleet.surroundings = load -> load.shareGivenUp = 1;
         fleet.run(60);

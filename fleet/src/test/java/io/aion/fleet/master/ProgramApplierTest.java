@@ -76,6 +76,7 @@ class ProgramApplierTest {
         String other = part("pack-1").text();
         assertThat(programs("press-1")).containsOnlyKeys("./press");
         assertThat(programs("pack-1")).containsOnlyKeys("Runtime/pack");
+        // The master runs its own program, "orders", without a pinned version.
         assertThat(file.current().programs()).isEmpty();
         assertThat(apply(SERVICES_YML).changed()).isFalse();
 
@@ -83,7 +84,7 @@ class ProgramApplierTest {
         ApplyResult plan = newApplier().preview(bytes(SERVICES_YML), false);
         // Only the first versions of press and pack are stored, because a preview stores nothing.
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
-        // The text in effect still pins the old versions, like the output of `aionctl get file`.
+        // The text in effect pins the old versions. Applying it must pin the new ones all the same.
         ApplyResult applied = apply(new String(file.validText(), StandardCharsets.UTF_8));
 
         assertThat(applied.workers()).isEqualTo(plan.workers()).hasSize(1);
@@ -96,6 +97,7 @@ class ProgramApplierTest {
 
     @Test
     void rollbackRestoresTheProgramVersionsOfItsRevision() throws Exception {
+        // Without the folder, the revision pins no version, and the worker uses the program that is installed on it.
         Files.move(home.resolve("config/press"), home.resolve("away"));
         apply(SERVICES_YML);
         byte[] installedOnWorker = file.validText();
@@ -110,6 +112,7 @@ class ProgramApplierTest {
         assertThat(programId("press-1")).isEqualTo(one);
         rollback(installedOnWorker);
         assertThat(programs("press-1")).isEmpty();
+        // Removing the folder also removes a pinned version.
         apply(SERVICES_YML);
         Files.move(home.resolve("config/press"), home.resolve("away"));
         apply(SERVICES_YML);
@@ -126,12 +129,13 @@ class ProgramApplierTest {
         assertThat(programId("press-1")).isEqualTo(applied);
         assertThat(file.revisions()).hasSize(1);
 
+        // A changed services.yml counts as an apply.
         restartWith(SERVICES_YML + "  more: {}\n");
         assertThat(programId("press-1")).isNotEqualTo(applied);
     }
 
     @Test
-    void firstWorkerOfAGroupGetsTheFolderAsItIsWhenTheWorkerJoins() throws Exception {
+    void workerThatJoinsAfterTheApplyGetsAProgramThatNoWorkerRanBefore() throws Exception {
         join("pack-1");
         apply(SERVICES_YML);
         join("pack-1", "press-7");
@@ -152,6 +156,7 @@ class ProgramApplierTest {
                 "a/bin/x")) {
             write("config/press/" + path, "x");
         }
+        // Ignores the top-level bin except bin/kept, and all .log files. A link within the folder is sent.
         write("config/press/.dockerignore", "# built here\r\n/bin/\r\n**/*.l[a-z]g\r\n!bin/kept\r\n");
         Files.createSymbolicLink(home.resolve("config/press/a/again"), Path.of("../run"));
 
@@ -179,6 +184,7 @@ class ProgramApplierTest {
                         "lost points to a file that does not exist");
         assertThat(file.isLoaded()).isFalse();
 
+        // If the file is found at startup instead, only the worker with that folder is affected.
         restartWith(SERVICES_YML);
         assertThat(part("press-1").errors()).hasSize(1);
         assertThat(programFiles("pack-1")).containsExactly("run");
@@ -200,6 +206,7 @@ class ProgramApplierTest {
         ProgramStore store = new ProgramStore(home);
         String oldest = programId("press-1");
         Files.createDirectories(store.versionPath(oldest).resolve(".venv"));
+        // These three revisions displace the first one.
         for (String code : List.of("two", "three", "four")) {
             write("config/press/run", code);
             apply(SERVICES_YML);

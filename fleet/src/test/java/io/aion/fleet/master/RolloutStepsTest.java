@@ -48,7 +48,8 @@ class RolloutStepsTest {
 
     @Test
     void changeReachesOneWorkerThenATenthThenAllButARollbackIsImmediate() throws Exception {
-        assertThat(fleet.rollout().state()).as("of the first parts").isEqualTo("none");
+        assertThat(fleet.rollout().state()).as("the initial deployment needs no rollout").isEqualTo("none");
+        // The unreachable worker is skipped, and catches up when it returns.
         fleet.away.add("press-01");
         fleet.apply(text("better"));
 
@@ -63,6 +64,7 @@ class RolloutStepsTest {
 
         fleet.away.clear();
         assertAllRun("better");
+        // Returning to a file that has passed before is a rollback.
         fleet.apply(text("good"));
         assertAllRun("good");
     }
@@ -70,6 +72,7 @@ class RolloutStepsTest {
     @Test
     void stoppedRolloutKeepsTheFileAndRollsBackEveryDevice() throws Exception {
         fleet.apply(text("givesUp"));
+        // givenUp() counts the failed kanban by worker.
         fleet.runUntil(() -> !fleet.rollout().givenUp().isEmpty());
         fleet.away.add("press-20");
         fleet.runToEnd();
@@ -82,9 +85,10 @@ class RolloutStepsTest {
         assertThat(fleet.file().faults().getFirst().message()).contains("rolled back: press failed on");
         assertThat(fleet.file().revisions().getFirst().author().via()).isEqualTo("rollout");
 
-        // The baseline is still the one measured before the first attempt.
+        // The next attempt is still compared with the metrics from before the first, so it stops within a step.
         fleet.apply(text("halves"));
         assertThat(fleet.runToEnd()).isLessThan(60);
+        // The same file can be tried again, and an operator can force (promote) it after it was stopped.
         fleet.apply(text("halves"));
         assertThat(fleet.rollout().state()).isEqualTo("running");
         fleet.runToEnd();
@@ -113,6 +117,7 @@ class RolloutStepsTest {
 
         fleet.apply(text("good"));
         assertAllRun("good");
+        // A rollout cannot be resumed after another file was applied.
         assertThatThrownBy(() -> fleet.workers().changeRollout(State.RUNNING))
                 .hasMessageContaining("apply the change again");
     }
@@ -121,10 +126,12 @@ class RolloutStepsTest {
     void secondChangeRestartsTheRolloutUnlessItAffectsOnlyTheMaster() throws Exception {
         fleet.apply(text("better"));
         fleet.run(80);
+        // "more" runs on the master, so the rollout stays at its second step.
         fleet.apply("# moves each line\n" + text("better") + "  more: {}\n");
         fleet.run(4);
         assertThat(fleet.running("better")).hasSize(3);
 
+        // This change starts again at one worker, and the others return to "good".
         fleet.apply(text("givesUp"));
         fleet.run(4);
         assertThat(fleet.running("good")).hasSize(WORKERS - 1);
@@ -137,6 +144,7 @@ class RolloutStepsTest {
         fleet.apply(text("better"));
         fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
 
+        // "better" has reached all workers, but has not passed its last step yet.
         fleet.apply(text("givesUp"));
         fleet.runToEnd();
 
@@ -144,7 +152,7 @@ class RolloutStepsTest {
         fleet.apply(text("better"));
         fleet.run(4);
         assertThat(fleet.running("better"))
-                .as("it was never accepted, so it goes in steps")
+                .as("a file that never passed a rollout starts at one worker again")
                 .hasSize(1);
     }
 
@@ -210,13 +218,14 @@ class RolloutStepsTest {
 
     @Test
     void newEdgeFromTheMasterReachesAllWorkersAtOnce() throws Exception {
-        // An edge is a route between microservices. "orders" runs on the master.
+        // An edge is a route between microservices. "orders" runs on the master, like "office" from text().
         fleet.apply(text("givesUp") + "  orders: {nextService: {default: [{name: press}]}}\n");
         assertAllRun("givesUp");
 
         fleet.runToEnd();
 
         assertAllRun("good");
+        // The rollback has also removed "orders".
         assertThat(fleet.file().current().microservices()).containsOnlyKeys("office");
     }
 
@@ -241,6 +250,7 @@ class RolloutStepsTest {
             fleet.runUntil(() -> fleet.rollout().state().equals("stopped"));
         }
         fleet.close();
+        // Undoes the fifth write, the revision of the stop.
         if (writes == 4) {
             for (Path later : revisions()) {
                 if (!revisions.contains(later)) {
@@ -251,6 +261,7 @@ class RolloutStepsTest {
 
         fleet.open();
 
+        // The master itself runs the change until the stop is saved.
         assertThat(fleet.ownMode()).isEqualTo(writes > 3 ? "good" : "givesUp");
         fleet.runToEnd();
         assertThat(fleet.rollout().state()).isEqualTo("stopped");
@@ -267,6 +278,7 @@ class RolloutStepsTest {
 
         fleet.runToEnd();
 
+        // The metric that stopped the rollout is the rate, compared with the rate before the change.
         assertThat(fleet.rollout().evidence().getFirst().figure()).isEqualTo("rate");
         assertThat(fleet.everRan("halves")).hasSize(1);
     }

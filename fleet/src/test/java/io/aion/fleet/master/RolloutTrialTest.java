@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * supplies the dry run's result; {@code WorkerTrialTest} in system-tests performs a real dry run.
  *
  * <p>{@code run} takes simulated seconds, and a step normally lasts 60 to 300 of them. It is {@code untried} if it is
- * still untested after that.
+ * still untested after that. 864,000 kanban are one day of traffic, at 10 per second.
  */
 class RolloutTrialTest {
 
@@ -49,6 +49,7 @@ class RolloutTrialTest {
 
     @Test
     void identicalOutputsPassEachStepAndTheEvaluationContinues() throws Exception {
+        // Failures do not matter if there were as many before.
         applyChangeAndAwaitDryRun("good").complete(dryRunResult(false, 864_000, 3, 3));
         fleet.runUntil(() -> fleet.trials.containsKey("press-02"));
         trial("press-02").complete(dryRunResult(false, 864_000, 0, 0));
@@ -76,7 +77,7 @@ class RolloutTrialTest {
     void differentOutputsWaitForKanbanOrAnOperator() throws Exception {
         CompletableFuture<TrialResult> trial = applyChangeAndAwaitDryRun("good");
         fleet.run(400);
-        assertThat(fleet.rollout().untried()).as("while the trial runs").isFalse();
+        assertThat(fleet.rollout().untried()).as("untried although the dry run is still in progress").isFalse();
         trial.complete(dryRunResult(true, 864_000, 0, 0));
 
         assertStillWaiting("the outputs differ (zfilter finished 4, would finish 14)");
@@ -109,6 +110,7 @@ class RolloutTrialTest {
 
     @Test
     void receiverThatWouldMissAFieldStopsTheRollout() throws Exception {
+        // The receiver "history" would fail on 40 kanban, and failed on none before.
         TrialResult.Receiver history = new TrialResult.Receiver("history", List.of(new Group("no field 'bar'", 40)), 0);
         applyChangeAndAwaitDryRun("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
         fleet.runToEnd();

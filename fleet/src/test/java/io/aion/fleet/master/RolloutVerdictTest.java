@@ -72,6 +72,7 @@ class RolloutVerdictTest {
                 load.shareGivenUp = failureShare;
                 load.errorsPerSecond = errors;
             };
+            // The seconds that a changed microservice needs to start.
             fleet.startsIn = random.nextInt(100);
             fleet.run(310);
             assertPasses(fleet);
@@ -96,6 +97,7 @@ class RolloutVerdictTest {
             fleet.apply(text("better"));
             fleet.run(random.nextInt(50));
             boolean stalled = random.nextBoolean();
+            // All workers get the same problem: no traffic, or more failures, errors and latency.
             fleet.surroundings = load -> {
                 load.perSecond = stalled ? 0 : 3;
                 load.shareGivenUp = 0.5;
@@ -103,6 +105,7 @@ class RolloutVerdictTest {
                 load.errorsPerSecond = 3;
             };
             fleet.run(400);
+            // Without traffic, the rollout waits for a verdict.
             if (stalled) {
                 assertThat(fleet.rollout().state())
                         .as(fleet.rollout().summary())
@@ -113,6 +116,7 @@ class RolloutVerdictTest {
         });
     }
 
+    /** The new microservice may be a filter, so the rates are not comparable. */
     @Test
     void lowerRateIsNotARegressionIfTheChangeAddsAMicroservice() {
         withFleet(2, (fleet, _) -> {

@@ -54,6 +54,7 @@ class WorkerHoldsTest {
 
         String after = fleet.file().revisions().getFirst().id();
         assertThat(fleet.rollout().held()).containsExactly("press-01");
+        // Each simulated worker reports the AION version 1.2.
         assertThat(fleet.workers().status())
                 .extracting(worker -> List.of(worker.state(), worker.revision(), worker.aionVersion()))
                 .containsExactly(
@@ -76,6 +77,7 @@ class WorkerHoldsTest {
         fleet.running("good").forEach(name -> fleet.workers().setHeld(name, false));
         fleet.runToEnd();
 
+        // The rollout has stopped at its first worker.
         assertThat(fleet.everRan("givesUp")).hasSize(1);
     }
 
@@ -91,6 +93,7 @@ class WorkerHoldsTest {
     @Test
     void aRestoredMasterDowngradesOnlyTheWorkerThatAPersonReleases() throws Exception {
         restoreMasterFromAnOlderBackup();
+        // "more" runs on the master, so this is no new file for the workers.
         fleet.apply(text("good") + "  more: {}\n");
         fleet.run(400);
 
@@ -107,6 +110,7 @@ class WorkerHoldsTest {
 
         fleet.apply(text("givesUp"));
         fleet.runToEnd();
+        // The failing change has reached only press-01.
         assertThat(fleet.running("better")).containsExactly("press-02", "press-03");
 
         fleet.apply(text("best"));
@@ -126,6 +130,9 @@ class WorkerHoldsTest {
         assertThat(fleet.workers().status()).extracting(WorkerStatus::state).containsOnly("current");
     }
 
+    /**
+     * parts.json records the parts that the master has sent. Without it, press-03 and its old part must not be held.
+     */
     @Test
     void masterWithoutAPartsFileRecognizesThePartsOfItsRevisions() throws Exception {
         fleet.away.add("press-03");

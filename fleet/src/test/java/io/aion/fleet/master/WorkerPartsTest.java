@@ -84,14 +84,16 @@ class WorkerPartsTest {
         assertThat(connect("press-2")).containsOnlyKeys("press-1", "press-2");
         assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
         assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
+        // The missing value does not block other changes, unless they take it from another worker too.
         assertThat(file.preview(bytes(SERVICES_YML)).wasRejected()).isFalse();
         ApplyResult other = file.preview(bytes(SERVICES_YML.replace("plc: a", "plc: c")));
-        assertThat(other.wasRejected()).as("a change for another worker").isFalse();
+        assertThat(other.wasRejected()).as("a change that affects only press-1").isFalse();
         assertThat(other.workers()).extracting(ApplyResult.WorkerChanges::name).containsExactly("press-1");
         assertThat(file.preview(bytes(SERVICES_YML.replace("{plc: b}", "{}"))).wasRejected())
-                .as("a further worker lacks it")
+                .as("a change that removes the value of press-2")
                 .isTrue();
         assertThat(file.revisions()).hasSize(1);
+        // AION's other services see only the master's own part.
         ServicesView viewOfOtherServices = new ServicesView(folder.resolve("services.yml"));
         viewOfOtherServices.reload();
         assertThat(viewOfOtherServices.current().microservices()).containsOnlyKeys("orders");
@@ -107,6 +109,7 @@ class WorkerPartsTest {
 
         assertThat(RevisionChanges.of(file, file.revisions().getFirst().id()).orElseThrow())
                 .extracting(change -> change.name() + " " + change.key())
+                // The change itself, and one summary for each worker.
                 .containsExactly("press env.MODEL", "press-1 part", "press-2 part");
     }
 
@@ -127,8 +130,8 @@ class WorkerPartsTest {
     }
 
     /**
-     * An apply writes services.yml and then three more files. Each write is atomic, so a kill leaves only the first
-     * few.
+     * An apply writes services.yml and then three more files: the master's own part, the revision and its author. Each
+     * write is atomic, so a kill leaves only the first few. AION's other services switch once the revision exists.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
@@ -163,6 +166,7 @@ class WorkerPartsTest {
 
         assertThat(partsToSend()).containsOnlyKeys("press-1");
         assertThat(workers.status())
+                // Name, state, reason and number of microservices. The worker has reported no health or versions.
                 .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null, "", "", false));
         apply(SERVICES_YML.replace("plc: a", "plc: c"));
         assertThat(states()).containsExactly("press-1 pending");
@@ -182,10 +186,12 @@ class WorkerPartsTest {
         assertThat(states()).containsExactly("press-1 removed");
         assertThat(file.current().microservices()).containsOnlyKeys("orders");
 
+        // Another worker now runs "press".
         connect("press-2");
         assertThat(states()).containsExactly("press-2 pending");
     }
 
+    /** The typo matches no worker. The last case also renames the microservice to "stamp". */
     @ParameterizedTest
     @ValueSource(strings = {"pres-*", "Press-*", "press_*", "pres-1", "pres-*, renamedFrom: press"})
     void typoInTargetNodeStopsNoMicroservice(String typo) throws Exception {
@@ -209,6 +215,7 @@ class WorkerPartsTest {
         connect("press-2");
         apply("microservices: {press: {targetNode: press-*}}");
 
+        // The new pattern no longer matches press-2.
         assertThat(apply("microservices: {press: {targetNode: press-1*}, later: {targetNode: oven-*}}")
                         .workers())
                 .filteredOn(ApplyResult.WorkerChanges::endsEverything)
@@ -225,6 +232,7 @@ class WorkerPartsTest {
         assertThat(apply("microservices: {a: {targetNode: press-1}}").endsEverything())
                 .isFalse();
         acceptPart("press-1");
+        // In contrast, removing them from the worker too stops everything.
         assertThat(apply("microservices: {}").endsEverything()).isTrue();
         assertThat(part("press-1").text()).endsWith("microservices: {}\n");
     }

@@ -111,7 +111,7 @@ class LogErasureTest {
                         kanban("a", "a", 1, Map.of("frame", 1)),
                         kanban("b", "a", 2, Map.of("person", Map.of("id", ID_WITH_SPECIAL_CHARACTERS)), "a"),
                         kanban("c", "a", 3, Map.of("count", 1), "b")));
-        // The flush moves the first kanban into a bucket. The remaining kanban stay outside of buckets.
+        // The flush packs these kanban into one document (a bucket). The remaining kanban are stored singly.
         store.flush();
         Documents.write(
                 store,
@@ -128,8 +128,9 @@ class LogErasureTest {
             writeSampleLog(store);
             LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
             List<Ref> toErase = findAll(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
-            assertThat(ids(toErase)).as("not the frame before").containsExactly("b", "c", "h");
+            assertThat(ids(toErase)).as("b and its descendants, but not its parent a").containsExactly("b", "c", "h");
             assertThat(ids(findAll(erasure, person("4711")))).containsExactly("g");
+            // JSON syntax in an ID is harmless.
             assertThat(findAll(erasure, person("x\"}"))).isEmpty();
             assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", toErase, true)))
                     .isEqualTo(3);
@@ -144,7 +145,7 @@ class LogErasureTest {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = StoredBatches.open(embedded.url())) {
             LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
-            // The recorded log has 80 flows of 3 kanban, each for another operator.
+            // StoredBatches loads a log that the earlier release wrote: 80 flows of 3 kanban, one flow per operator.
             List<Ref> flow = findAll(erasure, person("operator 47"));
 
             assertThat(erasure.markErased(new LogCalls.MarkRequest("e1", flow, true)))
@@ -168,6 +169,7 @@ class LogErasureTest {
             ErasureCriteria noCriteria = new ErasureCriteria(null, null, CUTOFF, List.of(), false);
             List<Ref> late = findAll(erasure, noCriteria);
             assertThat(ids(late)).containsExactly("b", "late");
+            // The marks last as long as their erasure is in the list of open ones.
             erasure.deleteRecordsExcept(List.of("e1"));
             assertThat(findAll(erasure, noCriteria)).hasSameSizeAs(late);
             erasure.deleteRecordsExcept(List.of("another"));
@@ -190,6 +192,7 @@ class LogErasureTest {
             assertThat(remainingIds(store)).containsExactly("b", "c", "h");
             assertThat(ids(findAll(erasure, new ErasureCriteria(null, null, CUTOFF, List.of(), false))))
                     .containsExactly("b", "c", "h");
+            // The three stay protected when the erasure has many more marks.
             List<Ref> many = IntStream.range(0, 600)
                     .mapToObj(i -> new Ref("many" + i, "f"))
                     .toList();
@@ -212,6 +215,7 @@ class LogErasureTest {
             }
             Documents.write(store, many);
             LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            // Only "e" is in the range of microseconds, and "h" derives from it.
             assertThat(ids(findAll(erasure, cameraBetween(4, 5)))).containsExactly("e", "h");
             assertThat(ids(findAll(erasure, cameraBetween(1_000, 3_000)))).hasSize(1_200);
             // The camera's 6 sample kanban, and m0 to m1099.
@@ -233,6 +237,7 @@ class LogErasureTest {
                         store, List.of(kanban("k" + i, "k" + i, i / 5, Map.of("names", List.of(i), "text", text))));
             }
             store.flush();
+            // A much later kanban that matches neither search.
             Documents.write(
                     store,
                     List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
@@ -248,6 +253,7 @@ class LogErasureTest {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
                 KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
             store.prepare();
+            // 19 descendants of the erased kanban "frame" are too large for one response.
             String text = "x".repeat(900_000);
             for (int i = 0; i < 19; i++) {
                 Documents.write(store, List.of(kanban("k" + i, "f", i, Map.of("text", text), "frame")));
@@ -281,10 +287,11 @@ class LogErasureTest {
                         store, List.of(Entries.document(Entries.trail(id, id, "camera", sent), Map.of("names", 4711))));
             });
             LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
+            // "soon after" is new data from after the request, so it stays.
             assertThat(ids(findAll(erasure, person("4711")))).containsExactly("ahead", "before");
             assertThat(erasure.find(new LogCalls.SearchRequest("e1", person("4711"), ""))
                             .kanban())
-                    .as("names of files count from the folder of the instance")
+                    .as("without a dataPath, files are in the folder of the sending instance")
                     .extracting(LogCalls.Item::dataPath)
                     .containsOnly("camera_1");
         });

@@ -129,6 +129,7 @@ class KanbanLogTest {
         assertThatThrownBy(() ->
                         controller(LogLag.of(now.minusSeconds(480), now, "")).trace("new"))
                 .hasMessageContainingAll("503", "may not be stored yet; the log is 8 min behind");
+        // A lag of one second counts as up to date.
         assertThatThrownBy(() ->
                         controller(LogLag.of(now.minusSeconds(1), now, "")).trace("new"))
                 .hasMessageContaining("404");
@@ -173,6 +174,7 @@ class KanbanLogTest {
         }
         write(trails.toArray(Trail[]::new));
         Trace trace = log.trace("k0").orElseThrow();
+        // A trace has at most 1,000 hops.
         assertThat(trace.hops()).hasSize(1_000);
         assertThat(trace.complete()).isFalse();
     }
@@ -191,13 +193,14 @@ class KanbanLogTest {
     void pageReportsTheTimeOfTheOldestKanbanInTheLog() {
         assertThat(log.find(Map.of()).oldest()).isNull();
         write(trail("packed", "f", 1_000));
+        // The flush packs the first kanban into a bucket, a document that holds many. The second is stored singly.
         store.flush();
         write(trail("single", "g", 2_000));
         assertThat(log.find(Map.of("flow", List.of("g"))).oldest()).isEqualTo("2026-01-01T00:00:00.001000Z");
     }
 
     @Test
-    void findsTextInMetadataAndNamesOfFilesPageByPage() {
+    void findsTextInMetadataAndIdsIgnoringCaseAcrossPages() {
         List<Document> documents = new ArrayList<>();
         for (int i = 0; i < 1_200; i++) {
             Map<String, Object> metadata =
@@ -205,10 +208,12 @@ class KanbanLogTest {
             documents.add(Entries.document(trail("k" + i, "f", i), metadata));
         }
         Documents.write(store, documents);
+        // The limit applies to each page, and search() reads all pages.
         assertThat(search(Map.of("text", List.of("GRÖßE"), "limit", List.of("2"))))
                 .containsExactly("k800", "k400", "k0");
         assertThat(search(Map.of("text", List.of("label")))).hasSize(3);
         assertThat(search(Map.of("text", List.of("K1199")))).containsExactly("k1199");
+        // Every kanban has the routing key "default".
         assertThat(search(Map.of("key", List.of("default"), "text", List.of("größe 400"))))
                 .containsExactly("k400");
         assertThat(search(Map.of("key", List.of("other")))).isEmpty();
@@ -216,7 +221,8 @@ class KanbanLogTest {
 
     @Test
     void excludesReceiptsInsideAndOutsideOfBuckets() {
-        // A receipt is an entry without a routing key. All but the first entry of each group are receipts.
+        // A receipt is an entry without a routing key. All but the first entry of each write are receipts. The store
+        // packs up to 500 entries into a bucket, so 600 entries fill one, and 2 do not.
         for (int count : List.of(600, 2)) {
             List<Document> documents = new ArrayList<>();
             for (int i = 0; i < count; i++) {
