@@ -65,9 +65,11 @@ def test_dropped_connections_neither_lose_nor_repeat_cloud_to_device_messages(de
 
 def test_properties_are_sent_as_text_and_oversized_messages_are_dead_lettered(device, hub, start):
     start(messages=True, json={"text": "{text}"}, properties={"line": "{line}"})
+    # The hub accepts at most 256 KiB, including the properties.
     large = device.put({"text": "x" * 256 * 1024, "line": 1})
     # The id is a UUIDv7 whose timestamp, 0x03e9, is 1,001 ms after the epoch.
     device.put({"text": "x" * 255 * 1024, "line": "a&$.mid=1/#+ ä"}, id="00000000-03e9-7000-8000-000000000000")
+    # The hub would refuse this id, so the connector sends its hash.
     device.put({"text": "", "line": 1}, id="ä" * 100)
     assert hub.events.get(timeout=WAIT_SECONDS)[0] == {
         "line": "a&$.mid=1/#+ ä",
@@ -79,6 +81,7 @@ def test_properties_are_sent_as_text_and_oversized_messages_are_dead_lettered(de
     assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"text": ""}
     id, reason = device.take_dead()
     assert id == large and "at most 262144" in reason
+    # The other direction: the URL-encoded properties of a cloud-to-device message are decoded.
     hub.send("on", "%24.mid=m%2F1&%24.cid=c&null&empty=&sum=1+1%3D2")
     kanban = device.take()
     assert kanban["connectionKey"] == "message"
@@ -93,6 +96,7 @@ def test_direct_method_is_answered_by_the_first_reply_in_its_flow(device, hub, s
     first, second, third = (hub.call("reboot", payload) for payload in ({"delay": 5}, None, 7))
     (asked, reply_first), (nothing, reply_second), (_, reply_third) = (take_call(device) for _ in range(3))
     assert (asked, nothing) == ({"delay": 5, "azure": {"method": "reboot"}}, {"azure": {"method": "reboot"}})
+    # A kanban of another flow and a second reply both become ordinary messages. The third reply exceeds the limit of 128 KiB.
     device.put({"load": 1})
     reply_second({"why": "busy", "azure": {"status": 409}})
     reply_first(asked | {"done": True})
@@ -111,10 +115,12 @@ def test_twin_delivers_all_desired_properties_and_accepts_reported_properties(de
     assert device.take()["metadata"] == {"speed": 1, "limits": {"low": 0}, "azure": {"version": 2}}
     hub.desire({"speed": None, "limits": {"high": 9}})
     assert device.take()["metadata"] == {"limits": {"low": 0, "high": 9}, "azure": {"version": 3}}
+    # A change made while the device is disconnected arrives after it reconnects.
     hub.cut()
     hub.desire({"limits": None, "speed": 2})
     assert device.take()["metadata"] == {"speed": 2, "azure": {"version": 4}}
 
+    # A throttled report is retried. A report with a dot in a property name is refused, and dead-lettered.
     hub.twin_throttled = True
     bad = device.put({"a.b": 1}, connectionKey="reported")
     good = device.put({"speed": 2, "azure": {"version": 4}}, connectionKey="reported")
@@ -138,6 +144,7 @@ def test_wrong_key_is_logged_once_and_loses_no_kanban(device, hub, start):
 
 
 def test_slow_clock_is_logged_once_and_delivery_continues(device, hub, start):
+    # The hub's clock is three days ahead of the device's. The dropped connections force new logins.
     hub.clock_ahead, hub.cut_every = 3 * 86_400, 2
     start()
     device.await_handled([device.put({"n": n}) for n in range(3)][-1])
@@ -151,7 +158,7 @@ def test_exhausted_quota_is_logged_once_and_retried_with_backoff(device, hub, st
     until(lambda: len(hub.refused) >= 4)
     hub.quota_used = False
     assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": 1}
-    # `refused` has the time of each refusal, in seconds.
+    # `refused` has the time of each refusal, in seconds. The delay doubles from 0.1 s, so the third is 0.4 s.
     assert hub.refused[3] - hub.refused[2] >= 0.4
     assert device.log.count("daily quota") == 1 and device.count("dead") == 0
 

@@ -106,6 +106,7 @@ def test_connector_registers_again_after_the_hub_refuses_it_but_not_after_a_rest
         assert hub.events.get(timeout=WAIT_SECONDS)[1] == {"n": n}
         device.await_handled(sent)
         device.stop()
+    # The second start adds no registration. The first retry waits for the 1 s that the throttling response asks for.
     assert len(dps.registrations) == 3 and dps.registrations[1] - dps.registrations[0] >= 1
     assert "refuses the device 'earlier'" in device.log and KEY not in device.log
 
@@ -144,6 +145,7 @@ def test_failed_registration_reports_the_reason_and_is_not_retried_immediately(d
 @pytest.mark.parametrize(("state", "device_id"), [(ASSIGNED, DEVICE), (401, "earlier")])
 def test_unreachable_hub_is_replaced_only_after_a_delay_and_a_successful_registration(dps, settings, tmp_path, monkeypatch, state, device_id):
     dps.states = [state]
+    # The cached assignment has the device id "earlier". It stays in effect if DPS refuses the new registration with 401.
     (file := tmp_path / "assignment").write_text(json.dumps({f"{SCOPE}/registrations/{REGISTRATION}": [HOST, "earlier"]}))
     service = provisioning.Provisioning(settings, Identity(settings, KEY), file)
     service.record_hub_failure(TryLater("unreachable"))

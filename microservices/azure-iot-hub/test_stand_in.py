@@ -319,6 +319,7 @@ def test_microsofts_library_works_against_the_stand_in(hub, certificate, way):
 
 @pytest.mark.parametrize(("key", "clock_ahead"), [(KEY.replace("A", "B"), 0), (KEY, 7200)])
 def test_stand_in_refuses_microsofts_library_with_a_wrong_key_or_clock(hub, certificate, key, clock_ahead):
+    # The library's token is valid for an hour, so a hub whose clock is two hours ahead considers it expired.
     hub.clock_ahead = clock_ahead
     options = {"server_verification_cert": certificate[0].read_text(), "connection_retry": False}
     with (

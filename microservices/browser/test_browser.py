@@ -100,8 +100,10 @@ def test_frames_are_requested_only_while_the_pipeline_has_capacity(cache, device
             assert heard(browser) == "frame"
             browser.send(b"F" + JPEG + number)
         facts = [device.take()["metadata"] for _ in range(3)]
+        # Each frame is in Redis under its payload key, and expires within 300 s.
         keys = [f"aion:payload:a_1:{one['aion-payloads']['frame']['key']}" for one in facts]
         assert [cache.get(key) for key in keys] == [JPEG + b"1", JPEG + b"2", JPEG + b"3"] and 0 < cache.ttl(keys[0]) <= 300
+        # `at` is the capture time in epoch seconds, and `clock` is the same on the monotonic clock.
         assert facts[1]["camera"] == "a-001" and began[0] < facts[1]["at"] < time.time() and began[1] < facts[1]["clock"] < time.monotonic()
 
         browser.send(b"F" + JPEG + b"unasked")
@@ -125,9 +127,11 @@ def test_a_covered_lens_is_an_outage_and_sends_no_frames_even_after_a_restart(de
     def sent():
         return payload_file(device, device.take(), "frame").read_bytes()
 
+    # With `plain: false`, a featureless picture counts as a covered lens.
     with sender(start(device, camera="back", plain=False)) as browser:
         show(floor, cloth, floor)
         assert [sent(), sent()] == [floor, floor]
+    # The connector saves the usual scene in this file, for the next start.
     until(lambda: list(device.data.glob(".scene-*")))
     device.stop()
     with sender(start(device, camera="back", plain=False)) as browser:
@@ -136,6 +140,7 @@ def test_a_covered_lens_is_an_outage_and_sends_no_frames_even_after_a_restart(de
     device.await_outage_report("")
     device.stop()
     assert device.count("out") == 0
+    # By default, the same picture is sent.
     with sender(start(device, camera="back")) as browser:
         show(cloth)
         assert sent() == cloth
@@ -145,6 +150,7 @@ def test_released_frame_frees_capacity_and_invalid_messages_are_ignored(device):
     with sender(start(device, camera="front", framesPerSecond=30)) as browser:
         for number in range(5):
             assert heard(browser) == "frame"
+            # Only the last message is valid: the microphone is off, and a frame must be a JPEG.
             for message in ("text", b"", b"Fno picture", b"S" + bytes(64_000), b"F" + JPEG + bytes([number])):
                 browser.send(message)
             file = payload_file(device, device.take(), "frame")
@@ -176,6 +182,7 @@ def test_live_video_starts_with_the_newest_frame_and_a_slow_browser_skips_frames
     device.await_handled(id)
     with opened(port, "/watch") as browser:
         assert [heard(browser) for _ in range(3)] == ["start", {"boxes": boxes}, b"newest"]
+        # A kanban without a frame is only logged. Of the five frames that arrive before the browser asks again, it gets the last.
         device.put({"without": "a frame"})
         device.await_handled([put_frame(device, b"%d" % n, n=n)[0] for n in range(5)][-1])
         browser.send("next")
@@ -185,6 +192,7 @@ def test_live_video_starts_with_the_newest_frame_and_a_slow_browser_skips_frames
 
 
 def test_each_frame_is_cached_while_the_web_page_is_watching(cache, device):
+    # AION's web page sets this key while someone watches. The connector then keeps the latest frame in `aion:live:a_1`.
     cache.set("aion:watched:a_1", "")
     start(device)
     ids_seen = set()

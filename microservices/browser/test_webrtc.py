@@ -154,7 +154,7 @@ def test_h264_and_audio_from_gstreamer_produce_the_same_kanban_as_a_web_page(dev
             for datagram in (b"", b"\x00\x01", b"\x00\x01\x00\x04\x21\x12\xa4\x42" + bytes(12) + b"\x00\x24\x00\x00", b"\x80" * 99):
                 stray.sendto(datagram, ("127.0.0.1", port))
         until(lambda: abs(next_pitch(device) - 440) <= 4, "the tone")
-        # This also shows that the connector has not contacted a STUN server.
+        # The only UDP socket is on 127.0.0.1 (0100007F), which also shows that the connector has not contacted a STUN server.
         assert udp_sockets(device) == [f"0100007F:{port:04X}"]
         device.stop()
     assert "Traceback" not in device.log
@@ -177,6 +177,7 @@ def test_data_channel_and_websocket_produce_the_same_kanban_and_a_sender_keeps_i
     def take_turns(session, offer):
         assert colour_of(next_frame(device)[1]) == pytest.approx(ORANGE, abs=6)
         by_webrtc = [device.take("messages")["metadata"] for _ in messages]
+        # Other senders are refused or must wait, until a DELETE ends the first session.
         assert call(port, "POST", "/whip", offer)[::2] == (409, "Another tab or device is sending: try again when it has stopped.\n")
         with sender(port, answer="wait") as page:
             assert [call(port, "DELETE", session)[0] for _ in range(2)] == [200, 404]
@@ -185,6 +186,7 @@ def test_data_channel_and_websocket_produce_the_same_kanban_and_a_sender_keeps_i
                 page.send(b"M" + (message.encode() if isinstance(message, str) else message))
             return by_webrtc, [device.take("messages")["metadata"] for _ in messages]
 
+    # The connector adds the field `browser`, and moves a message's own field of that name to `browser.original`.
     for way in asyncio.run(send()):
         assert [one.pop("browser").keys() - {"original"} for one in way] == [{"camera", "at", "clock"}] * 3
         assert way == [{"button": "größer"}, {"body": "text"}, {"bodyBase64": "/wA="}]
@@ -271,6 +273,7 @@ def test_each_rejected_offer_gets_a_one_line_reason_and_the_next_offer_succeeds(
     ):
         answer = call(port, "POST", path, body, **headers)
         assert answer[0] == status and words in answer[2] and answer[2].count("\n") == 1, (path, words, answer[::2])
+    # A valid offer fails while another program has the UDP port.
     with socket.socket(type=socket.SOCK_DGRAM) as other_program:
         other_program.bind(("127.0.0.1", port))
         assert f"The UDP port {port} can't be opened" in call(port, "POST", "/whip", video, **token)[2]
@@ -279,6 +282,7 @@ def test_each_rejected_offer_gets_a_one_line_reason_and_the_next_offer_succeeds(
     status, headers, answer = call(port, "POST", "/whip", video, Host="127.0.0.7:30088", Origin="https://desk.example", **token)
     assert (status, headers["Content-Type"], headers["Access-Control-Expose-Headers"]) == (201, "application/sdp", "Location")
     assert re.findall(r"udp \d+ (.*) typ (\w+)", answer) == [(f"127.0.0.1 {port}", "host"), ("127.0.0.7 30088", "host")]
+    # The session accepts trickled ICE candidates but no ICE restart. Deleting it needs the token.
     session, trickle = headers["Location"], token | {"Content_Type": "application/trickle-ice-sdpfrag"}
     assert call(port, "PATCH", session, re.search("a=ice-ufrag.*\n", video)[0] + "a=end-of-candidates\r\n", **trickle)[0] == 204
     assert call(port, "PATCH", session, "a=ice-ufrag:restart\r\n", **trickle)[0] == 422
@@ -290,6 +294,7 @@ def test_each_rejected_offer_gets_a_one_line_reason_and_the_next_offer_succeeds(
     sessions = [call(port, "POST", "/whep?token=sesame", watch)[1]["Location"] for _ in range(32)]
     # If the test machine stalled for long, the first sessions have already timed out.
     assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "no WebRTC traffic" in device.log
+    # Ending a session makes space for a WebSocket client.
     call(port, "DELETE", sessions[-1])
     with opened(port, "/watch?token=sesame") as page:
         assert heard(page) == "start"

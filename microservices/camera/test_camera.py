@@ -89,6 +89,7 @@ def test_a_trigger_gets_a_fresh_frame_also_after_idling_and_after_a_backlog(devi
     memory = device.resident_mib
     time.sleep(IDLE)  # the idle time is the input
     ages = [frame_age_ms(device) for _ in range(10)]
+    # Pausing the connector for 2 s makes frames pile up in its socket.
     device.process.send_signal(signal.SIGSTOP)
     time.sleep(2)
     ages.append(frame_age_ms(device, after_trigger=lambda: device.process.send_signal(signal.SIGCONT)))
@@ -122,6 +123,7 @@ def test_video_file_loops_at_the_configured_rate(device, tmp_path):
     film.release()
     device.start("camera", {"url": str(tmp_path / "a.avi"), "every": 100, "pixels": 64})
     frames = [next_frame(device) for _ in range(8)]
+    # Eight frames need seven intervals of 100 ms, less a margin. `pixels` scales the longer side down to 64.
     assert frames[-1][0]["clock"] - frames[0][0]["clock"] >= 0.6 and frames[0][1].shape == (32, 64)
     device.stop()
 
@@ -149,6 +151,7 @@ def test_drifting_clock_is_trusted_unless_the_stream_starts_slow_or_with_a_backl
 
 @pytest.mark.parametrize("path", ["snapshot", "uneven", "lagging"])
 def test_a_camera_over_http_gives_fresh_frames(device, path):
+    """The camera serves single pictures, an MJPEG stream with an uneven rate, or a stream that falls further and further behind."""
     finished = threading.Event()
 
     class Pictures(http.server.BaseHTTPRequestHandler):
@@ -176,8 +179,10 @@ def test_a_camera_over_http_gives_fresh_frames(device, path):
         cleanup.callback(finished.set)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "maxAge": 3600})
+        # No frame is older than its trigger.
         assert max(frame_age_ms(device) for _ in range(8)) <= 0
         device.stop()
         device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "every": 200})
+        # Periodic frames are all different, and cause no warning about the camera.
         assert len({next_frame(device)[0]["clock"] for _ in range(7)}) == 7 and "the camera" not in device.log
         server.shutdown()

@@ -46,10 +46,12 @@ def photo(number, scene=SCENE, noise=1, clock=0):
     ],
 )
 def test_frozen_and_blank_pictures_are_detected_within_half_a_minute(frame, keyframes, fault):
+    """`frame(n)` is the picture in second n, and `keyframes` the seconds between keyframes. An empty `fault` means none."""
     check = FrameCheck(SceneMemory())
     for second in range(30):
         check.see(frame(second), second % keyframes == 0, second)
     assert check.fault == fault
+    # One new picture clears the fault.
     check.see(photo(99), True, 30)
     assert not check.fault
 
@@ -70,6 +72,7 @@ def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_aler
         show(photo(1))
         device.put({"part": 1})
         assert device.take()["metadata"]["aion-payloads"]["frame"]["readers"] == 2
+        # The camera still shows the picture that part 1 got.
         device.put({"part": 2})
         assert FROZEN_FAULT in device.take_dead()[1]
         device.await_outage_report("frozen")
@@ -79,6 +82,7 @@ def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_aler
         device.await_outage_report("")
         device.stop()
 
+        # With periodic frames, blank pictures are not sent either.
         show(photo(0, SCENE * 0))
         device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "every": 100})
         device.await_outage_report("blank")
@@ -116,6 +120,7 @@ def test_triggered_frames_are_compared_only_with_each_other(between, part, cloth
     for second in range(12):
         check.see(picture := photo(second, part if second % 4 == 3 else between), True, second)
         assert check.claim(picture, True) if second % 4 == 3 else not check.fault
+    # The cloth counts as a cover only if the earlier triggered frames had detail, as FLOOR has.
     assert check.claim(photo(12, CLOTH), True) == cloth_passes
 
 
@@ -136,6 +141,7 @@ def test_a_cloth_is_still_recognised_after_a_restart(device, tmp_path):
     device.await_outage_report("lost its detail")
     device.stop()
     assert device.count("out") == 0
+    # `plain` allows a featureless picture.
     start(CLOTH, plain=True)
     assert device.take()["metadata"]["camera"] == "a-001"
 

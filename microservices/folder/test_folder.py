@@ -35,7 +35,9 @@ def test_each_file_starts_one_flow_oldest_first_even_across_a_restart(device, tm
     inbox = tmp_path / "inbox"
     settings = {"path": str(inbox), "settle": 100, "pattern": "*.csv", "subfolders": True}
     write(inbox / "z" / "OLD.CSV", b"old", 1_000_000_000)
+    # A name that is not UTF-8 is sent with escapes.
     write(inbox / os.fsdecode(b"\x89\xb7.csv"), b"", 1_000_000_001)
+    # Ignored: another extension, hidden files, an Office lock file, a link and a pipe.
     for other in ("a.txt", ".a.csv", "~$a.csv", ".git/a.csv"):
         write(inbox / other)
     (inbox / "link.csv").symlink_to(inbox / "a.txt")
@@ -61,6 +63,7 @@ def test_files_are_not_resent_after_the_folder_was_unavailable(device, tmp_path)
     assert device.take()["metadata"]["name"] == "a"
     write(share / "b")
     assert device.take()["metadata"]["name"] == "b"
+    # Imitates a network share that is unmounted, and later mounted again over a folder with other content.
     share.rename(tmp_path / "away")
     device.await_log("the folder can't be read")
     write(share / "below the mount point")
@@ -104,6 +107,7 @@ def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
         device.await_log("'lot.csv' is not read yet, because a program has it open for writing")
         gauge.write(b"1,10.01\n")
     assert device.take()["metadata"]["size"] == 16
+    # The empty file was sent but not removed, so the scanner can still fill it.
     with open(inbox / "scan.pdf", "r+b") as scanner:
         scanner.write(b"page")
     assert device.take()["metadata"]["size"] == 4
@@ -133,6 +137,7 @@ def test_csv_rows_are_sent_from_a_growing_file_and_an_invalid_file_is_rejected(d
     assert device.take()["metadata"] == {"部品": "007", "mm": 10.5, "folder": {"name": "lot.csv", "line": 4}}
     device.await_log("the file 'bad.csv' was rejected: line 3 has 3 values for 2 columns")
     with open(inbox / "lot.csv", "ab", buffering=0) as gauge:
+        # The unfinished row waits for its line break. Meanwhile, the corrected bad.csv is read.
         gauge.write(b"008;1")
         write(inbox / "bad.csv", b"part;mm\n1;2,5\n")
         assert device.take()["metadata"]["part"] == 1
@@ -168,7 +173,7 @@ def test_kill_in_mid_file_loses_no_row_and_repeated_rows_keep_their_ids(device):
     while len(set(seen)) < 700:
         _, properties, body = until(lambda: (got := device.channel.basic_get("narrow", auto_ack=True))[0] and got)
         seen.append((properties.message_id, json.loads(body)["metadata"]["n"]))
-    # The restart repeats some rows, with the same ids.
+    # The restart repeats at most 200 rows, with the same ids.
     assert [n for _, n in sorted(set(seen))] == list(range(700)) and 700 < len(seen) <= 900
 
 
@@ -194,12 +199,14 @@ def test_partial_row_waits_and_a_torn_row_is_logged_and_columns_keep_their_types
     for more, row in [
         ("id;rpm\r\n007;1500\r\n2;15", ("007", 1500, 2)),
         ("10\r\n3;15", ("2", 1510, 3)),
+        # Line 4 becomes "3;154;1520", and line 5 has an unclosed quote. Both are skipped.
         ('4;1520\r\n"5\r\n6;断線\r\n', ("6", "断線", 6)),
         ("id;rpm\r\n7;1530,5\r\n", ("7", 1530.5, 8)),
     ]:
         append(file, more.encode(encoding))
         found = device.take()["metadata"]
         assert (found["id"], found["rpm"], found["folder"]["line"]) == row
+        # Restarts the connector while the file ends in a partial row.
         if row[0] == "2":
             device.stop()
             device.start("folder", settings)
@@ -221,5 +228,6 @@ def test_local_times_get_the_plants_utc_offset_even_in_the_repeated_dst_hour(dev
     monkeypatch.setenv("AION_TIME_ZONE", "Europe/Berlin")
     write(device.data / "inbox" / "a.csv", b"at,n\n2026/10/25 2:45,1\n25.10.2026 02:15:00,2\n2026-10-25 02:50,3\n03/04/2026 10:00,4\n")
     device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
+    # On this day, 02:00 to 03:00 occurs twice. The step back to 02:15 shows that the offset has changed. The ambiguous date stays text.
     times = ["2026-10-25T02:45:00+02:00", "2026-10-25T02:15:00+01:00", "2026-10-25T02:50:00+01:00", "03/04/2026 10:00"]
     assert [device.take()["metadata"]["at"] for _ in times] == times

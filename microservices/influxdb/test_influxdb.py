@@ -98,6 +98,7 @@ class TestContract:
 def test_invalid_field_is_dropped_alone_and_reported_once(device, influx):
     device.start("influxdb", influx.settings)
     device.await_handled(device.put({"heat": 0, "温度 <a>": 1, "on": True} | machine("p", 0)))
+    # Only `heat` is valid: two fields change their type, `note` has a line break, and `time` is a reserved name.
     sent = [device.put({"heat": n, "温度 <a>": "high", "on": 1, "note": "a\r\nb", "time": 1} | machine("p", n)) for n in range(1, 20)]
     device.await_handled(device.put({"heat": 20, "on": False} | machine("p", 20)))
     id, reason = device.take_dead()
@@ -113,6 +114,7 @@ def test_machines_keep_separate_tags_after_passing_through_a_rule(device, influx
     device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}}})  # as a compute rule sends it
     device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # as a window rule sends it
     found = {point["n"]: [value for name, value in point.items() if name.startswith("machine")] for point in influx.points()}
+    # For each `n`, the values of the tags that identify the machine: the unit, if there is one, and the source.
     assert found == {0: ["press"], 1: ["saw"], 2: ["1", "ovens"], 3: ["1", "meters"], 4: ["press"], 5: []}
 
 
@@ -121,12 +123,14 @@ def test_flows_in_the_same_millisecond_are_all_stored_and_retries_add_no_duplica
     requests, second = [], every_nth(2, b"POST /write")
     influx.proxy.cut_after = lambda data: b"POST /write" in data and (requests.append(1) or (len(requests) < 5 and second(data)))
     # The ids are fixed, because two in a million random ids map to the same nanosecond.
+    # Kanban 70 has the wrong type, and is dead-lettered.
     sent = [device.put({"n": "text" if n == 70 else n}, f"019c0000-0000-7000-8000-{n:012}") for n in range(200)]
     device.start("influxdb", influx.settings)
     id, reason = device.take_dead()
     device.await_handled(sent[-1])
     assert sorted(point["n"] for point in influx.points()) == [n for n in range(200) if n != 70]
     assert id == sent[70] and "field type conflict" in reason and device.count("dead") == 0
+    # The 200 kanban were still written in batches.
     assert influx.proxy.cuts == 2 and len(requests) < 100
 
 
@@ -135,8 +139,10 @@ def test_machine_readings_are_stored_and_wrong_settings_lose_none(device, influx
     device.put({"heat": 20.5} | machine(ODD, 2))
     device.put({"heat": 30} | machine("p2", 2))
     device.put({"heat": None} | machine("p2", 3, offline="no answer"))
+    # The line protocol can't express these: a tag with a line break, a tag that ends in a backslash, and a measurement that starts with #.
     odd = [machine("p\nsensor heat=0", 4), machine("p\\", 4), machine("p2", 4) | {"kind": "#"}]
     bad = {device.put({"heat": 1} | fields) for fields in odd}
+    # The same machine and time as the heat of 30, which it replaces.
     last = device.put({"heat": 31} | machine("p2", 2))
     settings = influx.settings | {"measurement": "{kind?}my {$sender},=", "tags": {"hall": "A", "none": "{none?}"}}
     url = settings["url"].partition("?")[0]
@@ -169,6 +175,7 @@ def test_readings_are_stored_in_victoria_metrics(device, tmp_path):
         device.put({"oil heat": 20.6, "note": 'a "b", c=1 \\', "count": 7, "on": True} | machine(ODD, now - 1))
         device.await_handled(device.put({"oil heat": 21} | machine(ODD, now)))
         first = (now - 1) * 1000
+        # VictoriaMetrics stores only numbers, so a text becomes 0 and true becomes 1. Its times are in milliseconds.
         wanted = {"oil heat": {first: 20.6, now * 1000: 21}, "note": {first: 0}, "count": {first: 7}, "on": {first: 1}}
         until(lambda: sum(map(len, series().values())) >= 5)
         assert series() == {(f"sensor_{name}", ODD): values for name, values in wanted.items()}

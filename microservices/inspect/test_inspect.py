@@ -72,6 +72,7 @@ def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path
     assert verdict_for(device, plate(21), kind="007", part=5)["metadata"].items() >= {"good": True, "part": 5}.items()
     assert not verdict_for(device, plate(43, "missing hole"), kind="007")["metadata"]["good"]
     assert not verdict_for(device, blank_png(45), kind="007")["metadata"]["good"]  # the empty belt
+    # The product "7" is not "007", and has no pictures.
     assert not verdict_for(device, plate(21), kind="7")["metadata"]["good"]
     reject = verdict_for(device, broken := plate(51, "broken corner"), kind="007")
     assert not reject["metadata"]["good"] and Path(reject["fileList"][1]).read_bytes() == broken
@@ -81,7 +82,8 @@ def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path
     assert down > 0.6 and right < 0.4
 
     press, now = {"teach": "good", "shown": reject["metadata"], "aionPage": {"name": "station", "user": "kim"}}, time.time_ns() // 1000
-    for began in now, now + 1000:  # a second press made before the question does not confirm it
+    # Teaching a rejected picture as good needs a second press, at least 1 s after the connector has asked. The ids carry the times, in µs.
+    for began in now, now + 1000:
         device.put(press, ids.first_id(began), fileList=reject["fileList"])
         assert device.take_dead()[1].endswith("If the part is really good, press again")
     device.await_handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
@@ -89,17 +91,20 @@ def test_connector_marks_a_flaw_and_learns_from_a_screen_button(device, tmp_path
     again = verdict_for(device, broken, kind="007")["metadata"]
     # The 8 pictures in the folder, and the one just taught.
     assert again["good"] and again["inspection"]["taught"] == 9
+    # Teaching the picture as bad reverses that, and the next press needs a new confirmation.
     put(device, broken, kind="007", teach="bad")
     assert not verdict_for(device, broken, kind="007")["metadata"]["good"]
     device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"])
     assert device.take_dead()[1].endswith("press again")
 
+    # A product name with a path and a file that is not a picture are dead-lettered.
     refused = [put(device, broken, kind="../007", teach="good"), put(device, b"no picture", kind="007", teach="good")]
     assert [device.take_dead()[0] for _ in refused] == refused and device.resident_mib < 500
 
 
 def test_nothing_passes_before_training_and_folder_changes_retrain_the_model(device, tmp_path):
     settings, pictures = {"pictures": str(folder := tmp_path / "pictures"), "pixels": 112}, [plate(number) for number in range(6)]
+    # Training needs five good pictures. These are four, a duplicate, and the truncated 5.png.
     save_pictures(folder, [*pictures[:4], pictures[0], pictures[4][:999]])
     device.start("inspect", settings)
     assert verdict_for(device, pictures[0])["metadata"].items() >= {"good": False, "score": None}.items()
@@ -110,6 +115,7 @@ def test_nothing_passes_before_training_and_folder_changes_retrain_the_model(dev
     assert verdict_for(device, pictures[0])["metadata"]["good"]
     (folder / "5.png").write_bytes(pictures[4])
     device.await_log("trained on 6 good")
+    # Only the picture that was taught by a kanban remains.
     folder.rename(tmp_path / "gone")
     device.await_log("has 1 good pictures")
     assert not verdict_for(device, pictures[0])["metadata"]["good"]
@@ -125,6 +131,7 @@ def test_teaching_a_flaw_as_good_needs_confirmation_and_undo_restores_earlier_ve
     assert not before["good"] and before["inspection"]["taught"] == 8
     device.await_log("trained on 8 good")
 
+    # `sure: false` asks for the check, which refuses the flawed picture.
     put(device, scratch, teach="good", sure=False)
     assert "differs from all good ones" in device.take_dead()[1] and verdict_for(device, next_scratch)["metadata"] == before
     put(device, scratch, teach="bad")
@@ -134,6 +141,7 @@ def test_teaching_a_flaw_as_good_needs_confirmation_and_undo_restores_earlier_ve
     assert f"{file_name(scratch)} was taught as good despite its anomaly score" in device.log
     assert f"{file_name(scratch)} differs from all other good pictures" in device.log
 
+    # Teaching 1 is the earlier release's picture, 2 is the scratch as bad, and 3 is the scratch as good. A repeated undo changes nothing.
     for _ in range(2):
         device.put({"teach": {"undo": 3}, "aionPage": {"name": "station", "user": "ann"}})
     assert verdict_for(device, next_scratch)["metadata"] == before
@@ -143,11 +151,13 @@ def test_teaching_a_flaw_as_good_needs_confirmation_and_undo_restores_earlier_ve
     assert "no teaching with the number 4" in device.take_dead()[1]
     device.put({"teach": {"undo": "1"}})
     assert verdict_for(device, next_scratch)["metadata"]["inspection"]["taught"] == 7
+    # Deleting a taught file also undoes its teaching.
     (earlier.with_name("bad") / file_name(scratch)).unlink()
     until(lambda: all(undone for (undone,) in teachings(device, "undone")))
 
 
 def test_image_format_changes_no_verdict_and_blank_or_duplicate_pictures_are_not_learned(device, tmp_path):
+    # The same pixels in 16, 12 and 10 bits, and as floats up to 1 and up to 255.
     formats = [
         ("PPM", lambda values: (values * 257).astype(np.uint16)),
         ("PNG", lambda values: (values * 16).astype(np.uint16)),
@@ -180,17 +190,20 @@ def test_flawed_training_pictures_and_a_repeated_picture_raise_health_alerts(dev
     save_pictures(folder := tmp_path / "pictures", [*map(plate, range(10)), plate(100, "scratch"), plate(102, "scratch")])
     device.start("inspect", {"pictures": str(folder), "tolerance": 200, "pixels": 168})
     device.await_outage_report("teach them: 10.png, 11.png")
+    # This confirms 10.png as good, so the alert names only 11.png.
     put(device, plate(100, "scratch"), teach="good")
     assert verdict_for(device, plate(20))["metadata"]["inspection"]["warning"].endswith("them: 11.png")
     (folder / "11.png").unlink()
     device.await_outage_report("")
 
+    # The same bytes in a second kanban mean a frozen camera, whichever file they are in.
     save_pictures(shots := tmp_path / "shots", [plate(21), plate(21)])
     for name, good in ("0.png", True), ("0.png", False), ("1.png", False):
         device.put({}, fileList=[str(shots / name)])
         assert device.take()["metadata"]["good"] == good
     device.await_outage_report("frozen")
     (shots / "1.png").write_bytes(plate(22))
+    # Resending a picture after teaching it does not count as a frozen camera.
     for metadata in {}, {"teach": "good"}, {}:
         device.put(metadata, fileList=[str(shots / "1.png")])
     assert device.take()["metadata"]["good"] and device.take()["metadata"]["good"]
@@ -207,6 +220,7 @@ def test_mask_excludes_the_belt_and_teaching_a_faint_flaw_needs_confirmation(dev
     for product in "masked", "whole":
         save_pictures(tmp_path / "pictures" / product, map(plate, range(8)))
     (masks := tmp_path / "masks").mkdir()
+    # A mask must be white on the area to inspect, so this ordinary picture stops the connector.
     (masks / "masked.png").write_bytes(plate(0))
     settings = {"pictures": str(tmp_path / "pictures"), "product": "{kind}", "mask": str(masks), "pixels": 168, "tolerance": 130}
     device.start("inspect", settings)
@@ -245,6 +259,7 @@ def test_outlier_does_not_move_the_threshold_but_a_bad_score_just_below_it_lower
     # `limit_for` computes the reject threshold from the anomaly scores of the good and the bad training pictures.
     good = np.linspace(0.85, 1.15, 20)
     limit = limit_for(good, [])
+    # No effect: an outlier among the good scores, and bad scores that lie among the good ones or far above them.
     assert limit_for(np.append(good[:-1], 9), []) == limit_for(good, [0.9, 9]) == limit
     assert good.max() < limit_for(good, [limit - 0.05]) < limit - 0.05
 
@@ -252,4 +267,5 @@ def test_outlier_does_not_move_the_threshold_but_a_bad_score_just_below_it_lower
 def test_only_the_most_recent_rejects_are_kept(tmp_path):
     (notes := tmp_path / "notes.txt").write_text("the user's own file")
     kept = [save_reject(tmp_path, blank_png(shade), b"") for shade in range(MAX_REJECTS + 9)]
+    # Each reject has two files: the original and a marked copy.
     assert len(list(tmp_path.iterdir())) == 2 * MAX_REJECTS + 1 and all(map(os.path.exists, (notes, *kept[-1])))

@@ -61,6 +61,7 @@ def test_whole_numbers_of_8_to_16_bits_give_the_same_picture(factor):
 @pytest.mark.parametrize("white", [1, 255, 4095, 65535])
 def test_floats_give_the_same_picture_also_with_a_highlight_beyond_white(white):
     floats, expected = (GREYS * white / 255).astype(np.float32), GREYS.copy()
+    # One pixel is above white, and one below black. Both are clipped.
     floats[0, :2], expected[0, :2] = (1.1 * white, -0.01 * white), (255, 0)
     tiffs = (tiff(floats, dtype, deflated) for dtype in ("<f4", ">f4", "<f8") for deflated in (False, True))
     for data in pillow_file(floats), pillow_file(floats, "PPM"), *tiffs:

@@ -71,6 +71,7 @@ def test_ten_thousand_lines_arrive_once_complete_and_in_order(device, connected)
 
 def test_partial_lines_are_discarded(device, connected):
     reader = connected()
+    # Discarded: an overlong line, "1234" with a pause in its middle, a line that is not UTF-8, and "56" before the disconnect.
     reader.sendall(b"x" * 3 * MAX_LINE_BYTES + b"\n007\n12")
     device.await_log("has no terminator after 5 s")
     reader.sendall(b"34\n\xff\n008\n56")
@@ -135,6 +136,7 @@ def test_lone_control_byte_loses_no_line(byte):
     splitter = LineSplitter(False, lambda reason, _: pytest.fail(reason))
     assert splitter.feed(b"A\r\n" + byte) == [b"A"]
     splitter.discard_partial("has paused")
+    # D stays buffered, because a pause ends no line of a device that sends line breaks.
     assert splitter.feed(b"B\r\n\fC\r\nD") + splitter.end_by_pause() == [b"B", b"C"]
 
 

@@ -89,9 +89,11 @@ def test_each_type_round_trips_its_limits_without_changing_neighbouring_elements
         values = {f"A_{kind}[1]": ends[end] for kind, ends in LIMITS.items()} | {"Text": text, "Motor.Speed * 0.1": 21.3}
         assert exchange(port, values, values.items()) == list(values.values())
         assert exchange(port, ["Motor.Speed", *(f"A_{kind}[0..2]" for kind in LIMITS)]) == [213, *([1, ends[end], 1] for ends in LIMITS.values())]
+    # Refused: out of range, a fraction, more than 82 characters, a bit beyond the INT, and an index beyond the array.
     for wrong in (("A_SINT[1]", 128), ("A_DINT[1]", 1.5), ("Text", "x" * 83), ("A_INT[1].16", True), ("A_INT[3]", 1)):
         with pytest.raises(ValueRefusedError):
             exchange(port, [], [wrong])
+    # A missing tag does not affect the other one.
     missing, speed = exchange(port, ["Nothing", "Motor.Speed"])
     assert "no such tag" in missing.reason and speed == 213
 
@@ -136,6 +138,7 @@ def test_connection_closed_in_mid_response_raises_an_error():
 
 
 def test_look_command_lists_the_tags_of_the_simulator():
+    """The command prints each tag as `name: address # value`."""
     with simulator("logix") as port:
         output = subprocess.check_output([sys.executable, Path(__file__).with_name("look.py"), "--host=127.0.0.1", f"--port={port}"], text=True)
     assert 'Running: Running # false Values[0]: Values[0] # 0.0 Order: Order # ""' in " ".join(output.split())
@@ -154,5 +157,6 @@ def test_export_qualifies_shared_tag_names_and_skips_comments_and_add_on_instruc
     rows = "TAG,Valve:AOI,Open,BOOL\nTAG,Filler,Step,DINT\nTAG,Filler,Open,BOOL\nTAG,Capper,Step,DINT\n" + "COMMENT,,Step,\n" * 5_001
     (tmp_path / "a.csv").write_text(f"TYPE,SCOPE,NAME,DATATYPE\n{rows}")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), address_parser)
+    # Both programs have a tag Step. Each gets its program as a prefix, and the first also keeps the plain name.
     steps = {"Step": "Program:Filler.Step", "Filler_Step": "Program:Filler.Step", "Capper_Step": "Program:Capper.Step"}
     assert found == steps | {"Open": "Program:Filler.Open"} and not caplog.text

@@ -105,11 +105,14 @@ def test_kanban_text_cannot_inject_headers_or_smtp_commands(device):
 def test_temporary_refusal_is_retried_and_permanent_refusal_is_dead_lettered(device):
     with smtp(data_size_limit=5000) as (mails, settings, _):
         settings |= {"to": ["shift@example.com", "{to?}"]}
+        # These three are refused permanently. The first still reaches shift@example.com.
         unknown, spam, large = device.put({"to": "nobody@example.com"}), device.put({"a": "lottery"}), device.put({"a": "x" * 6000})
+        # A refused sender would affect every mail, so the kanban wait.
         device.start("mail", settings | {"from": "old@example.com"})
         device.await_log("accepts no mail from old@example.com")
         device.stop()
         device.start("mail", settings)
+        # This mail is greylisted once and hits the quota twice before it is accepted.
         device.await_handled(device.put({"to": "grey@example.com", "a": "hurry"}))
     assert [one.to for one in mails] == [["shift@example.com"], ["shift@example.com", "grey@example.com"]]
     dead = dict(device.take_dead() for _ in range(3))
@@ -161,6 +164,7 @@ def test_connector_authenticates_with_a_token_and_renews_it_after_a_refusal(devi
         token_endpoint(certificate, ["without-the-right", "granted"]) as endpoint,
         smtp(auth_required=True, tls_context=context) as (mails, settings, _),
     ):
+        # The endpoint refuses four token requests. Then it grants a token that the mail server refuses, and then a valid one.
         endpoint.refusals = 4
         device.start("mail", settings | endpoint.settings | {"security": "starttls"})
         device.await_handled([device.put({}) for _ in range(2)][-1])
@@ -170,6 +174,7 @@ def test_connector_authenticates_with_a_token_and_renews_it_after_a_refusal(devi
 
 
 def test_slow_upload_may_take_longer_than_the_timeouts(monkeypatch):
+    # The server reads 16 KiB every 10 ms, so the upload takes about 2 s. Each timeout is 1 s.
     limit, mail = 1.0, b"x" * 3_000_000 + b"\r\n"
     for name in ("TIMEOUT_SECONDS", "DATA_TIMEOUT_SECONDS"):
         monkeypatch.setattr(connections, name, limit)
@@ -196,6 +201,7 @@ def test_table_preserves_text_and_shows_times_in_the_plants_time_zone(device, mo
     rows = [{"品名": "<b>007", "n": -1.5, "at": "2026-03-04T00:30:00.000Z"}, {"品名": "=1+1", "seconds": {"run": 7}}]
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"table": "row.list", "subject": "From {row.list[0].at?}"})
+        # This kanban lacks the table's field, and is dead-lettered.
         without = device.put({})
         device.await_handled([device.put({"row": {"list": one}}) for one in (rows, [])][-1])
     full, empty = (one.mail for one in mails)
@@ -203,6 +209,7 @@ def test_table_preserves_text_and_shows_times_in_the_plants_time_zone(device, mo
     assert full.get_body("plain").get_content().splitlines()[:2] == [f"品名    n     {'at':25}seconds.run", "<b>007  -1.5  2026-03-04 09:30:00 JST"]
     assert ">&lt;b&gt;007</td>" in full.get_body("html").get_content()
     attached = next(full.iter_attachments()).get_content().replace('"', "").splitlines()
+    # The CSV attachment starts with a byte order mark, and escapes the formula with an apostrophe.
     assert attached == ["\ufeff品名,n,at,seconds.run", "<b>007,-1.5,2026-03-04 09:30:00 JST,", "'=1+1,,,7"]
     assert "no rows" in empty.get_body("plain").get_content() and device.take_dead()[0] == without
 
@@ -238,11 +245,13 @@ def test_flood_is_gathered_into_two_mails_across_a_kill_and_an_outage(device):
         until(lambda: len(mails) == 2)
     assert subjects(mails) == [flood[:1], [*flood[1:], "after the kill", "the end"]] and device.count("dead") == 0
     text = mails[1].mail.get_body("plain").get_content()
+    # The attachment lists all 2,101 kanban, but the text has only about 200 lines.
     assert mails[1].mail["Subject"] == "2101 messages, the last: the end" and len(text.splitlines()) < 210 and "{" not in text
 
 
 def test_mails_are_gathered_per_recipient_and_only_the_refused_mail_is_dead_lettered(device):
     with smtp() as (mails, settings, _):
+        # Each recipient's first kanban is mailed at once, and later ones are gathered. The server refuses "lottery" as spam.
         for name, to in ("a1", "a"), ("b1", "b"), ("a2", "a"), ("lottery", "b"), ("a3", "a"):
             device.put({"name": name, "to": to})
         device.start("mail", settings | {"subject": "{name}", "to": ["{to}@example.com"], "gather": 2})
@@ -264,6 +273,7 @@ def test_gathered_mail_is_titled_by_its_raised_alarm_and_a_missing_snapshot_bloc
     with smtp() as (mails, settings, _):
         settings |= {"subject": "{alarm.state}: {alarm.text}", "attach": True}
         device.start("mail", settings | {"gather": 3600})
+        # The attached snapshot (a camera picture) does not exist.
         device.put({"alarm": {"state": "raised", "text": "door"}}, fileList=["zone.snapshot.jpg"])
         device.await_handled(device.put({"alarm": {"state": "raised", "text": "oven"}}))
         device.stop()

@@ -36,8 +36,10 @@ def reply(line):
 
 @pytest.mark.parametrize("line", RECIPIENT_ERRORS + SETTINGS_ERRORS)
 def test_refused_recipient_is_given_up_unless_the_refusal_would_affect_every_mail(line):
+    # If the server accepted other recipients, the settings can't be the cause.
     assert should_give_up_recipient(reply(line), others_accepted=True, from_kanban=False, refused_for=0)
     assert should_give_up_recipient(reply(line), others_accepted=False, from_kanban=True, refused_for=0) == (line in RECIPIENT_ERRORS)
+    # A sole recipient from the settings is never given up, because every mail would be lost.
     assert not should_give_up_recipient(reply(line), others_accepted=False, from_kanban=False, refused_for=0) and not is_too_large(reply(line))
 
 

@@ -92,7 +92,9 @@ def test_each_type_round_trips_its_limits_without_changing_neighbouring_words(po
         assert read_words(port, "W1F", 6) == (b"UU" + data).ljust(12, b"U")
     # W20 still holds 0xD5 from the last case.
     assert [exchange(port, f"W20.{bit}") for bit in "017F"] == [True, False, True, False]
+    # An array that is too long for one request.
     assert exchange(port, "D2500", -7) == -7 and exchange(port, "D1000 INT[1501]") == [0] * 1500 + [-7]
+    # Neither value fits: each 表 takes two bytes.
     for kind, value in (("INT", 32768), ("STRING[3]", "表表")):
         with pytest.raises(ValueRefusedError):
             exchange(port, f"W20 {kind}", value)
@@ -120,6 +122,7 @@ def test_connection_handles_fragmented_responses_closed_connections_and_silence(
 
 
 def test_ascii_mode_and_a_refused_write_are_each_reported_once_and_the_connector_continues(device):
+    # The end code 0x55 refuses a write in RUN mode, here once. 0xC050 says that the PLC expects ASCII.
     running = {"match": {"command": 0x1401}, "action": {"type": "bad_end_code", "code": 0x55}}
     with virtual_plc_port({"times": 3, "action": {"type": "bad_end_code", "code": 0xC050}}, running) as port:
         device.start("mitsubishi", settings_for(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
@@ -134,6 +137,7 @@ def test_ascii_mode_and_a_refused_write_are_each_reported_once_and_the_connector
 def test_missing_device_does_not_affect_others_and_look_shows_a_value(device):
     with simulator("mitsubishi") as port:
         device.start("mitsubishi", settings_for(port) | {"read": {"last": "D8191", "beyond": "D8192"}})
+        # The simulator ends at D8191. C056 is the PLC's error for an address out of range.
         found = device.take()["metadata"]
         assert (found["last"], found["beyond"]) == (0, None) and "C056" in found["machine"]["faults"]["beyond"]
         exchange(port, "D10 REAL", 21.3)
@@ -151,12 +155,14 @@ def test_missing_device_does_not_affect_others_and_look_shows_a_value(device):
 def test_label_list_is_read_as_addresses(tmp_path, caplog, content):
     (tmp_path / "a.csv").write_text(content, "utf-16")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "FX5"))
+    # X is octal on the FX5, so the label at X8 is skipped.
     assert found == {"a": "D0 INT[3]", "b": "D4 STRING[8]"} and "there is no X8" in caplog.text
 
 
 def test_device_comment_list_handles_timers_counters_and_duplicate_comments(tmp_path):
     (tmp_path / "a.csv").write_text("Oven\nDevice Name\tComment\nT0\ttime\nST2\ttime\nC1\ttrays\n")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(address_parser, "Q"))
+    # TN, STN and CN are the current values. A duplicate comment gets its device as a prefix, and the first also keeps the plain name.
     assert found == {"time": "TN0", "T0_time": "TN0", "ST2_time": "STN2", "trays": "CN1"}
 
 
@@ -182,4 +188,5 @@ def test_each_workpiece_is_reported_once_with_its_own_number(device):
 
 
 def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    """`aionctl check` is tested against the same list of valid and invalid addresses."""
     assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, "Q"), tmp_path)

@@ -81,10 +81,11 @@ def put_write(device, name, speed):
     return device.put({"speed": speed, "machine": {"name": name}})
 
 
-def test_readings_share_a_message_only_while_batches_have_a_route(device, plant, monkeypatch):
+def test_readings_are_batched_only_if_a_queue_is_bound_to_the_batch_exchange(device, plant, monkeypatch):
     monkeypatch.setenv("AION_BATCH_EXCHANGE", "amq.direct")
     device.channel.queue_declare("batches", durable=True)
     machines = {f"press-{number}": plant.add() for number in range(5)}
+    # No queue is bound yet, so each reading arrives as its own kanban.
     device.start("modbus", {"machines": machines, "read": READ, "every": 3_600_000})
     assert sorted(device.take()["metadata"]["machine"]["name"] for _ in machines) == list(machines)
     device.stop()
@@ -164,6 +165,7 @@ def test_edited_machine_list_applies_to_pending_writes_and_an_invalid_list_is_ig
     device.start("modbus", {"machines": str(file), "read": READ, "write": WRITE, "maxAge": 3600})
     waiting = [put_write(device, "typo", speed) for speed in range(20)]
     device.take()
+    # A list without machines is invalid.
     save()
     device.await_outage_report("the earlier list stays in effect")
     device.await_handled(put_write(device, "near", 7))
@@ -184,6 +186,7 @@ def test_machines_behind_one_gateway_share_its_connection(device, plant):
 
 def test_write_may_name_a_unit_as_microservice_slash_unit(device, plant):
     device.start("modbus", plant.add() | {"units": [{"unit": 1, "name": "left"}, {"unit": 2}], "write": WRITE, "maxAge": 3600})
+    # This microservice is `a`, so a write for `other` is dead-lettered.
     foreign = put_write(device, "other/left", 1)
     device.await_handled(put_write(device, "a/left", 2))
     assert device.take_dead()[0] == foreign and list(plant.written.values()) == [[2]]
@@ -195,6 +198,7 @@ def test_redelivered_writes_for_an_unreachable_machine_do_not_block_others(devic
         device.start("modbus", settings)
         put_write(device, "away", speed)
         device.await_handled(put_write(device, "near", speed))
+        # The write for "away" is still waiting, so the next start gets it again.
         device.kill()
     assert list(plant.written.values()) == [[0, 1]] and device.count("dead") == 0
 
@@ -205,6 +209,7 @@ def test_changes_are_tracked_per_machine_and_deadbands_per_tag(device, tmp_path)
         machines = {"a": {"host": "127.0.0.1", "port": first}, "b": {"host": "127.0.0.1", "port": second}}
         writes = {"coarse": "40012", "fine": "40011"}
         device.start("modbus", {"machines": machines, "read": str(tmp_path / "tags.csv"), "write": writes, "deadband": "5", "every": 50})
+        # Waits for a reading without changes, which has no tags.
         device.take_where(lambda values: values["machine"]["name"] == "b" and values.keys() == {"machine"})
         # `coarse` stays within the default deadband of 5, and `fine` exceeds its own deadband of 0.
         device.put({"coarse": 5, "fine": 1, "machine": {"name": "b"}})
@@ -221,6 +226,7 @@ def test_500_machines_need_little_memory_and_their_outage_logs_few_lines(device,
     assert device.take()["metadata"]["machine"]["name"] == "m499"
     device.await_outage_report("499 of 500 machines are unreachable (m0, m1, m2, m3, m4, ...): unit 1 (m0) of the Modbus device 127.0.0.1:")
     until(lambda: device.count("offline") == 499)
+    # Less than 100 MiB, and fewer than 10 threads.
     assert device.resident_mib < 100 and len(list(Path(f"/proc/{device.process.pid}/task").iterdir())) < 10
     assert len([line for line in map(json.loads, device.log.splitlines()) if "can't be reached" in line["message"]]) <= 2 * MAX_MESSAGES_PER_PERIOD
     device.stop()

@@ -85,6 +85,7 @@ def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, prox
 
 
 def test_a_list_of_400_registers_is_read(device, plc, proxy, tmp_path):
+    # The list has the registers 101 to 500, counted from 1. Address 499 is its last one.
     plc.write_registers(499, [213])
     (tmp_path / "meter.csv").write_text("Name;Register;Type;Factor\n" + "".join(f"v{n};{101 + n};S16;0,1\n" for n in range(400)))
     start(device, proxy, read=str(tmp_path / "meter.csv"), table="holding", countsFrom=1)
@@ -111,6 +112,7 @@ def test_missing_register_and_nan_are_logged_once_and_do_not_affect_other_values
     assert metadata == {"nan": None, "last": 0, "beyond": None, "far": None}
     assert "NaN" in faults["nan"] and "illegal data address" in faults["beyond"] and "65536" in faults["far"]
     assert device.log.count("'beyond' (41001)") == device.log.count("'nan'") == 1
+    # The float 1.0.
     plc.write_registers(10, [0x3F80, 0])
     device.take_where(lambda values: values["nan"] == 1.0)
 
@@ -136,6 +138,7 @@ def test_only_changes_reports_a_value_that_changed_during_an_outage(device, plc,
 
 @pytest.mark.parametrize("entry", [True, False])
 def test_one_offline_kanban_is_sent_only_if_next_service_has_an_offline_entry(device, plc, proxy, monkeypatch, entry):
+    # AION sets this variable if `nextService` has an entry `offline`.
     if entry:
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
     device.channel.queue_bind("out", "after.a", "offline.1")
@@ -152,12 +155,14 @@ def test_one_offline_kanban_is_sent_only_if_next_service_has_an_offline_entry(de
         assert offline["connectionKey"] == "offline" and offline["metadata"]["a"] is None
         assert "the Modbus device 127.0.0.1" in offline["metadata"]["machine"]["offline"]
     back = device.take()["metadata"]
+    # After an offline kanban, even an unchanged value is sent again. Without one, only the change to 7 causes a reading.
     assert back["a"] == (0 if entry else 7) and "offline" not in back["machine"]
 
 
 def test_connector_writes_only_what_the_settings_allow(device, plc, proxy):
     write = {"speed": "40011 INT -10..1500", "heat": "40012 INT * 0.1", "gain": "40013 REAL", "name": "40015 STRING[4]", "on": "coil 9"}
     start(device, proxy, read={"kept": "40020"}, write=write | {"absent": "45000"}, maxAge=3600)
+    # Each key is a part of the expected dead-letter reason. One invalid field keeps the kanban's other fields from being written.
     refused = {
         "1501 is not within -10..1500": {"speed": 1501, "heat": 1},
         "'NaN' is not a number": {"gain": "NaN"},
@@ -176,6 +181,7 @@ def test_connector_writes_only_what_the_settings_allow(device, plc, proxy):
         assert reasons[id] in reason
     assert registers(plc, 10, 10) == [0] * 10
     device.await_handled(device.put({"speed": -10, "heat": 21.3, "gain": 1, "name": "ABC", "on": True, "kept": 1}))
+    # -10, 21.3 / 0.1, the float 1.0 and "ABC". `kept` is read-only, and stays 0.
     assert registers(plc, 10, 10) == [65526, 213, 0x3F80, 0, 0x4142, 0x4300, 0, 0, 0, 0]
     assert plc.read_coils(9).bits[0]
 
@@ -185,6 +191,7 @@ def test_expired_write_is_dead_lettered(device, plc, proxy):
     start(device, proxy, write={"a": "40011"}, maxAge=1)
     id, reason = device.take_dead()
     assert id == old and "'maxAge'" in reason
+    # This write expires while the PLC is unreachable.
     proxy.is_unreachable = True
     waiting = device.put({"a": 2})
     id, reason = device.take_dead()
@@ -217,6 +224,7 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     id, reason = device.take_dead()
     assert id == unconfirmed and "'b', which may have been written" in reason and reason.endswith("already written: a")
     assert proxy.cuts == 1
+    # This write has not started when the connector is killed, so it is made after the restart.
     proxy.is_unreachable = True
     device.put({"a": 4})
     device.await_outage_report("can't be reached")

@@ -80,6 +80,7 @@ def test_invalid_rows_are_logged_and_skipped(tags, caplog):
 
 
 def test_address_that_contradicts_its_function_code_is_skipped(tags, caplog):
+    # Addresses from 30001 are input registers, which function 4 reads. Function 3 reads holding registers.
     assert tags("Name,Address,Function code\na,30775,3\nb,30001,4") == {"b": "30001"}
     assert "30775 is not in the table holding" in caplog.text
 
@@ -103,6 +104,7 @@ def test_ambiguous_or_unreadable_list_is_rejected_with_advice(tags, text, cure):
 
 def test_invalid_deadband_is_ignored_and_the_tag_is_kept(tags, caplog):
     found = tags("Name;Address;Dead band\na;40001;0,5\nb;40002;2 %\nc;40003;-\nd;40004;1.000\ne;40005;-1\nf;40006;0.125")
+    # An invalid deadband becomes 0, and "-" means that the tag has none. 1.000 is invalid, because it may mean one or a thousand.
     assert list(found) == list("abcdef") and found.deadbands == {"a": 0.5, "b": 0, "d": 0, "e": 0, "f": 0.125}
     assert len(caplog.messages) == 3 and "the deadband of line 3, 'b': '2 %' is not a plain number" in caplog.messages[0]
 
@@ -121,7 +123,9 @@ def test_the_linear_scaling_of_kepware_is_exact_and_does_not_clamp(tags, caplog)
     def scaled(name, *raws):
         return [parse_point(found[name], "ABCD").decode(raw.to_bytes(2, signed=True)) for raw in raws]
 
+    # `heat` maps 0..27648 to -50..150. `draft` maps 819..4095 to 0..10, and is negated.
     assert scaled("heat", -6912, 0, 6912, 27648) == [-100, -50, 0, 150] and scaled("draft", 819, 4095) == [0, -10]
+    # `count` is not scaled. `flow` (a square root) and `level` (no Scaled Low) are skipped with a warning.
     assert found["count"] == "400003 DINT" and len(found) == 3 and len(caplog.messages) == 2
 
 
@@ -131,11 +135,13 @@ def test_schema_accepts_every_type_name():
 
 
 def test_the_connector_and_check_agree_on_addresses(tmp_path):
+    """`aionctl check` is tested against the same list of valid and invalid addresses."""
     assert_reads_only_valid_addresses(__file__, functools.partial(address_parser, {}), tmp_path)
 
 
 def test_columns_setting_overrides_the_built_in_headers(tags):
     text = 'Meter 3\nName;"Point\nid";REG;Gain;Offset;Type\nx;heat;40 001;１０;-1 200;analog\n'
+    # A column is named by its header or its number. An empty name turns a column off.
     columns = {"tag": "Point id", "address": "reg", "divisor": "Gain", "valueOffset": "5", "type": "", "host": "IP"}
     assert tags(text, columns=columns) == {"heat": "40001 * 0.1 - 1200"}
 

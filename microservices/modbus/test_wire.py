@@ -74,6 +74,7 @@ def test_each_table_is_read_and_written(tmp_path, way, caplog):
             master.write("absent", 1)
         with pytest.raises(ValueRefusedError, match="only 65536 addresses"):
             master.write("last", 1)
+        # -2 and the float 21.3 with swapped words, between two unchanged registers.
         assert memory.holding[4:9] == [4, 0xFFFE, 0x6666, 0x41AA, 8]
         values, faults = master.reading()
     assert values == {
@@ -93,6 +94,7 @@ def test_reads_respect_block_size_and_pause():
     with Wire([1], rtu=False) as wire:
         began = time.monotonic()
         values, _ = Master(**tcp(wire), blockSize=3, pause=30, read={"a": "holding 1", "b": "holding 3", "c": "holding 4 DINT[2]"}).reading()
+        # Three requests, each with a pause of 30 ms.
         assert time.monotonic() - began >= 0.09
     assert values == {"a": 1, "b": 3, "c": [0x40005, 0x60007]}
     # Each request is (unit, function, address, count).
@@ -116,6 +118,7 @@ def test_reader_adapts_to_a_device_that_refuses_requests_by_silence_or_by_closin
         master = Master(**tcp(wire), timeout=100, read={"a": "holding 0", "b": "holding 100", "c": "holding 102", "d": "holding 103"})
         expected = {"a": 1, "b": 100, "c": 102, "d": 103} | dict.fromkeys(missing)
         until(lambda: master.reading()[0] == expected)
+        # Once the device answers everything, no faults remain.
         wire.ignores = lambda *_: False
         until(lambda: not master.reading()[1])
 
@@ -136,6 +139,7 @@ def test_gateway_that_closes_for_dead_units_counts_as_failed_only_if_all_units_a
         settings = DEFAULTS | tcp(wire) | {"units": [{"unit": id} for id in (1, 2, 3)], "read": {"id": "40001"}, "timeout": 60_000}
         *dead, alive = devices = devices_of(settings)
         connection = ModbusConnection(settings, devices)
+        # At first, the gateway itself may be at fault. After unit 3 has answered, the other two are known to be dead.
         for expected in (InconclusiveTimeoutError, NoResponseError):
             for unit in dead:
                 with pytest.raises(NoResponseError) as raised:
@@ -177,6 +181,7 @@ def test_wrong_baud_rate_and_a_port_in_use_are_reported(tmp_path):
         assert master.read() is None
         wire.baud = termios.B9600
         assert master.reading()[0] == {"a": 1}
+        # The first master still has the port open.
         with pytest.raises(TryLater, match="another program uses it"):
             Master(**settings)
         master.connection.close()
@@ -193,12 +198,15 @@ def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device,
         port = wire.plug(tmp_path / "tty")
         device.start("modbus", {"serial": port, "units": units, "read": {"id": "40001"}, "write": {"set": "40011"}, "every": 100, "maxAge": 3600})
         assert device.take_where(lambda values: values["machine"]["unit"] == "1")["id"] == 1
+        # Registers 1 and 2 contain 1 and 2, and CDAB swaps the words.
         assert device.take_where(lambda values: values["machine"]["unit"] == "oven")["heat"] == 0x20001
         offline = device.take("offline")["metadata"]
         assert offline["id"] is None and offline["machine"]["unit"] == "2" and offline["machine"]["offline"].startswith("unit 2 of the serial port")
+        # The dead unit is asked less often.
         asked = [unit for unit, *_ in wire.requests]
         assert asked.count(1) > asked.count(2)
 
+        # A write must name its unit, and waits until that unit responds.
         device.put({"set": 5})
         assert "must name one of these units: 1, 2, oven" in device.take_dead()[1]
         waiting = device.put({"set": 6, "machine": {"unit": 2}})
@@ -223,6 +231,7 @@ def test_units_that_are_due_together_are_sent_together_and_in_turn(device):
         def the_first_waited_for_the_second():
             cycle = [device.take_with_headers() for _ in ids]
             assert [kanban["metadata"]["id"] for kanban, _ in cycle] == ids
+            # The first unit's kanban was sent (`aion-sent`, in microseconds) after the second unit was read.
             return cycle[0][1]["aion-sent"] / 1e6 > datetime.fromisoformat(cycle[1][0]["metadata"]["machine"]["time"]).timestamp() + 0.001
 
         until(the_first_waited_for_the_second)
@@ -288,4 +297,5 @@ def test_unit_that_listens_for_a_dead_neighbours_response_misses_only_one_reques
             for unit, spare in ((dead, 0.05), (1, math.inf)):
                 with contextlib.suppress(NoResponseError):
                     answers.append(line.ask(unit, request, 4, spare))
+        # Unit 1 misses at most the first of its five requests. After that, the connector pauses before it asks.
         assert len(answers) >= 4

@@ -61,6 +61,7 @@ def boxes_in(device, colour):
 
 def test_zone_keeps_only_objects_that_stand_inside_it(device, yolo):
     device.start("model", {"file": yolo, "zone": "0.5,0.7 1,0.7 1,1 0,1"})
+    # An object stands at the bottom centre of its box. Only the person at the bottom edge is in the zone.
     assert boxes_in(device, "red") == FOUND[2:] and boxes_in(device, "blue") == []
     assert "the model runs on CPUExecutionProvider" in device.log
 
@@ -75,11 +76,13 @@ def put_frame(device, colour, readers):
 
 
 def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_frame(device, yolo, monkeypatch):
+    # Three microservices receive the connector's output.
     monkeypatch.setenv("AION_READERS", '{"default": 3}')
     monkeypatch.setenv("AION_SEND_SNAPSHOT", "true")
     device.start("model", {"file": yolo, "zone": "0,0.7 1,0.7 1,1 0,1"})
     put_frame(device, "black", 1)
     device.await_outage_report("the picture is blank")
+    # As the frame's only reader, the connector passes on the camera's payload. If it shares the frame, it sends a copy of its own (a_1).
     for readers, owner in (1, "gate_1"), (2, "a_1"):
         file = put_frame(device, "white", readers)
         frame, snapshot = device.take()["metadata"]["aion-payloads"].values()
@@ -87,6 +90,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
         with Image.open(device.data / "payload" / snapshot["key"]) as shown:
             # The snapshot is red on a box, yellow on the zone's border, and white elsewhere.
             assert [tuple(shade > 127 for shade in shown.getpixel(at)) for at in ((101, 100), (40, 83), (9, 9))] == [(1, 0, 0), (1, 1, 0), (1, 1, 1)]
+    # This marker file shows that the connector has released the shared frame.
     until(file.with_name(f"{file.name}.a_1").exists)
     device.await_outage_report("")
 
@@ -95,6 +99,7 @@ def test_each_next_service_gets_frame_and_snapshot_but_no_result_for_a_blank_fra
     ("label", "any_case", "nearest"), [("Person", False, "person"), ("cars", True, "car"), ("PERSON", True, ""), ("car", False, "")]
 )
 def test_unknown_label_is_reported_with_the_closest_match(monkeypatch, label, any_case, nearest):
+    """The rule `shop` looks for `label`. An empty `nearest` means that the model has this label, so there is no fault."""
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": label, "anyCase": any_case}]}))
     fault = Expectations().missing_label(["person", "car"])
     assert re.findall("'(.*?)'", fault) == (["shop", label, nearest] if nearest else [])
@@ -111,9 +116,11 @@ def test_live_view_shows_the_lines_and_zones_of_a_tracking_rule_and_an_unknown_l
         device.start("model", {"file": yolo})
         device.await_outage_report("'persn'")
         assert boxes_in(device, "red") == FOUND and not cache.exists("aion:live:a_1")
+        # AION's web page sets this key while someone watches. The connector then stores an id, metadata and a picture in `aion:live:a_1`.
         cache.set("aion:watched:a_1", "")
         until(lambda: boxes_in(device, "red") and cache.exists("aion:live:a_1"))
         with Image.open(io.BytesIO(cache.get("aion:live:a_1").split(b"\n", 2)[2])) as shown:
+            # Shapes are yellow on red. The points lie on the line, on its direction arrow, opposite that arrow, and on the border of the zone.
             line, arrow, opposite, zone = (shown.getpixel(at)[1] > 127 for at in ((270, 71), (223, 84), (223, 58), (100, 167)))
     assert line and arrow and zone and not opposite
 
@@ -125,12 +132,14 @@ def test_payloads_of_a_stream_do_not_pile_up_for_an_absent_next_service(device, 
     for _ in range(40):
         put_frame(device, "white", 2)
         for one in device.take()["metadata"]["aion-payloads"].values():
+            # Of the two readers, only `alarm` releases the payload.
             (device.data / "payload" / f"{one['key']}.alarm_1").touch()
-    # The connector keeps 64 payloads for a lagging reader.
+    # Of the 80 frames and snapshots, the connector keeps 64 for the absent reader.
     assert len(list((device.data / "payload").iterdir())) == 2 * 64  # each payload has one release marker
 
 
 def test_connector_skips_only_shared_frames_that_the_camera_has_deleted(device, yolo):
+    # Both files are gone. The shared frame (2 readers) is skipped, and the unshared one is dead-lettered.
     for readers in 2, 1:
         (file := put_frame(device, "white", readers)).unlink()
     device.start("model", {"file": yolo})
@@ -151,7 +160,7 @@ def test_connector_skips_only_shared_frames_that_the_camera_has_deleted(device, 
         pytest.param((0, 6), [], "", False, id="NMS without padding"),
     ],
 )
-def test_other_detectors_with_the_shapes_of_yolo_are_refused(shape, row, head, refused):
+def test_output_in_the_shape_of_yolo_is_accepted_only_if_its_values_fit_yolo(shape, row, head, refused):
     graph = f"g (float[1, 3, 640, 640] images) => (float[1, {shape[0]}, {shape[1]}] output0) {{ output0 = Identity (rows) }}"
     model, rows = onnx.parser.parse_model(f'<ir_version: 8, opset_import: ["" : 17]> {graph}'), np.zeros((1, *shape), np.float32)
     rows[..., : len(row)] = row
@@ -174,6 +183,7 @@ def test_openvino_runs_on_the_cpu_and_reports_a_missing_gpu(device, yolo):
             pytest.skip(f"left out: {OPENVINO} can't be installed")
     device.start("model", {"file": yolo, "provider": "openvino"})
     assert boxes_in(device, "red") == FOUND and "the model runs on OpenVINOExecutionProvider" in device.log
+    # An empty status report means that there is no health alert.
     assert not device.take("progress")["text"]
     device.stop()
     if not os.path.exists("/dev/dri"):

@@ -83,6 +83,7 @@ def download(name, monkeypatch):
 
 
 def test_connector_classifies_each_file_and_dead_letters_non_pictures(device, tmp_path, monkeypatch):
+    # Without a next service, the connector deletes a payload instead of passing it on.
     monkeypatch.setenv("AION_LAST_SERVICE", "true")
     graph = f"g (float[1, 3, 8, 8] pixel_values) => (float[1, 3] logits) {{ {COLOURS} logits = Identity (colours) }}"
     device.start("model", {"folder": create_model_folder(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
@@ -126,6 +127,7 @@ def test_connector_detects_objects_in_camera_frames_and_skips_old_frames(device,
         assert device.take()["metadata"] == frame | {"boxes": boxes}
         # The connector records the id of the last frame that it took in the camera's folder.
         assert (device.data.with_name("gate_1") / "taken").read_text() == id
+    # With two payloads, the input is ambiguous.
     two = device.put({"aion-payloads": {"left": payload(device, b"1"), "right": payload(device, b"2")}})
     assert device.take_dead() == (two, "the kanban has the payloads left, right; set 'payload' to the name of the model's input payload")
 
@@ -134,6 +136,7 @@ def test_unavailable_model_exits_with_a_one_line_error(device, tmp_path, monkeyp
     assert "has no readable config.json" in exit_message(device, {"folder": str(tmp_path)})
     write_file(tmp_path / "config.json", b'{"architectures": ["ResNetForImageClassification"]}')
     assert "has no model.onnx; run 'microservices/model/export" in exit_message(device, {"folder": str(tmp_path)})
+    # A model of 1 TiB does not fit in memory.
     with open(tmp_path / "model.onnx", "wb") as sparse:
         sparse.truncate(2**40)
     assert "MiB are available; use a smaller model" in exit_message(device, {"folder": str(tmp_path)})
@@ -146,6 +149,7 @@ def test_unavailable_model_exits_with_a_one_line_error(device, tmp_path, monkeyp
 def test_connector_downloads_whisper_once_and_transcribes_speech_offline(device, tmp_path, monkeypatch):
     speaker = require_program("espeak-ng", "espeak-ng")
     download(WHISPER, monkeypatch)
+    # Nothing listens on this port, so the connector must use the downloaded model.
     monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
     device.start("model", {"name": WHISPER})
 
@@ -158,6 +162,7 @@ def test_connector_downloads_whisper_once_and_transcribes_speech_offline(device,
     with wave.open(str(tmp_path / "long.wav"), "wb") as recording:
         recording.setparams((1, 2, 22_050, 0, "NONE", ""))
         recording.writeframes(spoken("The machine has stopped.") + bytes(2 * 22_050 * 29) + spoken("Please call the manager."))
+    # A file that is not a recording is dead-lettered.
     bad = device.put({}, fileList=[write_file(tmp_path / "a.wav", b"no sound")])
     device.put({}, fileList=[str(tmp_path / "long.wav")])
     dead = device.take_dead()

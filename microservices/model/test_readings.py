@@ -85,8 +85,10 @@ def test_partial_readings_are_completed_per_machine_and_incomplete_ones_give_no_
     assert [round(one["value"]) for one in outputs] == [110, 220, 130, 220] and outputs[0]["machine"]["source"] == "sensor"
     device.await_outage_report("1 of 2 machines: sensor/left has no value for bar.mean")
     put_reading("left", True, bar={"mean": 50})
+    # 50 + 10 * 4, with the last value of `amps`.
     assert round(device.take()["metadata"]["value"]) == 90
     device.await_outage_report("")
+    # A kanban that is not a machine's reading is dead-lettered if a value is missing or does not fit.
     for amps, reason in (None, "no value for amps"), ("7", "expects float32"), (1e300, "expects float32"):
         device.put({"bar": {"mean": 1}, "amps": amps})
         assert reason in device.take_dead()[1]
@@ -104,6 +106,7 @@ def test_unknown_category_is_dead_lettered_without_retries_and_its_field_is_name
     for recipe in "CBCB":
         device.put({"recipe": recipe, "shift": "night"})
     assert [device.take()["metadata"]["label"] for _ in range(2)] == ["worn", "worn"]
+    # The first reason names both fields. Once "night" has worked with B, the second names only the recipe.
     assert "accept 'C' in 'recipe' or 'night' in 'shift';" in device.take_dead()[1]
     assert "accept 'C' in 'recipe';" in device.take_dead()[1] and "attempt" not in device.log
 

@@ -130,6 +130,7 @@ def test_recipe_works_in_both_directions_and_dead_letters_oversized_messages(dev
         large = device.put({"more": "x" * (limit // 3)})
         device.put(fitting)
         assert cloud.next() == fitting
+        # The retained order from the cloud.
         assert device.take()["metadata"]["order"] == 1
         id, reason = device.take_dead()
         assert id == large and f"at most {limit}" in reason

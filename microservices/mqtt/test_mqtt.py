@@ -128,6 +128,7 @@ def test_message_redelivered_after_a_dropped_connection_starts_no_second_flow(de
             pass
         return body
 
+    # Selects the acknowledgement of every sixth message, once. The proxy drops it and the connection, so the broker redelivers.
     def first_puback_of_each_sixth(data):
         return to_lose and b"\x40\x02" + to_lose[0].to_bytes(2) in data and to_lose.pop(0)
 
@@ -171,6 +172,7 @@ def test_a_message_is_not_acknowledged_before_rabbitmq_has_it(device, broker):
         proxy.is_unreachable = True
         proxy.cut()
         broker.publish("in/large", b"x" * 1_500_000)
+        # The message is too large for a kanban, so the connector stores it in a file. That shows that it has arrived.
         until(lambda: list(device.data.glob("received/*/body")))
         device.kill()
     device.start("mqtt", {"url": broker.url, "subscribe": ["in/#"]})
@@ -202,6 +204,7 @@ def test_retained_message_starts_one_flow_and_a_lost_session_is_logged(device, b
 
     start_subscribed(device, broker, version=version)
     broker.publish("out/a", "of the new filter", retain=True)
+    # The session remains, so only the new filter's retained message arrives. Another client id has no session, and gets "hello" again.
     assert restart_and_take() == "of the new filter" and "has not kept" not in device.log
     assert restart_and_take(clientId="other") == "hello" and device.log.count("has not kept the session") == 1
 
@@ -236,6 +239,7 @@ def test_filter_removed_from_the_settings_delivers_no_more_messages(device, brok
 
 def test_field_is_escaped_to_one_topic_level_and_refused_messages_are_dead_lettered(device, broker):
     device.start("mqtt", {"url": broker.url, "publish": "out/{to}", "text": "{say}", "maxBytes": 1000})
+    # The broker denies out/secret.
     forbidden, large, incomplete = device.put({"to": "secret", "say": 1}), device.put({"to": "a", "say": "x" * 1000}), device.put({"to": "a"})
     device.put({"to": "a/+#\0é", "say": "on"})
     message = broker.next()
@@ -251,6 +255,7 @@ def test_wrong_settings_keep_the_kanban_until_they_are_corrected(device, broker)
     device.await_outage_report("check 'username'")
     device.stop()
     assert device.log.count("check 'username'") == 1
+    # The password is right now, but the user may publish only to out/#.
     device.start("mqtt", settings | {"password": 'se"same'})
     device.await_log("refuses a message to 'in/forbidden'")
     device.stop()
@@ -304,4 +309,5 @@ def test_backlog_is_published_at_the_configured_rate(device, broker):
     device.await_handled(device.put({}))
     began = time.monotonic()
     device.await_handled([device.put({"n": n}) for n in range(21)][-1])
+    # 21 messages at 10 per second.
     assert time.monotonic() - began >= 2

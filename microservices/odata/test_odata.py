@@ -82,6 +82,7 @@ def test_each_entity_on_every_page_starts_one_flow_even_across_a_restart(device,
     # The second poll starts only after all entities of the first have been recorded.
     until(lambda: sum("Orders?" in one and "skiptoken" not in one for one in sap.requests) > 1)
     device.stop()
+    # After the restart, only the changed and the new order are sent. A number that a float would round arrives as text.
     sap.orders[2]["Quantity"] = Decimal("12345678901234567.125")
     sap.orders.append({"Name": "6"})
     device.start("odata", polling | {"changes": True})
@@ -140,6 +141,7 @@ def test_entity_is_created_once_despite_a_lost_response_and_an_expired_session(d
         assert device.take()["metadata"]["entities"][0]["Name"] == HOSTILE
         created = {"Name": HOSTILE, "Quantity": Decimal("12.3"), "Due": NOON, "Urgent": True, "to_Item": [{"Position": 10, "Weight": 2}]}
         assert (sap.orders, proxy.cuts) == ([created], 1)
+        # The gateway forgets its CSRF tokens, as when a session expires.
         sap.tokens.clear()
         device.put({"name": "b", "quantity": 1})
         assert device.take()["metadata"]["entities"][0]["Quantity"] == 1
@@ -154,11 +156,13 @@ def test_several_changes_are_applied_atomically(device, sap):
         {"entitySet": "Items", "fields": {"Order": "{name}", "Position": "{position}"}},
     ]
     device.start("odata", settings(sap, write=write))
+    # The gateway refuses the third change, so the first two are rolled back.
     bad = device.put({"name": HOSTILE, "position": 100})
     assert device.take_dead() == (bad, f"127.0.0.1:{sap.server_port} responded with 400 Position ist größer als 99")
     assert (len(sap.orders), sap.orders[0]["Quantity"], sap.items) == (2, 1, [])
     for position in (10, 20):
         device.put({"name": HOSTILE, "position": position})
+        # Only the creation returns an entity.
         assert device.take()["metadata"]["entities"] == [None, None, {"Order": HOSTILE, "Position": position, "Id": None, "Weight": None}]
     assert sap.orders == [{"Name": HOSTILE, "Quantity": 20}]
 
@@ -215,6 +219,7 @@ def test_dates_and_times_use_the_time_zone_and_round_trip(zone, day, clock, at, 
     assert sent == {"Day": v2_date(day), "Clock": v2_date(clock), "At": v2_date(at, "+0000")}
     back = values.from_json(schema, job, sent)
     assert back["Day"] == read_day and values.to_json(schema, job, back) == sent
+    # The first and the last possible day stay in UTC, and a date beyond them stays as it is.
     ends = {"Day": "/Date(-62135769600000)/", "Clock": "/Date(253402214400000)/", "At": "/Date(999999999999999999)/"}
     assert values.from_json(schema, job, ends) == ends | {"Day": "0001-01-01T00:00:00.000Z", "Clock": "9999-12-31T00:00:00.000Z"}
 
@@ -228,16 +233,18 @@ def test_long_numbers_keep_their_digits_or_are_refused():
             values.to_json(schema, job, fields)
 
 
-def test_a_number_is_never_rounded():
+def test_number_is_refused_if_it_would_lose_more_than_floating_point_noise():
     def sent(**fields):
         schema = Schema(METADATA_XML)
         return values.to_json(schema, schema.structures["N.J"], fields)
 
+    # Amount has two decimal places. 12.300000190734863 is 12.3 as a 32-bit float, which counts as noise only in a number, not in a text.
     for given, wanted in ((12.300000190734863, "12.30"), (0.1 + 0.2, "0.30"), ("1.500", "1.50"), (7, "7.00")):
         assert sent(Amount=given) == {"Amount": wanted}
     for given in (12.345, "0.001", 1 / 3, "12.300000190734863"):
         with pytest.raises(aion.GiveUp, match=f"{given} does not fit Amount, which has 2 decimal places"):
             sent(Amount=given)
+    # Short is a 32-bit float.
     assert sent(Short=21.3) == {"Short": "21.3"}
     for given in (16_777_217, 20.123456789, 1e39):
         with pytest.raises(aion.GiveUp, match="does not fit Short"):
@@ -270,6 +277,7 @@ def test_malformed_response_does_not_repeat_a_change(sap, fault):
 def test_unique_compares_values_even_if_the_service_ignores_the_filter(sap):
     sap.sets["Orders"].filters = False
     sap.orders += [{"Name": name, "Quantity": Decimal(2)} for name in ("a", "b", "007")]
+    # Only "7" and the first "c" are new. For the others, the existing order is returned.
     for name in ("7", "c", "c", "007"):
         assert create(sap, name, unique=["Name", "Quantity"])["Name"] == name
     assert [order["Name"] for order in sap.orders] == ["a", "b", "007", "7", "c"]

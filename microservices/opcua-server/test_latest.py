@@ -2,7 +2,7 @@
 
 Each machine gets a folder with a variable per tag (measured field), such as `press/heat`. The results of a rule (a computing microservice) go to
 `<machine>.<rule>`, and its alarms to `<rule>.alarms`. A machine is identified by its `name`, or else by its `source` (the connector that read it)
-and `unit`.
+and `unit`. Earlier releases named a folder after the sender instead. Such a legacy folder is still updated until two machines share a tag in it.
 """
 
 import asyncio
@@ -59,9 +59,11 @@ def plant(space, tmp_path):
 def test_a_silent_machine_is_uncertain_until_any_reading_comes(plant):
     for name, interval in (("fast", 1000), ("slow", 60_000), ("on-change", None)):
         plant.reading("plcs", {"heat": 20}, name=name, interval=interval)
+    # A machine is silent after three missed intervals and 15 s more. Without an interval, it never is.
     assert plant.read("fast/heat", "slow/heat", "on-change/heat", after=60) == [(20, STALE), (20, "Good"), (20, "Good")]
     plant.reading("plcs", {}, name="fast", partial=True)
     assert plant.read("fast/heat") == [(20, "Good")]
+    # The machine is silent again, and then returns through another sender.
     plant.read(after=60)
     plant.reading("renamed", {"heat": 20}, name="fast")
     assert plant.read("fast/heat") == [(20, "Good")]
@@ -75,6 +77,7 @@ def test_removed_tag_becomes_uncertain_but_another_readers_tag_does_not(plant):
 
 
 def test_machines_stay_separate_behind_a_rule_and_offline_kanban_may_bypass_the_rule(plant):
+    # `scaled` and `hourly` are rules. The offline reading comes straight from the connector `press`.
     plant.reading("scaled", {"heat": 1}, source="press")
     plant.reading("scaled", {"heat": 2}, source="ovens", unit="left")
     plant.send("hourly", {"heat": {"max": 3}}, source="press")
@@ -83,14 +86,14 @@ def test_machines_stay_separate_behind_a_rule_and_offline_kanban_may_bypass_the_
     assert plant.read("press/heat", "ovens.left/heat") == [(None, "BadNoCommunication"), (2, "Good")]
 
 
-def test_folder_of_an_earlier_release_keeps_working_unless_it_mixes_machines(plant):
+def test_legacy_folder_is_updated_until_two_machines_share_a_tag_in_it(plant):
     plant.reading("to-bar", {"oil": 1}, source="pump")
     assert plant.read("to-bar/oil") == [(1, "Good")]
     plant.reading("to-bar", {"oil": 2}, source="saw")
     assert plant.read("to-bar/oil", "pump/oil", "saw/oil") == [(1, STALE), (1, "Good"), (2, "Good")]
 
 
-def test_the_folder_of_a_rule_also_works_on_a_new_device_and_for_machines_with_different_tags(plant):
+def test_legacy_folder_is_created_if_missing_and_may_hold_machines_with_different_tags(plant):
     for n in range(2):
         plant.reading("rounded", {"flow": n}, source="mixer")
         plant.reading("rounded", {"level": 2}, source="tank")
@@ -109,13 +112,17 @@ def test_each_machine_tag_and_level_has_its_own_alarm(plant):
     plant.send("limits", trip | alarm("cleared", reason="removed"), name="o2")
     plant.send("limits", {"tag": "heat", "side": "ok"} | alarm("cleared"), name="o1")
     names = (f"limits.alarms/{name}" for name in ("o1.heat.trip.active", "o1.heat.trip.value", "o1.heat.active", "o2.heat.trip.active"))
+    # Alarms never become stale. The shelved alarm stays active, and the state of a removed one is unknown.
     assert plant.read(*names, after=10**6) == [(True, "Good"), (200, "Good"), (False, "Good"), (None, "Bad")]
+    # The rule's result folder shows the last kanban, which has no level.
     assert plant.read("o1.limits/alarm.state", "o1.limits/level") == [("cleared", "Good"), (None, "Bad")]
 
 
 def test_alarms_without_limits_are_separated_by_rule_and_by_field(plant):
+    # The rule `warm` has one alarm for each value of `fridge`.
     plant.reading("warm", {"fridge": 0} | alarm("raised"), source="cellar")
     plant.reading("warm", {"fridge": 1} | alarm("cleared"), source="cellar")
+    # This alarm is raised before any machine has sent data, so only the kanban that clears it names a machine.
     plant.send("silent", alarm("raised"))
     plant.reading("silent", alarm("cleared"), source="cellar")
     shown = plant.read("warm.alarms/0.active", "warm.alarms/1.active", "silent.alarms/active", after=60)
@@ -145,6 +152,6 @@ def test_window_is_uncertain_as_soon_as_its_machine_is_offline_or_silent(plant, 
         assert plant.read("mill.sums/parts.sum") == [(0, STALE)]
 
 
-def test_an_alarm_that_names_its_machine_keeps_its_earlier_folder_and_a_normal_stop_is_good(plant):
+def test_alarm_of_a_named_machine_updates_the_legacy_folder_and_a_suppressed_alarm_is_inactive(plant):
     plant.reading("to-bar", {"oil": 7} | alarm("cleared", reason="suppressed"), source="drill", name="drill")
     assert plant.read("to-bar/oil", "to-bar.alarms/drill.active") == [(7, "Good"), (False, "Good")]

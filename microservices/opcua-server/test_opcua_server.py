@@ -48,7 +48,7 @@ def machine(name, time, **facts):
     return {"machine": {"name": name, "time": time, "history": False, "faults": {}, **facts}}
 
 
-def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kill(device, scada):
+def test_server_exposes_read_only_values_with_time_and_quality_across_an_outage_and_a_kill(device, scada):
     port, tags = free_port(), {f"t{n}": n for n in range(5_000)}
     values = {"heat": 20, "on": True, "order": "温度 7", "zones": [1.5, 2], "serial": 2**53 + 1, "level": 101, "broken": None}
     device.put(values | machine("press/1", FIRST, faults={"level": "UncertainEngineeringUnitsExceeded", "broken": "it is NaN"}))
@@ -76,8 +76,10 @@ def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kil
     scada("watch", "press%2F1/heat")
     until(lambda: scada("changes"))
     device.put({"heat": 20.5, "broken": 1, "order": 8} | machine("press/1", SECOND))
+    # A reading from the machine's history does not replace the current value.
     device.await_handled(device.put({"heat": 3} | machine("press/1", FIRST, history=True)))
     assert read("on", "broken", "order") == [[True, "Boolean", "Good", FIRST], *([n, "Double", "Good", SECOND] for n in (1, 8))]
+    # The press goes offline. That affects neither the time of its last reading nor the oven.
     device.await_handled(device.put(dict.fromkeys(values) | machine("press/1", THIRD, offline="no answer"), connectionKey="offline"))
     unreachable = [None, "Null", "BadNoCommunication", THIRD]
     assert read("zones.0", "machine.time") == [unreachable, [SECOND, "DateTime", "Good", SECOND]] and scada("read", "oven/t7")[0][2] == "Good"
@@ -89,14 +91,18 @@ def test_server_exposes_values_timestamps_and_quality_across_an_outage_and_a_kil
     with open(device.data / ".nodes", "a") as file:
         file.write('\n[["cut by a power')
     start_server(device, port, **CREDENTIALS)
+    # The server keeps its certificate across the restart.
     assert scada("connect", url, "SignAndEncrypt", "admin", "sesame") == certificate
+    # Half of a surrogate pair is not valid text. That kanban is dead-lettered, so t2 still has no value since the restart.
     bad, last = device.put({"t2": 9, "t3": "\ud83d"} | machine("oven", THIRD)), device.put({"t1": 9} | machine("oven", THIRD))
     device.await_handled(last)
     assert scada("read", "oven/t1", "oven/t2") == [[9, "Double", "Good", THIRD], [None, "Null", "BadWaitingForInitialData", None]]
     assert device.take_dead()[0] == bad
 
+    # Clients can write nothing.
     assert "BadUserAccessDenied" in scada("write", "oven/t1", "Double", 1) and scada("read", "oven/t1")[0][0] == 9
     assert "BadUserAccessDenied" in scada("write", f"i={ua.ObjectIds.Server_ServerDiagnostics_EnabledFlag}", "Boolean", True)
+    # Refused logins: a wrong password, no user, and any connection without encryption.
     assert "BadUserAccessDenied" in scada("connect", url, "SignAndEncrypt", "admin", "any")
     for refused in (["SignAndEncrypt"], ["Sign", "admin", "sesame"], ["None", "admin", "sesame"]):
         assert scada("connect", url, *refused).startswith("refused")
@@ -137,19 +143,22 @@ def test_subscription_survives_a_restart_and_a_dropped_connection_and_failed_log
         proxy.cut()
         put_and_await_change(33)
         assert "login" not in device.log and "BadUserAccessDenied" in scada("connect", url, "SignAndEncrypt", "admin", "wrong")
+    # Each failed login delays the next one by 1 s.
     began = time.monotonic()
     for _ in range(3):
         with pytest.raises(ua.uaerrors.BadUserAccessDenied):
             asyncio.run(sign_in_on_the_channel_for_discovery(url))
     assert time.monotonic() - began >= 2 and "a login from 127.0.0.1 has failed" in device.log
+    # The server's own certificate lists the device's addresses, including AION_NODE_IP.
     names = x509.load_pem_x509_certificate((device.data / ".certificate").read_bytes()).extensions.get_extension_for_class(
         x509.SubjectAlternativeName
     )
     assert {"127.0.0.1", "192.0.2.7"} <= set(map(str, names.value.get_values_for_type(x509.IPAddress)))
 
 
-def test_unencrypted_client_reads_values_that_come_from_no_machine(device, scada, certificate):
+def test_unencrypted_client_reads_kanban_without_a_machine_from_the_configured_folder(device, scada, certificate):
     port = free_port()
+    # First, a certificate without an application URI stops the connector.
     start_server(device, port, certificate=certificate[0].read_text(), privateKey=certificate[1].read_text())
     assert device.process.wait(WAIT_SECONDS) == 1 and "with a URI in its subjectAltName" in device.log
     url = start_server(device, port, unencrypted=True, folder="{fridge}")
@@ -157,5 +166,6 @@ def test_unencrypted_client_reads_values_that_come_from_no_machine(device, scada
     scada("connect", url, "None")
     assert scada("read", "f07/door.open")[0][:3] == [False, "Boolean", "Good"]
     assert "BadUserAccessDenied" in scada("write", "f07/door.open", "Boolean", True)
+    # An offline kanban marks the folder's values as bad.
     device.await_handled(device.put({"fridge": "f07"}, connectionKey="offline"))
     assert scada("read", "f07/door.open")[0][2] == "BadNoCommunication"

@@ -134,6 +134,7 @@ def test_connector_converts_types_reports_faults_and_picks_up_nodes_created_late
     plc.add("later", 5)
     plc.server.nodes.objects.add_variable(ua.NodeId(1, plc.server.register_namespace("urn:late")), "late", 6)
     assert device.take_where(lambda got: got["later"] == 5 and got["late"] == 6)["real"] == 21.3
+    # The missing node was logged only once.
     assert device.log.count("'later'") == 1
 
 
@@ -146,6 +147,7 @@ def test_write_uses_the_nodes_type_and_sends_no_status_and_invalid_writes_are_de
         proxy.cut_after = sent.append
         write = {name: f"ns=1;s={name}" for name in ("speed", "fixed", "absent", "recipe")}
         device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{proxy.port}", "write": write, "maxAge": 3600})
+        # Each key is a part of the expected dead-letter reason.
         refused = {
             "does not fit": {"speed": 40000},
             "BadNodeIdUnknown": {"speed": 1, "absent": 1},
@@ -168,6 +170,7 @@ def test_structures_are_read_within_the_servers_operation_limits(device, plc, mo
     server.load_data_type_definitions()
     plc.add("robot", ua.Robot("R1", [ua.Axis(Speed=21.3), ua.Axis(Speed=float("inf"), Note="hot")]))
     unwatched = [plc.add(f"many{n}", n) for n in range(4)][-1]
+    # The server announces a limit of two nodes per read.
     server.get_node(ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxNodesPerRead).write_value(2, KINDS.UInt32)
     inner, sizes = server.aio_obj.iserver, []
     read, monitor = inner.attribute_service.read, inner.subscription_service.create_monitored_items
@@ -188,6 +191,7 @@ def test_structures_are_read_within_the_servers_operation_limits(device, plc, mo
     assert first["robot"] == {"Name": "R1", "Axes": [{"Speed": 21.3, "Note": None}, {"Speed": None, "Note": "hot"}]}
     assert first["machine"]["faults"] == {"robot": "at Axes, at 1, at Speed, it is infinite, which is not a number"}
     assert [first[name] for name in names[1:]] == [0, 1, 2, 3] and max(sizes) == 2
+    # The node that can't be monitored is polled instead.
     unwatched.write_value(7)
     device.take_where(lambda values: values["many3"] == 7)
 
@@ -244,6 +248,7 @@ def test_namespace_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
     assert "urn:press has moved from ns=2 to ns=3" in caplog.text
     assert resolved("ns=2;s=T", "urn:oven").reason == "the server has no namespace urn:press; if urn:oven is right now, write that after nsu="
     assert resolved("nsu=urn:a%3Bb;s=T;1", "urn:oven", "urn:a;b") == ua.NodeId("T;1", 3)
+    # The previous start did not have this address, so its earlier namespace is forgotten.
     assert resolved("ns=2;s=T", "urn:oven") == ua.NodeId("T", 2)
 
 
@@ -277,6 +282,7 @@ def test_history_fills_the_gaps_of_an_outage_and_a_restart(device, plc, subscrib
     history = [values for values in got if values["machine"]["history"]]
     assert list(dict.fromkeys(values["n"] for values in history)) == list(range(1, 215))
     facts = {"time": "2026-01-01T00:01:01.000Z", "history": True, "faults": {}, "source": "a"} | ({} if subscribe else {"interval": 200})
+    # The node `plain` has no history, so it is null in these readings.
     assert history[60] == {"n": 61, "plain": None, "machine": facts}
 
 
@@ -292,6 +298,7 @@ def test_history_fills_the_gaps_of_an_outage_and_a_restart(device, plc, subscrib
     ],
 )
 def test_secure_connection_succeeds_or_reports_the_wrong_setting(device, plc, pems, changed, sentence):
+    """`changed` overrides valid settings. `sentence` is the expected log message, or empty if the connection succeeds."""
     secure = {"certificate": "device.pem", "privateKey": "device.key", "serverCertificate": "server.pem", "username": "press", "password": "sesame"}
     sent = []
     with Proxy(plc.port) as proxy:
@@ -326,12 +333,14 @@ def test_connector_works_with_a_node_opcua_server(device, pems, tmp_path, monkey
         sighting = {"Antenna": 1, "Strength": -60, "Timestamp": "1970-01-01T00:00:01.000Z", "CurrentPowerLevel": 3}
         scan = {"CodeType": "EPC", "ScanData": {"String": "A7"}, "Timestamp": sighting["Timestamp"], "Location": None, "Sighting": [sighting]}
         assert first == {"index": 40, "uri": 40, "Level": 101.5, "Scan": scan}
+    # The server restarts with its namespaces in the other order. Reads and writes of ns=4 must follow the press.
     with started([*command, "oven", "press"], lambda: is_listening(port)):
         device.await_log("urn:press has moved from ns=4 to ns=5")
         device.put({"set": 41})
         last = device.take_where(lambda values: 40 not in (values["index"], values["uri"]))
         assert (last["index"], last["uri"], last["Scan"]) == (41, 41, scan)
         device.stop()
+        # The server does not trust the device's certificate.
         own = {"certificate": pems["device.pem"], "privateKey": pems["device.key"]}
         device.start("opcua", {"url": url, "read": read, "serverCertificate": (tmp_path / "pki/own/certs/certificate.pem").read_text(), **own})
         device.await_log("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")
@@ -377,6 +386,7 @@ def test_milo_certificate_is_found_in_a_list_of_several_certificates(device, mil
     ],
 )
 def test_a_refusal_of_milo_names_the_setting(device, milo, pems, changed, sentence):
+    """`changed` overrides valid settings. None means no security settings at all."""
     secure = {"certificate": "device.pem", "privateKey": "device.key", "serverCertificate": "server.pem", "username": "press", "password": "sesame"}
     settings = {key: pems.get(value, value) for key, value in (secure | changed).items()} if changed else {}
     device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{milo[0]}", "read": {"state": "i=2259"}, **settings})

@@ -72,6 +72,7 @@ def test_burst_lingers_to_fill_a_batch_but_a_single_kanban_is_sent_immediately()
 
 
 def test_retry_delay_does_not_grow_while_kanban_get_through():
+    # Each attempt delivers one kanban, and then fails.
     def one_for_each_connection(batch):
         batch.delivered(next(iter(batch)))
         attempt_times.append(time.monotonic())

@@ -58,6 +58,7 @@ def test_each_resend_allows_one_attempt(deliver):
 
 
 def test_redelivered_command_with_an_unknown_history_is_dead_lettered(deliver):
+    # The log has no record of the queue's earlier deliveries, so command 1 may have been written already.
     assert [deliver("1", redelivered=True), deliver("2"), deliver("1", redelivered=True)] == ["dead", "written", "dead"]
     assert deliver("3", headers=MOVED, service="b") == "dead"
 
@@ -65,6 +66,7 @@ def test_redelivered_command_with_an_unknown_history_is_dead_lettered(deliver):
 def test_a_renamed_microservice_continues_with_the_record(deliver, tmp_path):
     deliver("1", "silent")
     (tmp_path / "Data/a_1").rename(tmp_path / "Data/b_1")
+    # The record shows that command 1 was started, and that command 2 was not.
     assert [deliver(id, "unreachable", headers=MOVED, service="b") for id in "12"] == ["dead", "waits"]
     assert deliver("2", redelivered=True, headers=MOVED, service="b") == "written"
 

@@ -75,6 +75,7 @@ def test_encoding_is_detected_from_the_bytes(read, name, encoding):
     ],
 )
 def test_column_is_numeric_only_if_no_digit_is_lost(read, cells, expected):
+    """The cells form one column, which is read alone and beside another. Its cells together decide the decimal mark."""
     assert read("\n".join(["v", *cells])) == [{"v": value} for value in expected]
     assert read("\n".join(["v;n", *(f"{cell};1" for cell in cells)])) == [{"v": value, "n": 1} for value in expected]
 

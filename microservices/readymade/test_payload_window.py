@@ -76,6 +76,7 @@ def test_the_detector_keeps_its_rate_and_its_frames_while_other_readers_come_and
     monkeypatch.setenv("AION_READERS", '{"default": 3}')
     pipeline = Pipeline(here, "detector", "live", "program")
     for others in {"live": 1}, {}, {"program": 1}, {"live": 1, "program": 1}, {}:
+        # The first 12 s outlast the timeout for absent readers.
         pipeline.run(12, detector=5, **others)
         # 5 ticks per frame are 2 frames per second.
         assert pipeline.run(25, detector=5, **others) == 2
@@ -90,6 +91,7 @@ def test_a_slow_detector_that_starts_late_sets_the_rate_from_then_on(here, monke
     assert pipeline.run(7, live=1) == TICKS
     pipeline.run(40, live=1, detector=20)
     missed = pipeline.lost["detector"]
+    # 20 ticks per frame are 0.5 frames per second.
     assert pipeline.run(40, live=1, detector=20) == 0.5
     assert pipeline.lost == {"detector": missed, "live": 0} and len(pipeline.queues["detector"]) <= 2
 

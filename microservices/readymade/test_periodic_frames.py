@@ -84,6 +84,7 @@ def test_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_connector(tmp
         [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
     ):
         here, id = aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port), ids.first_id(0)
+        # 3 frames per second for 10 s, of which every tenth is sent.
         assert "a later service is too slow, so only 3 of 30 frames" in fault(here, 3, 10)
         # No alert if all frames are sent, if 25 per second still get through, or if the readers have stopped.
         assert not fault(here, 3, 1) and not fault(here, 100, 4) and not fault(here, 3, 10, reading=False)

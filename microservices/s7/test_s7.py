@@ -45,6 +45,7 @@ class TestContract(MachineContract):
 def test_each_address_form_and_type_is_read_and_missing_addresses_are_faults(device, plc, port):
     # From byte 100: the INT -2, the REAL 21.3, a REAL NaN, the LREAL 1.5, and the STRING[4] "Aä" with two unused bytes.
     plc.db_write(1, 100, bytearray.fromhex("fffe 41aa6666 7fc00000 3ff8000000000000 0402 41e45858"))
+    # 1234 in the flag word MW10, and the input bit I0.1, which is E0.1 in German notation.
     plc.write_area(Area.MK, 0, 10, bytearray([0x04, 0xD2]))
     plc.write_area(Area.PE, 0, 0, bytearray([0x02]))
     # Each name maps to an address and its expected value.

@@ -89,6 +89,7 @@ def test_string_write_respects_the_length_declared_in_the_plc(plc, kind, before,
     ],
 )
 def test_each_type_round_trips(plc, address, data, value):
+    """`data` is the value as the PLC stores it, in hex. V addresses refer to DB1."""
     plc.db[100:120] = bytes(20)
     with connected(plc.port, {"it": address}, {"it": address}) as (read, write):
         write("it", value)
@@ -100,6 +101,7 @@ def test_unrepresentable_time_is_refused_and_an_invalid_stored_time_is_a_fault(p
     plc.db[200:212] = bytes(12)
     times = {"long": "DB1.DBB200 DTL", "short": "DB1.DBB200 DT"}
     with connected(plc.port, times, times) as (read, write):
+        # A DT has no time zone, needs a real date up to 2089, and has only milliseconds.
         for value in ("2026-03-02T08:15:00Z", "2026-02-30T08:15:00", "2090-01-01T00:00:00", "2026-03-02T08:15:00.0001"):
             with pytest.raises(ValueRefusedError):
                 write("short", value)
@@ -127,7 +129,7 @@ def test_look_shows_an_address_in_each_type(plc):
     assert "real: DB1.DBD1996 REAL # 21.3" in shown and "bit0: DB1.DBX1996.0 # true" in shown and "LREAL" not in shown
 
 
-def test_the_schema_refuses_a_type_of_another_width():
+def test_schema_refuses_malformed_addresses_and_types_that_do_not_fit_their_address():
     wrong = [
         "DB1.DBW0 REAL",
         "DB1.DBD0 INT",

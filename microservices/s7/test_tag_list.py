@@ -64,6 +64,7 @@ def test_duplicate_member_names_are_prefixed_with_their_structure(tmp_path):
         ("MBYTE20", "Byte", "MB20 BYTE"),
         ("IINT4", "Word", "IW4 WORD"),
         ("DB1,C3", "Char", "DB1.DBB3 SINT"),
+        # S7 is big-endian, so a word's bit 0 is in its second byte.
         ("DB1,W4.0", "Boolean", "DB1.DBX5.0 BOOL"),
         ("DB1.DBD4.31", "Boolean", "DB1.DBX4.7 BOOL"),
         ("DB1,STRING8.20", "String", "DB1.DBB8 STRING[20]"),

@@ -2,6 +2,9 @@
 
 `device` is not a Sparkplug device. It runs the connector as AION does: `put` sends it a kanban (message), and `take` returns its next output. A
 kanban with the connection key (routing key) "offline" says that its machine is unreachable.
+
+The edge node (N) and each of its devices (D) send a BIRTH with all metrics, DATA with changes, and a DEATH. A value from before the last birth
+is sent as historical. Timestamps are in epoch milliseconds, so a small one such as 1000 marks a kanban that has waited long.
 """
 
 import ctypes
@@ -198,7 +201,7 @@ def test_delayed_values_are_sent_as_historical_and_then_as_current(device, host,
     assert summary(host.expect("NDATA")) == {"n": (2, at, False)}
 
 
-def test_a_birth_gives_steady_values_the_present_time(device, host, start):
+def test_birth_after_a_reconnect_gives_unchanged_values_the_current_time(device, host, start):
     start(device="p1")
     host.expect("NBIRTH")
     device.await_handled(device.put({"n": 1}))
@@ -222,6 +225,7 @@ def test_a_birth_before_a_backlog_does_not_pass_old_values_as_current(device, ho
         put_at(device, n * 1000, {"n": n, "steady": 7})
     device.await_outage_report("'scada' is offline")
     host.state(True, back_at := now_ms())
+    # The birth keeps the old timestamp. The backlog follows as historical, and only then are all metrics sent as current.
     assert summary(host.expect("NBIRTH"))["steady"] == (7, read_at, False)
     assert [summary(host.expect("NDATA")) for _ in range(300)] == [{"n": (n, n * 1000, True)} for n in range(1, 301)]
     assert_current(host.expect("NDATA", {"n": 300, "steady": 7}), back_at)
@@ -258,6 +262,7 @@ def test_sequence_numbers_wrap_and_restart_after_a_rebirth(device, host, start):
         host.expect("NDATA", {"n": n})
     host.command({"name": REBIRTH, "bool": True})
     host.expect("NBIRTH", birth(0, n=259) | {"Motor/State": "on"})
+    # An unchanged value is not published.
     device.put({"n": 259})
     device.put({"motor": {"state": None}})
     host.expect("NDATA", {"Motor/State": None})
@@ -273,6 +278,7 @@ def test_stop_and_kill_publish_a_death_with_the_bdseq_of_the_birth(device, host,
 
 def test_each_type_arrives_and_values_that_do_not_fit_are_dead_lettered(device, host, start):
     start(*({"name": name, "type": name} for name in DATATYPES))
+    # bdSeq is an Int64, and the rebirth metric a Boolean.
     assert {name: metric.datatype for name, metric in host.next().metrics.items()} == DATATYPES | {"bdSeq": 4, REBIRTH: 11}
     bad = device.put({"Int8": 128, "UInt8": 1.5, "Float": 1e39, "Double": "warm", "Boolean": 2, "DateTime": "noon", "String": "x" * 65_537})
     strange = device.put({"load": 1})
@@ -306,6 +312,7 @@ def test_only_fully_valid_commands_for_writable_metrics_start_a_flow(device, hos
 def test_device_is_born_with_its_first_kanban_and_dies_with_an_offline_kanban(device, host, start):
     start({"name": "n", "writable": True}, {"name": "m"}, device="{press}")
     host.expect("NBIRTH", birth(0))
+    # A device id must not contain a slash.
     bad = device.put({"press": "a/b", "n": 1})
     for press, n in (("p1", 1), ("p2", 2), ("p1", 3)):
         device.put({"press": press, "n": n})
@@ -315,6 +322,7 @@ def test_device_is_born_with_its_first_kanban_and_dies_with_an_offline_kanban(de
     host.expect("DDATA", {"n": 3}, "p1")
     host.expect("DDEATH", {}, "p2")
     assert device.take_dead()[0] == bad
+    # p2 is dead, so it is not born again, and its command is ignored.
     host.command({"name": REBIRTH, "bool": True})
     host.expect("NBIRTH", birth(0))
     host.expect("DBIRTH", {"n": 3, "m": None}, "p1")
@@ -347,6 +355,7 @@ def test_node_metrics_become_null_when_their_machine_goes_offline(device, host, 
     start({"name": "n", "field": "n.0"}, {"name": "other"})
     host.expect("NBIRTH")
     device.put({"n": [1], "other": 2})
+    # An offline kanban clears the metrics of its own fields, or all metrics if it has no fields.
     device.put(OFFLINE_READING, connectionKey="offline")
     device.put({}, connectionKey="offline")
     for values in ({"n": 1, "other": 2}, {"n": None}, {"other": None}):
@@ -363,6 +372,7 @@ def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     assert [host.expect("NDATA", {"n": 1}).metrics["n"].historical for _ in range(2)] == [True, False]
 
     host.state(False, since - 1)  # the late will of an earlier session
+    # This state is not JSON, so it is ignored too.
     host.publish("STATE/scada", "OFFLINE")
     device.await_log("ignored a message")
     device.await_handled(device.put({"n": 2}))

@@ -91,6 +91,7 @@ def test_a_column_that_begins_with_null_gets_the_type_of_its_first_value(device,
 
 
 def test_kanban_wait_until_the_table_has_matching_columns(device, database):
+    # The table lacks `amount`, and requires `needed`, which the connector does not fill.
     database.run("CREATE TABLE $TABLE (needed INTEGER NOT NULL, kanban_id VARCHAR(99) UNIQUE)")
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
     first, null, repeated = device.put({"n": 1}), device.put({}), device.put({"n": 2})
@@ -101,6 +102,7 @@ def test_kanban_wait_until_the_table_has_matching_columns(device, database):
     device.await_handled(repeated)
     device.stop()
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
+    # A duplicate adds no row. Only the kanban with a null amount is dead-lettered.
     device.await_handled(device.put({"n": 2}, id=repeated))
     assert database.run("SELECT kanban_id, amount FROM $TABLE ORDER BY amount") == [(first, 1), (repeated, 2)]
     assert device.take_dead()[0] == null and device.count("dead") == 0
@@ -154,6 +156,7 @@ def test_backlog_is_written_in_few_transactions_and_only_the_bad_kanban_is_dead_
     device.await_handled(sent[-1])
     rows = database.run("SELECT kanban_id, made FROM $TABLE ORDER BY place")
     assert [row[0] for row in rows] == sent[:77] + sent[78:]
+    # `made` is the id of the row's transaction.
     assert len({row[1] for row in rows}) < 100
     assert device.take_dead()[0] == sent[77] and device.count("dead") == 0
 
@@ -265,6 +268,7 @@ def test_copy_stores_what_insert_stores(database, opened):
     table, texts = opened(columns={name: f"{{{name}?}}" for name in types}), ["", "\\N", "\\.", "a\tb\r\n\\.\n\\", "温度 😀", "x" * 100_000, None]
     kanban = [{"t": text, "j": {"text": text}} for text in texts] + [{"f": f} for f in (-0.0, 0.0, 5e-324, 0.1 + 0.2, "-Infinity")]
     kanban += [{"n": 10**25 + 1, "b": True, "at": "2026-03-04T09:30:00.123+09:00"}, {"n": 0.1, "b": 0, "day": "2026-03-04T00:30:00Z"}]
+    # A batch uses COPY, and a single kanban INSERT. The extra 0.125 does not fit its column, and must not disturb the batch.
     assert set(write(table, *kanban, {"n": 0.125})[:-1] + [write(table, one)[0] for one in kanban]) == {""}
     copied, inserted = (
         database.run(f"SELECT t, ({', '.join(types)})::text FROM $TABLE WHERE how = '{how}' ORDER BY place") for how in ("COPY", "INSERT")
@@ -288,7 +292,7 @@ def test_views_and_rules_apply_to_a_batch(database, opened, definition):
 
 REFUSED = object()
 MOMENT = datetime(2026, 3, 4, 0, 30, tzinfo=UTC).replace(tzinfo=None)
-# For each column type, pairs of a written value and the expected stored value.
+# For each column type, pairs of a written value and the expected stored value. 12.300000190734863 is 12.3 as a 32-bit float.
 COMMON_CASES = {
     "VARCHAR(9)": [(True, "true"), (20.5, "20.5"), ("007", "007")],
     "DOUBLE PRECISION": [(340123450000000017, REFUSED), ("340123450000000017", REFUSED), ("007", REFUSED), ("20.5", 20.5), (1e300, 1e300)],
@@ -333,6 +337,7 @@ def test_names_are_case_insensitive_and_a_widened_column_takes_effect_immediatel
 @pytest.mark.parametrize("database", ["mariadb"], indirect=True)
 def test_a_table_without_transactions_gets_no_row_twice(device, database):
     database.run("CREATE TABLE $TABLE (n TINYINT) ENGINE = MyISAM")
+    # 999 does not fit a TINYINT, and MyISAM can't roll back the rows before it.
     last = [device.put({"n": n}) for n in (1, 2, 3, 4, 999, 5)][-1]
     device.start("sql", database.settings | {"columns": {"n": "{n}"}})
     device.await_handled(last)
@@ -343,8 +348,10 @@ def test_row_with_the_same_key_replaces_the_earlier_row_and_a_query_reads_the_re
     table = opened(key=["time", "press"], columns={"time": "{start}", "press": "{press?}", "most": "{most}"})
     early, late = "2026-03-04T00:30:00.000Z", "2026-03-04T00:30:10.000Z"
     assert write(table, {"start": early, "press": "p", "most": 9}, {"start": late, "press": "p", "most": 1}) == ["", ""]
+    # Keys are case-sensitive, and a null key is refused.
     rows = [{"start": late, "press": press, "most": most} for press, most in (("p", 2), ("P", 4.5), ("p", 3), (None, 7))]
     assert [bool(reason) for reason in write(table, *rows)] == [False, False, False, True]
+    # The braces in the string literal and in the comment are not placeholders.
     query = opened(
         query="select time, press, most from $TABLE where time >= {schedule.previous} and press not like '%''{}' order by most -- it's {x}"
     )
@@ -377,6 +384,7 @@ def test_a_key_needs_its_unique_index_and_replaces_no_other_row(database, opened
     with pytest.raises(TryLater, match="'key' needs a unique index on exactly id"):
         write(table, {"id": 1, "code": 7, "n": 1})
     database.run("CREATE UNIQUE INDEX i$TABLE ON $TABLE (id)")
+    # The second row replaces the first. The third has another key but the same unique `code`, so it is refused.
     reasons = [write(table, {"id": id, "code": 7, "n": n})[0] for id, n in ((1, 1), (1, 2), (2, 3))]
     assert [bool(reason) for reason in reasons] == [False, False, True]
     assert database.run("SELECT * FROM $TABLE") == [(1, 7, 2)]
@@ -391,9 +399,11 @@ def test_a_query_binds_its_values_and_its_rows_have_a_limit(database, opened):
     query = opened(query="select * from $TABLE where name = {name}")
     assert hand(query.run, {"name": hostile}).outputs[0].metadata["rows"] == [{"name": hostile, "n": 2**60 + 1, "price": 1.25}]
     assert hand(query.run, {"name": "' OR ''='"}).outputs[0].metadata["rows"] == []
+    # This query returns n * n rows.
     many = opened(query="with recursive c (n) as (select 1 union all select n + 1 from c where n < {n}) select a.n from c a, c b")
     assert "more than 10000 rows" in hand(many.run, {"n": 101}).given_up
     assert len(hand(many.run, {"n": 100}).outputs[0].metadata["rows"]) == 10_000
+    # An unknown column is retried, and a placeholder within quotes stops the connector.
     assert isinstance(hand(opened(query="select nothing_such from $TABLE").run).failure, TryLater)
     with pytest.raises(SystemExit, match="{name} is in quotes"):
         opened(query="select * from $TABLE where name like '%{name}%'")
@@ -411,23 +421,27 @@ def look_up(query, folder, form, **fields):
 def test_lookup_returns_matching_rows_or_the_error_and_escapes_formulas_in_csv(database, opened, tmp_path, monkeypatch):
     monkeypatch.setenv("AION_TIME_ZONE", "Asia/Tokyo")
     query = opened(query="select serial, mm, note, at from $TABLE where serial = {serial}")
+    # The table does not exist yet.
     assert database.settings["table"] in look_up(query, tmp_path, "table", serial="1")["error"]
     part = {"serial": "001002", "mm": -3, "note": '=1+1,"北";@x', "at": "2026-03-04T00:30:00.000Z"}
     write(opened(columns={name: f"{{{name}}}" for name in part}), part)
     assert look_up(query, tmp_path, "table", serial="001002") == {"columns": list(part), "rows": [part], "more": False}
     assert look_up(query, tmp_path, "table", serial="1002")["rows"] == []
     assert look_up(query, tmp_path, "csv", serial="001002") == [list(part), ["001002", "-3", "'=1+1,\"北\";'@x", "2026-03-04 09:30:00.000+09:00"]]
+    # Each download writes a file, and only the most recent files are kept.
     assert [look_up(query, tmp_path, "csv", serial="") for _ in range(5)] == [[list(part)]] * 5
     assert len(list(tmp_path.glob("received/*"))) == lookup.FILES_KEPT
 
 
 def test_a_lookup_shows_the_first_rows_and_downloads_all_or_none(opened, tmp_path, monkeypatch):
+    # This query returns 320 * 320 = 102,400 rows.
     query = opened(query="with recursive c (n) as (select 0 union all select n + 1 from c where n < 319) select 320 * a.n + b.n as n from c a, c b")
     table = look_up(query, tmp_path, "table")
     assert (len(table["rows"]), table["more"]) == (200, True)
     assert sorted(int(n) for [n] in look_up(query, tmp_path, "csv")[1:]) == list(range(102_400))
     monkeypatch.setattr(lookup, "MAX_FILE_BYTES", 10_000)
     assert "ask for fewer rows" in look_up(query, tmp_path, "csv")["error"]
+    # The failed download has left no file.
     assert len(list(tmp_path.glob("received/*"))) == 1
 
 
@@ -445,6 +459,7 @@ def test_writer_reopens_a_sqlite_file_that_was_removed_moved_or_replaced(opened,
         write(table, {"n": 1})
     finally:
         os.umask(umask)
+    # Despite the umask, other users such as Grafana can read the files.
     assert {path.stat().st_mode & 0o777 for path in (file.parent, *file.parent.iterdir())} == {0o755, 0o644}
     shutil.copy(file, old)
     # While Grafana reads, the next row stays in the write-ahead log.
@@ -483,6 +498,7 @@ def test_rows_reach_their_table_through_pgbouncer_and_no_session_setting_leaks(p
                     other.run("COMMIT")
                 return found
 
+            # The connector sets a statement timeout, which other clients of the pool must not inherit.
             assert timeouts() == ["0", "0"]
             names = {"good": 100, "scrap": 1}
             tables = {name: opened(url=f"postgresql://127.0.0.1:{port}/postgres", table=name, columns={"n": f"{{{name}}}"}) for name in names}
@@ -555,6 +571,7 @@ def test_insert_only_user_continues_after_a_bad_row_and_a_duplicate_kanban(devic
     device.await_handled(first := device.put({"n": 1}))
     device.stop()
     device.put({"n": 1}, id=first)
+    # The first violates the check, and the second the unique `n`.
     bad, taken, last = device.put({"n": 3276}), device.put({"n": 1}), device.put({"n": 2})
     device.start("sql", settings)
     device.await_handled(last)
@@ -572,6 +589,7 @@ def test_missing_table_privilege_is_retried_and_a_policy_refuses_only_its_row(da
     with pytest.raises(TryLater, match="permission denied"):
         write(table, {"n": 1})
     grant()
+    # Without any policy, every row is refused, so the kanban waits.
     with pytest.raises(TryLater, match="row-level security"):
         write(table, {"n": 1})
     database.run("CREATE POLICY small ON $TABLE FOR INSERT WITH CHECK (n < 5)")
@@ -680,4 +698,5 @@ def test_checkpoint_locks_out_writers_and_a_read_triggers_no_checkpoint(tmp_path
     for statement in ("CREATE TABLE t (n)", "INSERT INTO t VALUES (1)", "SELECT * FROM t"):
         with database.transaction():
             database.run(statement)
+    # Only the INSERT causes a checkpoint.
     assert others == ["database is locked"]

@@ -54,6 +54,7 @@ def test_a_wheel_with_another_hash_is_refused_and_the_environment_stays(package)
 def test_installed_packages_survive_an_update_of_python_and_of_aion(package):
     home = package / "home"
     assert "one runs" in run(package, "one")
+    # From here on, nothing can be installed again.
     shutil.rmtree(package / "wheels")
     # The interpreter has moved.
     (home / "environment/bin/python").unlink()

@@ -28,6 +28,7 @@ def parts(*named):
         (f"{FORM}; charset=ISO-8859-1", b"unit=%B0C&price=%80", {"unit": "°C", "price": "€"}),
         (FORM, b"_charset_=EUC-JP&part=%C9%F4", {"_charset_": "EUC-JP", "part": "部"}),
         (FORM, b"d=scratch&n=007&d=dent&flag&sum=1+%2B+1=2\r\n", {"d": ["scratch", "dent"], "n": "007", "flag": "", "sum": "1 + 1=2"}),
+        # Clients such as curl label any body as a form by default.
         (FORM, b'\xef\xbb\xbf{"rule": "x=1+2"}', {"rule": "x=1+2"}),
         (FORM, '{"rule": "x=1"}'.encode("utf-16"), {"rule": "x=1"}),
         (FORM, b'["a=b"]', {"body": ["a=b"]}),

@@ -67,6 +67,7 @@ class TestContract(Contract):
 
 
 def test_kanban_is_retried_beyond_five_attempts_with_backoff_and_one_warning(device, site):
+    # Every status here but 200 is retried.
     site.answers = [503] * 5 + [200, 429, 200, 302, 404, 401]
     device.start("webhook", {"url": site.url + "/hidden-path"})
     device.await_handled([device.put({"n": n}) for n in range(3)][-1])
@@ -95,6 +96,7 @@ def test_order_is_kept_when_rabbitmq_requeues_a_waiting_kanban(device, site):
 
 
 def test_fields_cannot_inject_into_url_or_headers_and_refused_requests_are_dead_lettered(device, site):
+    # The 404 is dead-lettered too, because the URL depends on the kanban.
     site.answers = [422, 404]
     settings = {"url": site.url + "/ä/{to}?q={to}", "json": {"text": "To {to}", "n": "{n.0?}"}, "token": "sesame", "answer": True}
     guid = "{6B29FC40-CA47-1067-B31D-00DD010662DA}"
@@ -112,6 +114,7 @@ def test_fields_cannot_inject_into_url_or_headers_and_refused_requests_are_dead_
 
 def test_response_is_parsed_by_its_headers_and_an_invalid_one_repeats_no_request(device, site):
     japanese = {"Content-Type": "application/json; charset=Shift_JIS", "Content-Encoding": "gzip"}
+    # A truncated response, one that is not gzip as it claims, and a valid one.
     site.bodies = [({"Content-Length": "99"}, b"cut"), (japanese, b"plain"), (japanese, gzip.compress('{"part": "部品"}'.encode("cp932")))]
     device.start("webhook", {"url": site.url, "answer": True})
     sent = [device.put({"n": n}) for n in range(3)]
@@ -175,6 +178,7 @@ def test_each_accepted_request_is_in_rabbitmq(device):
     form = {"Content_Type": "application/x-www-form-urlencoded"}
     assert post(b'{"a": "b=c"}', "/press%207?line=1", **form) == post(b"a=1&b=%C3%A4", **form) == post(iter([b'{"a"', b": 2}"])) == 202
     assert post(b"x" * 2_000_000) == 202
+    # The status 202 means that RabbitMQ has the kanban, so a kill loses none.
     device.kill()
     assert device.take()["metadata"] == {"a": "b=c", "webhook": {"path": "/press 7", "query": {"line": "1"}}}
     assert device.take()["metadata"]["b"] == "ä"
@@ -192,6 +196,7 @@ def test_requests_from_curl_arrive_intact(device, tmp_path):
         command = [require_program("curl", "curl"), "--noproxy", "*", "-so/dev/null", "-w%{http_code}", f"127.0.0.1:{port}{path}", *arguments]
         return int(subprocess.run(command, input=body, cwd=tmp_path, capture_output=True, check=True).stdout)
 
+    # Refused: invalid JSON, a query that is not UTF-8, HTTP/1.0 without a length, and an unsupported transfer encoding.
     assert curl("/", "-d", '{"press": "p7",}') == curl("/?unit=%B0C", "-d", "a=1") == 400
     assert curl("/", "-0", "-XPOST") == 411 and curl("/", "-HTransfer-Encoding: gzip, chunked", "-d", "a=1") == 501
     assert curl("/工場?a=1&a=2", "-F", "press=p7", "-F", "tag=a", "-F", "tag=傷", "-F", "photo=@写真.jpg") == 202
@@ -200,6 +205,7 @@ def test_requests_from_curl_arrive_intact(device, tmp_path):
     assert [(Path(file).name, Path(file).read_bytes()) for file in kanban["fileList"]] == [("写真.jpg", picture)]
     packed = ("-HContent-Encoding: gzip", "-HContent-Type: application/json; charset=latin1", "--data-binary", "@-")
     assert curl("/?unit=%B0C", *packed, body=gzip.compress(b'{"webhook": "\xb0"}')) == 202
+    # The body's charset also applies to the query. The body's own field `webhook` moves to `webhook.original`.
     assert device.take()["metadata"] == {"webhook": {"path": "/", "query": {"unit": "°C"}, "original": "°"}}
 
 
@@ -208,6 +214,7 @@ def test_only_a_signed_body_begins_a_flow(device):
     secret, signed = "It's a Secret to Everybody", "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17"
     post = listening(device, signature={"secret": secret})
     assert post(b"Hello, World!") == post(b"Hello, World?", X_Hub_Signature_256=signed) == post(b"", X_Hub_Signature_256="\xe4") == 401
+    # The signature may have a prefix, or be in upper case or Base64. It covers the body as sent, before decompression.
     for shown in (f"sha256={signed}", signed.upper(), base64.b64encode(bytes.fromhex(signed))):
         assert post(b"Hello, World!", X_Hub_Signature_256=shown, Host="example.com") == 202
     packed = gzip.compress(b"packed")
@@ -225,10 +232,12 @@ def test_request_repeated_with_its_idempotency_key_starts_no_second_flow(device)
 
 def test_web_pages_and_bad_bodies_begin_no_flow(device):
     post = listening(device)
+    # Without a token, requests from web pages (with an Origin) or for a host other than localhost are refused.
     assert post(b"{}", Origin="http://example.com") == post(b"{}", Host="example.com") == 403
     assert post(b"x" * 17_000_000) == 413
     assert post(b"", Content_Length="many") == 400
     assert device.count("out") == 0
+    # A listener accepts no kanban as input.
     device.put({})
     assert "only starts flows" in device.take_dead()[1]
 

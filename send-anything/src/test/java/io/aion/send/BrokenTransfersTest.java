@@ -66,6 +66,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             proxy.holdAfter = 10 << 20;
             devices.send(proxy.port);
             soon().until(() -> proxy.passed.get() > 9 << 20);
+            // RabbitMQ drops the sender's connections while the file of k0 is stalled, so it delivers k0 to k2 again.
             devices.sender.closeConnections();
             // BY_NAME is a second queue to edge-2, so k5 need not wait.
             devices.fill(DevicePair.BY_NAME, 5, 6);
@@ -134,6 +135,7 @@ class BrokenTransfersTest extends FileTransferFixture {
             }
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasSameBinaryContentAs(file);
+            // The file was sent only once, apart from two chunks and the protocol's overhead.
             assertThat(proxy.passed.get()).isLessThan((64 << 20) + 2 * CHUNK + 100_000);
             assertThat(recorder.isReading()).isTrue();
         } finally {
@@ -172,6 +174,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                                             : "does not exist");
                     soon().until(() -> !arrived.isEmpty());
                     assertThat(arrived.removeFirst().trail().id()).isEqualTo("next " + scenario);
+                    // The receiver deletes the partly received files.
                     soon().until(() -> files.below("recorder_1").isEmpty());
                 }
             }
@@ -191,6 +194,7 @@ class BrokenTransfersTest extends FileTransferFixture {
                 devices.put(DevicePair.RECORDER, "k1", files.kanban(large));
                 devices.send();
                 soon().until(() -> devices.fault().contains("the receiving disk is full"));
+                // k5 has no files, and uses a second queue to edge-2.
                 devices.fill(DevicePair.BY_NAME, 5, 6);
                 soon().until(() -> arrived.size() == 1);
                 assertThat(full.portError()).isEmpty();

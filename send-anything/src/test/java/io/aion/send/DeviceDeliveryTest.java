@@ -63,6 +63,7 @@ class DeviceDeliveryTest {
                 soon().until(() -> arrived.size() >= 300);
                 assertThat(receiver.portError()).isEmpty();
             }
+            // A second outage, during which 100 more kanban are queued.
             soon().until(() -> !devices.fault().isEmpty());
             devices.fill(DevicePair.RECORDER, 300, 400);
             try (DeviceReceiver receiver = devices.receive()) {
@@ -80,6 +81,7 @@ class DeviceDeliveryTest {
                         new Trail("k0", "flow", List.of("parent"), "sensor", 1, 0, entered, entered + 1, "00-trace"));
         assertThat(trail.sent()).isPositive();
         assertThat(devices.sender.countMessages(DevicePair.RECORDER)).isZero();
+        // edge-2 has logged each kanban once.
         assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(400);
     }
 
@@ -155,7 +157,7 @@ class DeviceDeliveryTest {
         assertThat(numbers(arrived)).isEqualTo(numbers(0, 200));
     }
 
-    /** Otherwise kanban from closed connections would use up the memory budget, and block all queues. */
+    /** Kanban from closed connections must be released, or they would fill the memory budget and block all queues. */
     @Test
     void reconnectingToAFullQueueDoesNotExhaustTheBudget() throws Exception {
         devices.receiver.policy(

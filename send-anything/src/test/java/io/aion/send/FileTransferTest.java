@@ -166,6 +166,7 @@ class FileTransferTest extends FileTransferFixture {
     void unsendableKanbanMoveToTheDeadLetterQueueAndLaterOnesArrive() throws Exception {
         Path good = files.write("good", 10);
         files.write("folder/present", 10);
+        // Only files within files.own may be sent, so the file "token" is out of bounds.
         Path deep = files.own.resolve("deep");
         Path inside = deep;
         for (int i = 0; i < 120; i++) {
@@ -176,6 +177,7 @@ class FileTransferTest extends FileTransferFixture {
         Files.createSymbolicLink(files.own.resolve("linked/l"), good);
         Files.createSymbolicLink(files.own.resolve("out"), devices.here.resolve("token"));
         Files.writeString(devices.here.resolve("token"), "secret");
+        // Each kanban, with a part of its expected dead-letter reason.
         List<Map.Entry<Kanban, String>> bad = List.of(
                 Map.entry(files.kanban(files.own.resolve("gone")), "gone does not exist; write it again"),
                 Map.entry(

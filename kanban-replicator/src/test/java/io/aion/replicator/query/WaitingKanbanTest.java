@@ -67,14 +67,17 @@ class WaitingKanbanTest {
         assertThat(waiting.behind()).isEqualTo(900);
         assertThat(waiting.missing()).isZero();
         assertThat(waiting.workMs()).isEqualTo(5_000);
+        // The camera sent one kanban per second.
         assertThat(waiting.arrivalsPerMinute()).isEqualTo(60);
     }
 
     @Test
     void kanbanAreQueuedByTheirKeyOrBecauseTheyWereSentDirectly() {
+        // Not listed, because newer kanban already explain the count of 2.
         cameraSent("dropped earlier", "default", 0);
         cameraSent("other key", "sharp", 1);
         cameraSent("blurred", "blurred", 2);
+        // An empty key marks a receipt: a log entry that is not delivered to any queue.
         cameraSent("receipt", "", 3);
         sentDirectly("by hand", "(by hand)", "reader", 4);
         sentDirectly("by hand to another", "(by hand)", "recorder", 5);
@@ -87,11 +90,13 @@ class WaitingKanbanTest {
         cameraSent("for 1", "default", 1);
         cameraSent("for 2", "default", 2);
         readerHandled("for 2", 2, 8);
+        // Instance 2 has handled the newer kanban, and instance 1 has handled none.
         assertThat(ids(findQueued(1, 10, "1"))).containsExactly("for 1");
     }
 
     @Test
     void queueCountThatIsTooHighDoesNotListOldKanban() {
+        // Older than a handled kanban, so it can't be in the queue any more.
         cameraSent("given up", "default", 1);
         cameraSent("handled", "default", 2);
         readerHandled("handled", 1, 8);
@@ -109,11 +114,12 @@ class WaitingKanbanTest {
         for (int i = 1; i <= 20; i++) {
             cameraSent("k" + i, "default", i);
         }
+        // The count may be 5 s old, so it may lack up to 5 of the 20 kanban.
         WaitingKanban waiting = findQueued(18, 20, "1");
         assertThat(ids(waiting)).hasSize(20).startsWith("k1");
         assertThat(waiting.headFound()).isTrue();
         assertThat(ids(findQueued(16, 20, "1", "k2")))
-                .as("behind one that was given up")
+                .as("the queue starts after the dead letter k2")
                 .startsWith("k3");
     }
 
@@ -122,14 +128,15 @@ class WaitingKanbanTest {
         for (int i = 1; i <= 20; i++) {
             cameraSent("k" + i, "default", i);
         }
+        // The 5 kanban of the last 5 s can't explain a count that is 12 too low.
         WaitingKanban fewer = findQueued(8, 20, "1");
         assertThat(ids(fewer)).hasSize(8).startsWith("k13");
         assertThat(fewer.headFound()).isFalse();
         assertThat(findQueued(21, 20, "1").headFound())
-                .as("one came from another device")
+                .as("RabbitMQ counted more kanban than the log has")
                 .isFalse();
         assertThat(findQueued(8, 60, "1").headFound())
-                .as("none came while RabbitMQ counted")
+                .as("the count is exact, because no kanban arrived in the 5 s before it")
                 .isTrue();
     }
 
@@ -149,6 +156,7 @@ class WaitingKanbanTest {
     void microserviceWithoutALocalSenderListsKanbanFromOtherDevices() {
         sentDirectly("from afar", "far-camera", "reader", 1);
         assertThat(ids(runQuery(Map.of("count", List.of("1"))))).containsExactly("from afar");
+        // A negative count is a bad request.
         assertThatThrownBy(() -> runQuery(Map.of("count", List.of("-1"))))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageStartingWith("400");

@@ -92,6 +92,7 @@ class BucketsTest {
             assertSameAnswers(random, all);
 
             assertMetadataMatchAsInTheDatabase(all);
+            // Three removals: 40 random kanban, the older kanban of the service "s1", and then all the rest.
             List<Ref> erased = random.ints(40, 0, all.size())
                     .mapToObj(i -> ref(all.get(i)))
                     .toList();
@@ -123,7 +124,7 @@ class BucketsTest {
     }
 
     @Test
-    void theTotalsStayExactWhenBucketsChangeBetweenThePagesOfACount() {
+    void totalsStayExactWhenBucketsChangeWhileTheyAreBeingCounted() {
         writeAndFlush(
                 IntStream.range(0, 600).mapToObj(i -> reading("k" + i, i * 100)).toList());
         try (StoreDatabase connection = StoreDatabase.connect(url, Duration.ofSeconds(30))) {
@@ -133,7 +134,8 @@ class BucketsTest {
                     new BucketContents(mongo),
                     new LogSummaries(mongo));
 
-            // The totals are counted page by page, and are returned only with the last page.
+            // The 600 readings are 100 s apart, so each has its own bucket. A call counts one page of 512 buckets, and
+            // only a call that finds no more buckets returns the totals.
             assertThat(writer.countNextPage(true, 0)).isEmpty();
             writer.remove(Set.of("k0", "k1", "k599"), Set.of("k0", "k1", "k599"));
             writer.add(List.of(RawKanban.of(reading("early", 1)), RawKanban.of(reading("late", 70_000))));
@@ -157,13 +159,14 @@ class BucketsTest {
 
     @Test
     void quietDeviceCreatesOneBucketPerMinute() {
-        // 12 readings, 11 s apart.
+        // 12 readings, 11 s apart, each flushed on its own. They span 121 s.
         for (int i = 0; i < 12; i++) {
             writeAndFlush(List.of(reading("k" + i, i * 11)));
         }
 
         assertThat(buckets().countDocuments()).isEqualTo(2);
         assertThat(findAll(bucketed, LogSelection.ALL, 5)).hasSize(12);
+        // A search by time still finds the first reading alone.
         assertThat(findAll(bucketed, LogSelection.ALL.before(Entries.START + 1), 5))
                 .hasSize(1);
     }
@@ -171,6 +174,7 @@ class BucketsTest {
     @Test
     void erasureStoresThePositionSoThatTheKanbanIsNotReadAgain() {
         Documents.write(bucketed, List.of(reading("a", 1)));
+        // The position is the offset up to which RabbitMQ's stream has been read. It normally waits for a flush.
         bucketed.setPosition("log", new LogPosition(7, "a"));
         assertThat(bucketed.position("log")).isNull();
 
@@ -182,6 +186,7 @@ class BucketsTest {
     @Test
     void aSearchDuringALongConversionIsRefusedRatherThanIncomplete() {
         database.getCollection("kanban").insertMany(randomLog(new Random(1), 600));
+        // Duration.ZERO gives the search no time to wait for the conversion.
         try (KanbanStore withoutWait =
                 new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(30)), Duration.ZERO, 1 << 20)) {
             assertThatThrownBy(() -> withoutWait.find(LogSelection.ALL, 1)).isInstanceOf(LogConvertingException.class);
@@ -192,6 +197,7 @@ class BucketsTest {
     @Test
     void logOfAnEarlierReleaseIsConvertedCompletely() {
         List<Document> all = randomLog(new Random(1), 1_199);
+        // This ID looks like a MongoDB ObjectId.
         all.add(reading("0123456789abcdef01234567", 1));
         database.getCollection("kanban").insertMany(all);
         Documents.write(inMemory, all);
@@ -207,6 +213,7 @@ class BucketsTest {
     void kanbanAreStoredAgainAfterACrashThatLeftOnlyTheirBucketHeader() {
         List<Document> all = randomLog(new Random(2), 100);
         writeAndFlush(all);
+        // The headers are in another collection, and remain.
         buckets().deleteMany(new Document());
 
         assertThat(bucketed.find(LogSelection.ALL, 10).kanban()).isEmpty();
@@ -218,6 +225,7 @@ class BucketsTest {
     void crashDuringConversionShowsNoKanbanTwiceAndErasureRemovesBothCopies() {
         List<Document> all = randomLog(new Random(3), 100);
         writeAndFlush(all);
+        // The crash left each kanban both in a bucket and in the old collection.
         database.getCollection("kanban").insertMany(all);
 
         assertThat(findAll(bucketed, LogSelection.ALL, 30)).hasSize(100);

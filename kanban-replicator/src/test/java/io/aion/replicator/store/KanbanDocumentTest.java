@@ -86,7 +86,7 @@ class KanbanDocumentTest {
                 .appId("who-sent-it-on-before")
                 .build();
         byte[] body = bytes("{\"connectionKey\":\"other\",\"n\":1}");
-        // The key is to.<sender>.<instance>.<queue>, in which a dot is escaped as %2E.
+        // The key is to.<sender>.<instance>.<queue>, in which a dot is escaped as %2E. A further part is ignored.
         for (String key : List.of("to.face%2Eid.012.my%2Equeue", "to.face%2Eid.012.my%2Equeue.vision")) {
             LogEntry entry = new LogEntry(9, 1, properties, "traced", key, body);
             StoredKanban read =
@@ -96,6 +96,7 @@ class KanbanDocumentTest {
             assertThat(read.instanceNumber()).isEqualTo(12);
             assertThat(read.key()).isEqualTo("my.queue");
         }
+        // A message with an invalid escape in its key is still logged.
         LogEntry malformedKey = new LogEntry(9, 1, properties, "traced", "to.a.%zz", body);
         assertThat(KanbanDocument.of(malformedKey, NOW)).hasSize(1);
     }
@@ -111,16 +112,18 @@ class KanbanDocumentTest {
                 StoredKanban.of(KanbanDocument.of(sentToDevice, NOW).getFirst().raw());
         assertThat(read.toDevice()).isEqualTo("edge.2");
         assertThat(read.instanceNumber()).isEqualTo(1);
+        // The routing key alone gives the key and the device.
         StoredKanban unread = StoredKanban.of(
                 KanbanDocument.withoutBody(sentToDevice, NOW, "no matter why").raw());
         assertThat(unread.key()).isEqualTo("x.y");
         assertThat(unread.toDevice()).isEqualTo("edge.2");
-        // status-kanban sent this one. It knows that no device has that name, so the kanban stayed on this device.
+        // The body names a device, but the routing key does not. The kanban therefore stayed on this device.
         LogEntry stayed =
                 new LogEntry(9, 1, properties, "after.watch", Names.afterKey("x.y", 1), KanbanCodec.toJson(kanban));
         read = StoredKanban.of(KanbanDocument.of(stayed, NOW).getFirst().raw());
         assertThat(read.device()).isEqualTo("edge.2");
         assertThat(read.toDevice()).isEmpty();
+        // A message with an invalid key and body is still logged.
         LogEntry malformed = new LogEntry(9, 1, properties, "after.watch", "%zz.1.device.%z", bytes("{"));
         assertThat(KanbanDocument.of(malformed, NOW)).hasSize(1);
     }
@@ -149,6 +152,7 @@ class KanbanDocumentTest {
                         && kanban.key().isEmpty()
                         && kanban.at() == Entries.START + 9
                         && kanban.bodyError().isEmpty());
+        // A progress report is not logged, and an invalid receipt is logged as one document with an error.
         LogEntry progress = new LogEntry(9, 1, properties, "after.watch", Names.progressKey(2), body);
         assertThat(KanbanDocument.of(progress, NOW)).isEmpty();
         LogEntry broken = new LogEntry(9, 1, properties, "after.watch", Names.receiptKey(2), bytes("[{}]"));

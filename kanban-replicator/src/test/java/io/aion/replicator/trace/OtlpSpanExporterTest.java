@@ -131,12 +131,15 @@ class OtlpSpanExporterTest {
         assertThat(spans.get(1).path("name").asString()).isEqualTo("process watch");
         assertThat(spans.get(1).path("startTimeUnixNano").asString()).isEqualTo((Entries.START + 1_700) + "000");
         assertThat(spans.get(1).path("endTimeUnixNano").asString()).isEqualTo((Entries.START + 1_900) + "000");
+        // The second parent, "other", becomes a link.
         assertThat(spans.get(2).path("links")).hasSize(1);
         JsonNode resource = requests.element().path("resourceSpans").get(0).path("resource");
+        // The resource names the microservice, its instance and the device.
         assertThat(resource.toString())
                 .contains("\"sensor\"")
                 .contains("sensor-001")
                 .contains("cell-7");
+        // The kanban's metadata is not exported.
         assertThat(requests.toString()).doesNotContain("hunter2");
         assertThat(authorizations).containsOnly("Bearer abc");
     }
@@ -202,6 +205,7 @@ class OtlpSpanExporterTest {
                         "http://c:4318",
                         "d")
                 .orElseThrow();
+        // The variable overrides the setting. Neither toString() nor an error message reveals credentials.
         assertThat(whole.endpoint().getPath()).isEqualTo("/x");
         assertThat(whole).hasToString("https://c/x");
         assertThatThrownBy(() -> OtlpCollector.of(name -> null, "collector:4317?pw=hunter2", "d"))

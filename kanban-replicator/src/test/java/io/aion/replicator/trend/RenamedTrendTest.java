@@ -48,6 +48,7 @@ class RenamedTrendTest {
             write(name, minute, 1, Map.of("name", "press-1", "source", name));
             write(name, minute, 2, Map.of("unit", "left", "source", name));
             write(name, minute, 3, Map.of("source", name));
+            // "scaled" forwards readings of the renamed microservice. "gone" is unrelated, and must never appear.
             write("scaled", minute, 4, Map.of("source", name));
             write("gone", minute, 99, Map.of("name", "press-1"));
             store.flush();
@@ -83,6 +84,7 @@ class RenamedTrendTest {
                     task.summarizeAll();
                 }
             }
+            // The last two arguments are the heat that identifies the case, and the number of readings.
             assertReadings("new", "press-1", 1, 60);
             assertReadings("new", "new/left", 2, 61);
             assertReadings("new", "new", 3, 60);
@@ -93,6 +95,7 @@ class RenamedTrendTest {
 
     @Test
     void tagsFromBeforeTheRenameAreFoundAndMalformedRenamesAreRejected() throws InterruptedException {
+        // In minute 10, the microservice was still called "old".
         assertThat(controller
                         .tags("new", "machine.name", "press-1", START + 10 * MINUTE, RENAMED)
                         .tags())

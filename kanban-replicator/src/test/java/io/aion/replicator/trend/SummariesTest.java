@@ -118,8 +118,9 @@ class SummariesTest {
                 .filteredOn(point -> point.max() > 20)
                 .map(Trend.Point::max)
                 .containsExactly(999.0);
+        // Each burst follows a gap.
         assertThat(points).filteredOn(Trend.Point::gap).hasSize(14);
-        // Bit 2 of "faults" is clear at hour 0, and set at hour 12.
+        // Bit 2 of "faults" is clear at hour 0, and set at hour 12. Each of the two bursts gives two points.
         assertThat(trend(new Query("faults.2", 0, 13 * HOUR, 0, MINUTE)).points())
                 .map(Trend.Point::state)
                 .containsExactly("false", "false", "true", "true");
@@ -128,6 +129,8 @@ class SummariesTest {
     @Test
     void tagThatAppearsLaterIsSummarizedUnlessTheMemoryBudgetIsExhausted() throws IOException {
         MachineSummary summary = new MachineSummary(new MachineSummary.Budget());
+        // A new tag needs a sample for each earlier reading. The budget of 4 MiB holds about 65,000 such samples, which
+        // is enough for "soon" but not for "late". A summarized tag covers all 100,000 readings.
         for (int millis = 0; millis < 100_000; millis++) {
             String tag = millis == 1_000 ? "soon" : millis == 99_000 ? "late" : "first";
             summary.add(TagReader.Reading.of(millis, Map.of(tag, 1, "machine", Map.of("partial", true))));
@@ -142,12 +145,12 @@ class SummariesTest {
     }
 
     @Test
-    void pagesThatTimeOutStillReturnEachReadingOnce() {
+    void queriesThatTimeOutAndAreContinuedReturnEachReadingOnce() {
         writeAnHour();
         int count = 0;
         AtomicLong nanos = new AtomicLong();
         for (long to = HOUR; to > 0; ) {
-            // Each look at the clock takes 5 s, so every page runs out of time.
+            // The clock advances 5 s per call, so each query times out. The next one ends at the time that it reached.
             Trend page = trend(new Query("heat", 0, to, 0, MINUTE), () -> nanos.addAndGet(5_000_000_000L));
             assertThat(page.reached() - START).isLessThan(to);
             count += page.points().stream().mapToInt(Trend.Point::count).sum();
@@ -172,6 +175,7 @@ class SummariesTest {
         writeAnHour();
         long size = store.size().bytes();
         List<Document> summaries = collection("summaries").find().into(new ArrayList<>());
+        // The log is smaller without the summaries.
         collection("summaries").deleteMany(new Document());
         restart();
         assertThat(store.size().bytes()).isLessThan(size);
@@ -179,6 +183,7 @@ class SummariesTest {
         restart();
         assertThat(store.size().bytes()).isEqualTo(size);
 
+        // Retention removes the first 24 minutes, including the spike.
         store.removeOldest(LogSelection.ALL.before((START + 24 * MINUTE) * 1_000), 1_000);
         // The remaining 36 minutes have 15 readings each.
         assertCountAndMax(540, 20);
@@ -191,10 +196,12 @@ class SummariesTest {
     void duplicateReadingChangesNothingButALateReadingIsCounted() {
         writeAnHour();
         restart();
+        // The same time gives the same ID, so this reading is a duplicate.
         writeHeat(SPIKE, 999);
         store.flush();
         assertThat(store.unsummarizedPeriods()).isEmpty();
         assertCountAndMax(900, 999);
+        // The late reading counts while it is buffered, after the flush, and in the new summary.
         writeHeat(SPIKE + 1, 1_000);
         assertCountAndMax(901, 1_000);
         store.flush();
@@ -208,6 +215,7 @@ class SummariesTest {
         writeAnHour();
         writeHeat(SPIKE + 1, 20);
         store.flush();
+        // An erasure changes the period between reading it and storing its summaries.
         LogPeriod period = store.unsummarizedPeriods().getFirst();
         store.remove(List.of(new Ref("k" + SPIKE, "k" + SPIKE)));
         store.putSummaries(period, Map.of());
@@ -215,8 +223,9 @@ class SummariesTest {
     }
 
     @Test
-    void summariesAreNotTrustedAfterAnEarlierReleaseChangedTheLog() {
+    void summariesThatNoLongerMatchTheirBucketsAreIgnoredAndDeleted() {
         writeAnHour();
+        // Erases the spike but restores the summaries, as an earlier release that ignores summaries would leave them.
         List<Document> summaries = collection("summaries").find().into(new ArrayList<>());
         store.remove(List.of(new Ref("k" + SPIKE, "k" + SPIKE)));
         collection("summaries").deleteMany(new Document());
@@ -231,7 +240,7 @@ class SummariesTest {
     @Test
     void summariesThatAKillLeftIncompleteAreRebuilt() {
         writeAnHour();
-        // The state after the first write of a period, and after all but the last write of its deletion.
+        // Leaves what a kill during a write or a deletion would: for each period, an unusable manifest and no data.
         collection("summaries")
                 .updateMany(
                         Filters.exists("digest"),
@@ -239,8 +248,10 @@ class SummariesTest {
         collection("summaries").deleteMany(Filters.exists("data"));
         assertCountAndMax(900, 999);
         restart();
+        // Four periods of the hour, and a fifth for its last bucket, whose time span ends after 01:00.
         assertThat(store.unsummarizedPeriods()).hasSize(5);
         summarize();
+        // Without the buckets, the trend can only come from the rebuilt summaries.
         collection("buckets").deleteMany(Filters.lt("_id", "2026-01-01T01:00"));
         assertCountAndMax(900, 999);
     }

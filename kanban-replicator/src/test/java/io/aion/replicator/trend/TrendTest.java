@@ -104,6 +104,8 @@ class TrendTest {
         writeReading(641, "'other':1,'machine':{'partial':false}");
         writeReading(642, "'machine':{'partial':true}");
         store.flush();
+        // The gaps come from the null at 602, the outage at 605, and the silence after 606. The full reading at 641
+        // lacks the tag, which ends the line.
         Trend trend = heatTrend(599, 700, 0, false);
         assertThat(formatPoints(trend)).isEqualTo("599:20 600:20 601:21 | 604:30 | 606:31 | 640:32");
         assertThat(trend.held()).isTrue();
@@ -117,6 +119,8 @@ class TrendTest {
         writeReading(1_500, "'heat':null");
         writeReading(1_800, "'heat':true");
         store.flush();
+        // True is 1. A value holds for up to an hour, so only the null causes a gap. The points at 900, 1499 and 1999
+        // mark where a held value enters the range or ends.
         assertThat(formatPoints(heatTrend(900, 2_000, 3_600_000, false)))
                 .isEqualTo("900:1 1000:0 1499:0 | 1800:1 1999:1");
     }
@@ -133,6 +137,7 @@ class TrendTest {
                 .hasSizeLessThanOrEqualTo(2_000)
                 .anyMatch(one -> one.max() == 999)
                 .anyMatch(one -> one.min() == -5);
+        // An export returns about 5,000 readings at once, so it takes two queries.
         Trend newest = heatTrend(0, 6_000, 0, true);
         assertThat(newest.reached()).isGreaterThan(START);
         Trend rest = controller.trend("plcs", "heat", "machine.name", "", START, newest.reached(), 0, "", true, 0, "");
@@ -142,10 +147,12 @@ class TrendTest {
     @Test
     void trendHasOnlyTheAlarmEventsOfItsMachineTagAndRules() throws Exception {
         write("limits", "raised", 1, alarm("a", "heat", ""));
+        // Another machine, another tag, and a rule that the query does not name.
         write("limits", "raised", 2, alarm("b", "heat", ""));
         write("limits", "raised", 3, alarm("a", "bar", ""));
         write("hidden", "raised", 4, alarm("a", "heat", ""));
         write("limits", "cleared", 5, alarm("a", "heat", ""));
+        // Removing an alarm's limit is not an event.
         write("limits", "cleared", 6, alarm("a", "heat", ",'reason':'removed'"));
         store.flush();
         assertThat(controller
@@ -163,6 +170,7 @@ class TrendTest {
         writeReading(2, "'heat':null,'bar':4,'machine':{'name':'a','partial':true,'faults':{'bar':'Uncertain'}}");
         write("plcs", "online", 3, "'machine':{'name':'a'}");
         writeReading(3, "'heat':null,'machine':{'name':'b','offline':'no answer'}");
+        // Each string has the tag, value, quality and time in milliseconds. "aionPage" is AION's own field, not a tag.
         assertThat(controller.tags("plcs", "machine.name", "a", 0, "").tags())
                 .map(tag -> tag.field() + " " + tag.value() + " " + tag.quality() + " " + (tag.at() - START))
                 .containsExactly(
@@ -173,7 +181,7 @@ class TrendTest {
     }
 
     @Test
-    void findsPlainJsonMessagesAtAnyOffsetOfTheMachineId() throws Exception {
+    void findsPlainJsonMessagesWhereverTheMachineIdIsInTheBody() throws Exception {
         for (int second = 0; second < 6; second++) {
             writeBody("plcs", "default", second, "{'heat':7,'note':'" + "x".repeat(second) + "','tank':'north'}");
         }
@@ -184,7 +192,7 @@ class TrendTest {
     }
 
     @Test
-    void fetchesOnlyItsSectionAndTheBucketsOfEarlierReleases() throws Exception {
+    void bucketsAreSplitByMachineAndThoseWithoutASectionAreStillRead() throws Exception {
         try (StoreDatabase database = StoreDatabase.connect(url, Duration.ofSeconds(10))) {
             var headers = database.template().getCollection("bucketHeaders");
             for (int second = 0; second < 30; second++) {
@@ -199,13 +207,13 @@ class TrendTest {
             assertThat(headers.countDocuments()).isEqualTo(24);
             assertThat(headers.countDocuments(Filters.eq("sections", LogSection.keyOf("plc-7"))))
                     .isEqualTo(3);
-            // As after a rollback and another upgrade.
+            // Removes the section from the buckets of the second flush, as if an earlier release had written them.
             assertThat(headers.updateMany(Filters.eq("from", (START + 10_000) * 1_000), Updates.unset("sections"))
                             .getModifiedCount())
                     .isEqualTo(8);
         }
         assertThat(heatTrendOf("plc-7", 0, 30, 1).points()).hasSize(30).allMatch(one -> one.mean() == 7);
-        // Retention rewrites the first buckets.
+        // Retention removes the first 5 s, and so rewrites the first buckets.
         store.removeOldest(LogSelection.ALL.before((START + 5_000) * 1_000), 1_000);
         assertThat(heatTrendOf("plc-7", 0, 30, 1).points()).hasSize(25);
     }
@@ -235,10 +243,12 @@ class TrendTest {
         for (long to = START + 13_000_000; to > START; ) {
             Trend part = controller.trend("plcs", "heat", "machine.name", "a", START, to, 0, "", true, 1, "");
             assertThat(part.reached()).isLessThan(to);
+            // A part ends after about 5,000 readings, and 1,000 readings share each send time.
             assertThat(part.points()).hasSizeLessThan(6_001);
             all.addAll(part.points());
             to = part.reached();
         }
+        // Only the very first point follows a gap.
         assertThat(all)
                 .hasSize(12_000)
                 .doesNotHaveDuplicates()
@@ -252,6 +262,7 @@ class TrendTest {
             writeReading(second, "'heat':'%s','machine':{'name':'a'}".formatted(second == 2 ? "停止" : "run"));
             writeReading(second, "'heat':%d,'machine':{'name':'b'}".formatted(second * 10));
         }
+        // Each change of state gets a point, and so does the last value.
         assertThat(heatTrendOf("a", 0, 60, 10_000).points())
                 .map(Trend.Point::state)
                 .containsExactly("run", "停止", "run", "run");
@@ -268,6 +279,7 @@ class TrendTest {
         List<Object> tags = new ArrayList<>();
         for (long to = Long.MAX_VALUE; to > START; ) {
             AlarmScan.LoggedAlarms part = controller.alarms("limits", "tag", START, to);
+            // A response ends after about 500 events.
             assertThat(part.events()).hasSizeLessThan(1_000);
             part.events().forEach(one -> tags.addAll(one.fields().values()));
             to = part.reached();
@@ -282,6 +294,7 @@ class TrendTest {
         for (int second = 0; second < words.size(); second++) {
             writeReading(second, words.get(second) + "'machine':{'partial':true}");
         }
+        // Two spellings of bit 3, which is set only in 9. It holds through the empty reading, and the null is a gap.
         for (String bit : List.of("faults.3", "faults bit3")) {
             Trend trend = controller.trend("plcs", bit, "machine.name", "", START, START + 9_000, 0, "", false, 1, "");
             assertThat(formatPoints(trend)).isEqualTo("| 0:0 1:1 2:1 | 4:0");

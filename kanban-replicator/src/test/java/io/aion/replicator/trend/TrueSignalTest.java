@@ -60,7 +60,7 @@ class TrueSignalTest {
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
-    /** Its timer stands still, because a page that ends on a slow machine would split a second. */
+    /** Its timer is stopped, because a query that timed out on a slow machine could end within a second. */
     private final TrendController controller = new TrendController(
             store, Clock.fixed(Instant.ofEpochMilli(START).plusSeconds(86_400), ZoneOffset.UTC), () -> 0);
 
@@ -100,6 +100,7 @@ class TrueSignalTest {
                 for (int step : List.of(1, 7, 60, 360)) {
                     int from = random.nextInt(LENGTH / 3);
                     int to = LENGTH - 120 - random.nextInt(LENGTH / 3);
+                    // Avoids an end at which gaps are still ambiguous, and more points than the controller returns.
                     to = isSlowRateNew(to) ? slowFrom : to;
                     from = Math.max(from, to - 4_000 * step);
                     assertNumbers(trend("kw", from, to, reader.hold, step), from, to, step);
@@ -133,6 +134,7 @@ class TrueSignalTest {
         }
         logAll();
         summarize();
+        // (9 * 100 + 200) / 10 = 110
         assertThat(trend("grams", 0, 3_660, 0, 60).subList(0, 60))
                 .allSatisfy(point -> assertThat(point.mean()).isCloseTo(110, within(1e-9)));
     }
@@ -156,6 +158,7 @@ class TrueSignalTest {
 
     @Test
     void eachIrregularReadingOfAFailingConnectionFollowsAGap() {
+        // One reading per second, and then six at irregular intervals.
         IntStream.concat(IntStream.range(0, 100), IntStream.of(120, 170, 200, 280, 300, 345))
                 .forEach(second -> send(second * 1_000L, Map.of("kw", 1), Map.of()));
         logAll();
@@ -167,10 +170,11 @@ class TrueSignalTest {
         for (int second = 0; second < LENGTH; second += 2) {
             send(second * 1_000L, Map.of("kw", 10), Map.of());
         }
+        // Measured at 605 s, but sent at 3,000 s.
         send(3_000_000, Map.of("kw", 70), measuredAt(605));
         logAll();
         summarize();
-        // The true mean is 11 kW. A summary does not know where the second of the late reading ends.
+        // One second of 70 kW makes the minute's true mean 11 kW. A summary does not know how long that value lasted.
         assertThat(trend("kw", 0, 3_600, Reader.ONLY_CHANGES.hold, 60))
                 .filteredOn(point -> point.max() == 70)
                 .singleElement()
@@ -300,7 +304,7 @@ class TrueSignalTest {
         return (int) ((point.at() - START) / 1_000);
     }
 
-    /** Reads a trend in pages, as a dashboard does. {@code step} is the seconds per point. */
+    /** Reads a trend in several requests, as a dashboard does. {@code step} is the seconds per point. */
     private List<Point> trend(String field, int from, int to, long hold, int step) {
         List<Point> points = new ArrayList<>();
         long start = START + from * 1_000L;
