@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
  * Runs two complete send-anything services, which forward kanban (messages) between devices, through the life cycle of
  * their trust: from joining (pairing) to removal.
  *
- * <p>{@code call(status, method, path, body)} sends an HTTP request and asserts its status.
+ * <p>{@code call(status, method, path, body)} sends an HTTP request and asserts its status. edge-1 sends, and
+ * edge-2 receives. {@code put} and {@code fill(queue, from, to)} queue kanban on edge-1, and {@code dead()} waits for
+ * the next one in its dead-letter queue.
  */
 @OnRabbitMq
 @Tag("more")
@@ -56,10 +58,13 @@ class JoinedDevicesTest {
             Path file = Files.createDirectories(devices.here.resolve("Data/sensor_1"))
                     .resolve("note");
             Files.writeString(file, "hello");
+            // Before the devices have joined, a kanban waits, and the health status says why.
             devices.put(DevicePair.RECORDER, "k0", Kanban.empty().withFiles("", List.of(file.toString())));
             soon().until(() ->
                     edge1.health().contains("have not joined (paired with) each other; run 'aionctl device invite'"));
 
+            // Joining needs the code of an invitation. "allow" lists the microservices that the other device may send
+            // to.
             edge1.call(400, "POST", "/api/trust", "{\"code\":\"edge-2\"}");
             String code = edge2.call(200, "POST", "/api/trust/invitations", "{\"allow\":[]}")
                     .replaceAll("^\\{\"code\":\"|\"}$", "");
@@ -67,6 +72,8 @@ class JoinedDevicesTest {
             assertThat(edge1.call(200, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"allow\":[\"siren\"]}"))
                     .contains("\"name\":\"edge-2\"", "\"allowed\":[\"siren\"]");
 
+            // The invitation allowed none, so k0 is dead-lettered. Once "recorder" is allowed, k1 arrives with its
+            // file.
             assertThat(devices.dead().reason())
                     .contains("does not let 'edge-1' send to 'recorder'", "aionctl device allow edge-1 recorder");
             assertThat(edge2.call(200, "PUT", "/api/trust/edge-1", "{\"allow\":[\"recorder\"]}"))
@@ -76,6 +83,7 @@ class JoinedDevicesTest {
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasContent("hello");
 
+            // An operator can list, pause and resume the transfers.
             soon().untilAsserted(() -> assertThat(edge1.call(200, "GET", "/api/transfers", ""))
                     .contains("\"device\":\"edge-2\"", "\"state\":\"", "\"limit\":null", "\"transfers\":[]"));
             edge1.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":true}");
@@ -83,6 +91,7 @@ class JoinedDevicesTest {
                     .contains("\"state\":\"paused\"", "transfer resume edge-2");
             assertThat(edge1.health()).contains("paused by an operator");
             edge1.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":false}");
+            // An unknown device, a request without "paused" and an unknown kanban are refused.
             edge1.call(404, "PUT", "/api/transfers/edge-9", "{\"paused\":true}");
             edge1.call(400, "PUT", "/api/transfers/edge-2", "{}");
             edge1.call(404, "DELETE", "/api/transfers/edge-2/k9", "");
@@ -97,6 +106,7 @@ class JoinedDevicesTest {
                 // closes.
                 soon().until(() -> arrived.size() == 2 && !edge1.isSending());
 
+                // After the receiver has removed edge-1, a new kanban stays in edge-1's queue.
                 kitchen.call(200, "DELETE", "/api/trust/edge-1", "");
                 kitchen.call(404, "DELETE", "/api/trust/edge-1", "");
                 soon().until(() -> edge1.health().contains("one has removed the other"));
@@ -121,6 +131,7 @@ class JoinedDevicesTest {
                     RECEIVING,
                     FreePorts.next(),
                     "--aion.send-anything.plain-text=true")) {
+                // edge-7 has not joined, so it may use plain text.
                 soon().ignoreExceptions().until(() -> greet("edge-7", edge2.port) instanceof Frame.Welcome);
                 assertThat(greet("edge-1", edge2.port))
                         .isInstanceOfSatisfying(

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.Test;
  *
  * <p>In the mode "send", the program sends a fixed series of valid and invalid kanban. In the mode "take", it receives
  * kanban. It prints one JSON line for each, in which a kanban's number {@code i} appears as a float, such as 3.0.
+ *
+ * <p>{@code devices} has a sender, edge-1, and a receiver, edge-2. {@code put} and {@code fill(queue, from, to)} queue
+ * kanban on edge-1, {@code fault()} says why they wait, and {@code dead()} waits for the next dead letter.
  */
 @OnRabbitMq
 @Tag("more")
@@ -44,9 +47,12 @@ class OriginalDevicesTest {
                 KanbanReader recorder = devices.record(arrived)) {
             port.start();
             soon().until(() -> port.port() > 0);
+            // A current AION that sends to the port for the original's protocol is told that the port is wrong.
             devices.send(port.port());
             soon().until(() -> devices.fault().contains("but not at its device-to-device port"));
             try (PythonDevice original = new PythonDevice("send", port.port(), home)) {
+                // The series: no files, with files, a wrong hash, ".." in a folder name, ".." in a file name, a size
+                // that is too small, a misspelt receiver, an early end, an aborted upload, and files with equal names.
                 assertThat(original.awaitEnd())
                         .satisfiesExactly(
                                 answer -> assertThat(answer).contains("\"alone\", \"status\": \"OK\""),
@@ -77,7 +83,7 @@ class OriginalDevicesTest {
             assertThat(Stream.of(same.get(0), same.get(1), same.get(2) + "/one", same.get(3) + "/one"))
                     .map(file -> Files.readString(Path.of(file)))
                     .containsExactly("deep", "another deep", "one", "another one");
-            // Only the files of the two valid kanban remain. The receiver may notice the aborted upload last.
+            // Only the 4 files of "files" and the 5 of "same names" remain, once the aborted upload is cleaned up.
             soon().until(() -> files(devices.there).size() == 4 + 5);
             assertThat(devices.receiver.countMessages(Names.LOG_STREAM)).isEqualTo(3);
             assertThat(recorder.isReading()).isTrue();
@@ -130,11 +136,12 @@ class OriginalDevicesTest {
                 // k0, k1, and the 17 kanban numbered 3 to 19.
                 soon().until(() -> original.lines.size() >= 19);
                 assertThat(original.lines.get(1))
-                        .as("handed on once, and the kanban with a missing file never")
+                        .as("the failed kanban is sent once, and the one with a missing file never")
                         .contains("fails", "Failed");
                 for (int i = 3; i < 20; i++) {
                     assertThat(original.lines.get(i - 1)).contains("\"i\": " + i + ".0");
                 }
+                // The original lists folders first. Files with the same name get their folder's name as a prefix.
                 assertThat(original.lines.getFirst())
                         .contains("\"device\": \"edge-2\"", "\"service\": \"recorder_1\"", "\"status\": \"OK\"")
                         .contains(Stream.of("many", "large", "small", "left_shot", "right_shot")
@@ -148,18 +155,19 @@ class OriginalDevicesTest {
                 assertThat(there.resolve("left_shot")).hasContent("left");
                 assertThat(there.resolve("right_shot")).hasContent("right");
 
-                // A kanban that names its target device itself is routed by the sending device's services.yml.
-                // The original has no erasure notices, so this notice must be dropped instead of dead-lettered.
+                // BY_NAME holds kanban that name only a device. The sender's services.yml selects the microservice.
+                // tell() puts a notice to erase data there. The original has no such notices, so it must be dropped.
                 ErasuresTest.tell(devices);
                 devices.fill(DevicePair.BY_NAME, 30, 31);
                 soon().until(() -> original.lines.size() == 20);
                 assertThat(devices.sender.countMessages(Names.DEAD))
-                        .as("an erasure is nothing for it, and no kanban that somebody has to look after")
+                        .as("the erasure notice is not dead-lettered")
                         .isZero();
                 assertThat(original.lines.getLast()).contains("recorder_1", "30.0");
                 soon().until(() -> devices.sender.countMessages(DevicePair.RECORDER) == 0);
                 assertThat(devices.fault()).isEmpty();
             }
+            // The device is upgraded: a current AION now listens on the same port.
             devices.fill(DevicePair.RECORDER, 40, 42);
             try (DeviceReceiver updated = devices.receive()) {
                 soon().until(() -> arrived.size() == 2);
@@ -180,6 +188,7 @@ class OriginalDevicesTest {
             devices.put(DevicePair.RECORDER, "paused", large);
             devices.put(DevicePair.RECORDER, "cancelled", large);
             devices.fill(DevicePair.RECORDER, 3, 4);
+            // A low limit, in bytes per second, keeps an upload in progress until the test has acted.
             devices.sendAtMost("20K");
             awaitUpload(devices, "paused");
 
@@ -195,6 +204,7 @@ class OriginalDevicesTest {
             assertThat(devices.senders().cancel("edge-2", "cancelled")).isEqualTo(CancelResult.DONE);
             assertThat(devices.dead().reason()).contains("cancelled by an operator", "may already have this kanban");
             soon().until(() -> original.lines.stream().anyMatch(line -> line.contains("\"i\": 3.0")));
+            // Only "paused" and kanban 3 were received successfully.
             assertThat(original.lines)
                     .filteredOn(line -> line.contains("\"OK\""))
                     .hasSize(2);
@@ -216,6 +226,7 @@ class OriginalDevicesTest {
             SensorFiles files = new SensorFiles(devices);
             devices.put(DevicePair.RECORDER, "breaks", files.kanban(files.write("large", 20_000_000)));
             devices.fill(DevicePair.RECORDER, 3, 4);
+            // The proxy disconnects after 15 MB of the 20 MB.
             proxy.cutAt = 15_000_000;
             devices.send(proxy.port);
             assertThat(devices.dead().reason()).contains("may already have this kanban");
@@ -226,7 +237,7 @@ class OriginalDevicesTest {
                             line -> assertThat(line).contains("OK", "3.0"));
             soon().until(() -> devices.senders().statuses().values().stream().noneMatch(DeviceSenderStatus::isBusy));
 
-            // The connection stays open, but no more data arrives.
+            // The device vanishes: the connection stays open, but no more data arrives.
             proxy.holdAfter = 0;
             devices.fill(DevicePair.RECORDER, 4, 5);
             soon().until(() -> !devices.fault().isEmpty());

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * <p>FrameLevelSender writes the frames of a file transfer one by one. {@code offer(kanbanId, totalBytes)} starts a
  * transfer, {@code segment('f', path, fileSize, offset, data)} adds file data to a chunk, and {@code send()} sends the
  * chunk. {@code end(chunkCount)} and {@code refusal(chunkCount)} finish the transfer and return the receiver's answer.
+ * A kanban is a message. The receiver stores its files for {@code recorder_1}, instance 1 of "recorder".
  */
 @OnRabbitMq
 class PeerProtocolTest {
@@ -49,6 +50,7 @@ class PeerProtocolTest {
                 DeviceReceiver receiver = devices.receive()) {
             soon().until(() -> receiver.port() > 0);
             try (FrameLevelSender peer = new FrameLevelSender(devices.port)) {
+                // Paths outside "files/", malformed paths, and paths that are too long.
                 for (String name : List.of(
                         "/etc/x",
                         "files/../../x",
@@ -70,6 +72,7 @@ class PeerProtocolTest {
                             .as(name)
                             .contains("can't be called");
                 }
+                // More data than the file's size, and then more than the offer announced.
                 assertThat(peer.offer("size", 3)
                                 .segment('f', "files/a", 2, 0, "abc")
                                 .send()
@@ -96,6 +99,7 @@ class PeerProtocolTest {
                                 .send()
                                 .refusal(1))
                         .contains("two files are called files/a");
+                // "files/a" can't be both a file and a folder.
                 assertThat(peer.offer("refused by the disk", 2)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .segment('f', "files/a/b", 1, 0, "b")
@@ -111,6 +115,7 @@ class PeerProtocolTest {
                                 .send()
                                 .refusal(5))
                         .contains("1 of 5 chunks");
+                // A chunk with a wrong checksum may be retried twice. The third failure is final.
                 for (int i = 1; i <= 2; i++) {
                     assertThat(peer.offer("hash", 1)
                                     .segment('f', "files/a", 1, 0, "a")
@@ -124,12 +129,14 @@ class PeerProtocolTest {
                                 .sendDamaged()
                                 .refusal(1))
                         .contains("3 times; check the memory of both devices");
+                // The connection still works after all these refusals.
                 assertThat(peer.offer("right", 1)
                                 .segment('f', "files/a", 1, 0, "a")
                                 .send()
                                 .end(1))
                         .isEqualTo(new Frame.Stored(peer.transfer, "recorder_1"));
             }
+            // Only the valid file remains, with the receiver's record of the transfer's progress.
             try (Stream<Path> all = Files.walk(devices.there)) {
                 assertThat(all.filter(Files::isRegularFile)
                                 .map(file -> file.getFileName().toString()))
@@ -147,6 +154,7 @@ class PeerProtocolTest {
             try (FrameLevelSender lost = new FrameLevelSender(devices.port);
                     FrameLevelSender next = new FrameLevelSender(devices.port)) {
                 for (String kanban : List.of("ends", "given up")) {
+                    // The same kanban starts on both connections, with the first of its two files.
                     long transfer = lost.offer(kanban, 2)
                             .segment('f', "files/a", 1, 0, "a")
                             .send()
@@ -156,6 +164,8 @@ class PeerProtocolTest {
                     next.offer(kanban, 2).segment('f', "files/a", 1, 0, "a").send();
                     long second = next.transfer;
                     assertThat(next.offer("read", 0).end(0)).isInstanceOf(Frame.Stored.class);
+                    // The old connection withdraws its transfer, or ends it with a wrong chunk count. Setting
+                    // "transfer" and "number" selects the transfer ID and the chunk number of the next frame.
                     lost.transfer = transfer;
                     if (kanban.equals("given up")) {
                         lost.giveUp();
@@ -164,6 +174,7 @@ class PeerProtocolTest {
                     }
                     lost.transfer = transfer + 1;
                     assertThat(lost.offer("read", 0).end(0)).isInstanceOf(Frame.Stored.class);
+                    // The new connection still completes its own transfer.
                     next.transfer = second;
                     next.number = 1;
                     assertThat(next.segment('f', "files/b", 1, 0, "b").send().end(2))
@@ -187,6 +198,7 @@ class PeerProtocolTest {
                 Connection connection = devices.receiver.connect();
                 Channel channel = connection.createChannel();
                 DeviceReceiver receiver = devices.receive()) {
+            // "sensor" gets a working input queue, and that of "recorder" rejects everything.
             channel.exchangeDeclare(Names.beforeExchange("sensor"), "direct", true);
             DevicePair.quorum(channel, Names.beforeQueue("sensor", 1));
             channel.queueBind(Names.beforeQueue("sensor", 1), Names.beforeExchange("sensor"), Names.directKey(1));
@@ -323,6 +335,7 @@ class PeerProtocolTest {
                 assertThat(in.readLong()).isEqualTo(7);
             }
             soon().until(() -> arrived.size() == 1);
+            // Version 1 transfers no files, so the kanban keeps the sender's path.
             assertThat(arrived.getFirst().kanban().dataPath()).isEqualTo("/theirs");
             assertThat(recorder.isReading()).isTrue();
         }

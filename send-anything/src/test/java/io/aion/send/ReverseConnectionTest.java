@@ -119,6 +119,7 @@ class ReverseConnectionTest {
             try (DeviceReceiver edge2 = behindRouter(port)) {
                 soon().until(() -> arrived.size() == 202);
                 assertThat(devices.fault()).isEmpty();
+                // edge-2 never listened on a port.
                 assertThat(edge2.port()).isZero();
             }
             assertThat(arrived.get(100).trail().id()).isEqualTo("small");
@@ -127,6 +128,7 @@ class ReverseConnectionTest {
             assertThat(numbers(arrived.subList(102, 202))).isEqualTo(numbers(100, 200));
             assertThat(recorder.stats().repeated()).isZero();
         }
+        // edge-2 has stopped, and the reason now says since when it is disconnected.
         soon().until(() ->
                 devices.fault().matches("edge-2 has not been connected since 20.*Z. This device .* has no addr.*"));
     }
@@ -180,6 +182,7 @@ class ReverseConnectionTest {
                 DeviceReceiver edge2 = behindRouter(proxy.port);
                 KanbanReader recorder = devices.record(arrived)) {
             soon().until(() -> edge1Receiver.reverseConnections().hasIdle("edge-2"));
+            // From now on, the proxy refuses and counts new connections, such as edge-2's next idle one.
             AtomicInteger refused = new AtomicInteger();
             proxy.refused = refused;
             devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
@@ -200,6 +203,7 @@ class ReverseConnectionTest {
             devices.send(edge1Receiver.reverseConnections(), NO_ADDRESS);
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
+            // The proxy stops forwarding after this many bytes.
             proxy.holdAfter = 0;
             devices.fill(DevicePair.RECORDER, 10, 20);
             soon().until(() -> !devices.fault().isEmpty());
@@ -216,6 +220,7 @@ class ReverseConnectionTest {
         List<Delivery> arrived = arrivals();
         try (DeviceReceiver edge2 = behindRouter(port);
                 KanbanReader recorder = devices.record(arrived)) {
+            // edge-2 also listens, so both kinds of connection are possible.
             edge2.start();
             soon().until(() ->
                     edge2.port() > 0 && edge1Receiver.reverseConnections().hasIdle("edge-2"));
@@ -223,6 +228,7 @@ class ReverseConnectionTest {
             devices.send(edge1Receiver.reverseConnections(), "{addr: 127.0.0.1, aionPort: " + address.port + "}");
             devices.fill(DevicePair.RECORDER, 0, 10);
             soon().until(() -> arrived.size() == 10);
+            // The bytes counted by the proxy show that these kanban took the direct connection.
             long passed = address.passed.get();
             assertThat(passed).isGreaterThan(1_000);
             address.close();
@@ -293,6 +299,7 @@ class ReverseConnectionTest {
             }
             // One device may keep 4 idle connections.
             soon().until(() -> edge1Receiver.reverseConnections().connectionCount() == 4);
+            // Other devices fill the remaining 4 of the 8 places, and the rest are refused.
             for (int i = 0; i < 10; i++) {
                 open.add(openReverseConnection("edge-" + (10 + i), 5));
             }
@@ -303,6 +310,7 @@ class ReverseConnectionTest {
             assertThat(edge1Receiver.reverseConnections().connectionCount()).isEqualTo(8);
             // Idle reverse connections do not block a device that sends kanban.
             try (FrameSocket sending = new FrameSocket(new Socket("127.0.0.1", port), Duration.ofSeconds(20))) {
+                // A greeting without a process ID is that of a sender.
                 sending.send(new Frame.Hello(1, "edge-3", "edge-1", 3));
                 assertThat(sending.receive()).isInstanceOf(Frame.Welcome.class);
             }
@@ -345,7 +353,7 @@ class ReverseConnectionTest {
                 accepted.send(new Frame.Welcome(2, 0));
                 assertThat(answer(accepted)).isInstanceOf(Frame.Bye.class);
             }
-            // This is longer than any delay between two connection attempts.
+            // An ordinary retry would come within this second.
             old.setSoTimeout(1_000);
             assertThatThrownBy(old::accept).isInstanceOf(SocketTimeoutException.class);
             assertThat(edge2.isRabbitMqConnected()).isTrue();

@@ -69,6 +69,7 @@ class SecondDiskTest extends FileTransferFixture {
                 DeviceProxy proxy = new DeviceProxy(devices.port);
                 DeviceReceiver _ = devices.receive();
                 KanbanReader _ = devices.record(arrived)) {
+            // A payload is data that a kanban carries by reference. This one is stored in a file.
             Payload payload = Payload.of(new byte[] {1, 2, 3}).in(Place.FILE);
             devices.put(
                     RECORDER,
@@ -81,7 +82,7 @@ class SecondDiskTest extends FileTransferFixture {
 
             soon().until(() -> files.below(disk.toString()).stream().anyMatch(file -> file.endsWith("picture.jpg")));
             assertThat(files.below("recorder_1/.in-hand"))
-                    .as("the first disk may be too small")
+                    .as("nothing is staged on the first disk, which may be too small")
                     .isEmpty();
             proxy.release();
             soon().until(() -> arrived.size() == 2);
@@ -119,6 +120,7 @@ class SecondDiskTest extends FileTransferFixture {
         List<String> read = arrived.getFirst().kanban().fileList();
         assertThat(Path.of(read.get(0), "day/picture.jpg")).hasSameBinaryContentAs(picture);
         assertThat(Files.mismatch(Path.of(read.get(1)), image)).isEqualTo(-1);
+        // The copy is still sparse, and only the record of the transfer's progress stays on the first disk.
         assertThat(SensorFiles.allocated(Path.of(read.get(1)))).isLessThan(5 << 20);
         assertThat(files.below("recorder_1/.in-hand")).allMatch(file -> file.endsWith("progress"));
     }
@@ -140,6 +142,7 @@ class SecondDiskTest extends FileTransferFixture {
     @Test
     void linkNamedReceivedExposesNoOtherFilesToOtherDevices() throws Exception {
         Files.writeString(disk.resolve("token"), "secret");
+        // Here the link is in the sender's folder, and leads out of AION's data folder.
         Files.createSymbolicLink(files.own.resolve("received"), disk);
         devices.put(RECORDER, "k0", files.kanban(files.own.resolve("received/token")));
         try (DeviceReceiver _ = devices.receive()) {

@@ -111,6 +111,7 @@ class ThreeDevicesTest {
                     KanbanReader recorder = DevicePair.record(edge3.rabbit, arrived)) {
                 // One file is in transit on each side of edge-2, and more files wait on edge-2 and edge-1.
                 soon().until(() -> in.passed.get() > 7.9 * MB && out.passed.get() > 3.9 * MB && !arrived.isEmpty());
+                // Kills edge-2. It is restarted below, and then loses each of its two connections once.
                 killed.destroyForcibly().waitFor();
                 assertThat(arrived).hasSizeLessThan(files.size());
                 in.release();
@@ -133,6 +134,7 @@ class ThreeDevicesTest {
             } finally {
                 killed.destroyForcibly();
             }
+            // edge-3 has logged each kanban once, and each keeps its parent, flow ID and trace ID.
             assertThat(edge3.rabbit.countMessages(Names.LOG_STREAM)).isEqualTo(files.size());
             for (int i = 0; i < files.size(); i++) {
                 Trail trail = arrived.get(i).trail();

@@ -113,6 +113,7 @@ class TransferControlTest {
         devices.fill(DevicePair.RECORDER, 1, 4);
         devices.sendAtMost("1M");
         soon().until(() -> partialFileCount() == 1);
+        // k1 is still queued behind the active transfer, so it is not found.
         assertThat(devices.senders().cancel("edge-2", "k1")).isEqualTo(CancelResult.UNKNOWN);
         assertThat(devices.senders().cancel("edge-2", "large")).isEqualTo(CancelResult.DONE);
         assertThat(devices.dead().reason()).contains("not forwarded to device 'edge-2': cancelled by an operator");
@@ -128,6 +129,7 @@ class TransferControlTest {
         devices.sendAtMost("1M");
         soon().until(() -> !transfers().isEmpty() && transfers().getFirst().transferredBytes() > MB);
         devices.sendAtMost("100K");
+        // There is no device edge-3.
         assertThat(devices.senders().setPaused("edge-3", true)).isFalse();
         assertThat(devices.senders().setPaused("edge-2", true)).isTrue();
         assertThat(devices.fault())

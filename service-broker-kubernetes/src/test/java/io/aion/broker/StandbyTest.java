@@ -94,6 +94,7 @@ class StandbyTest {
                             JsonMapper.shared().readTree("{\"name\":\"second\",\"acts\":false,\"leader\":\"first\"}"));
             assertThat(LEASES.labelled()).isEqualTo("first");
 
+            // The standby serves the file that the leader has stored, but refuses changes and status queries.
             assertThat(call(first, "PUT", "/api/file", FILE).statusCode()).isEqualTo(200);
             await().until(() -> inPlace(first));
             await().until(() -> call(second, "GET", "/api/file", "").body().equals(FILE));
@@ -110,6 +111,7 @@ class StandbyTest {
                 assertThat(refused.body()).contains("second is on standby, and first is the active");
             }
 
+            // When the leader stops, the standby takes over.
             first.close();
             await().until(() -> inPlace(second));
             assertThat(json(call(second, "GET", "/api/services", ""))).hasSize(1);

@@ -104,6 +104,7 @@ class AddressVariablesTest {
 
     @Test
     void variablesThatDoNotApplyAreOmitted() {
+        // "bare" has no queue, there is no collector, and MINE is a variable of AION's own process.
         assertThat(environment("bare", 1, ""))
                 .doesNotContainKeys("AION_QUEUE", "QUEUE_ORIGIN", "QUEUE_TO", "OTEL_EXPORTER_OTLP_ENDPOINT", "MINE");
     }
@@ -117,6 +118,7 @@ class AddressVariablesTest {
 
     @Test
     void opcUaServerIsToldTheFieldThatDistinguishesAlarms() {
+        // "scada" receives from the alarm "warm", which has "by: fridge".
         assertThat(environment("scada", 1, "")).containsEntry("AION_ALARMS_BY", "{\"warm\":\"fridge\"}");
     }
 
@@ -137,7 +139,7 @@ class AddressVariablesTest {
     }
 
     @Test
-    void aMachineSendsOfflineAndOnlineOnlyWhereNextServiceHasThatEntry() {
+    void connectorIsToldToReportOfflineAndOnlineOnlyIfThoseKeysHaveRoutes() {
         assertThat(environment("watched", 1, ""))
                 .containsEntry("AION_SEND_OFFLINE", "true")
                 .containsEntry("AION_SEND_ONLINE", "true");
@@ -151,7 +153,7 @@ class AddressVariablesTest {
     }
 
     @Test
-    void microservicesGetTheCaOfMongoDbUnderTheNameThatItsDriversKnow() {
+    void cacertfileInTheMongoDbUrlIsPassedAsTlsCaFile() {
         AionProperties aion = new Binder(new MapConfigurationPropertySource(
                         Map.of("aion.mongodb.url", "mongodb://db/log?w=1&cacertfile=/ca.crt")))
                 .bindOrCreate("aion", AionProperties.class);

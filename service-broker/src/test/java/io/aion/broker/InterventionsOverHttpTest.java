@@ -85,13 +85,14 @@ class InterventionsOverHttpTest {
 
         call("POST", "/api/services/twice/restart", "");
         await().until(() -> pids("twice").size() == 2 && !pids("twice").contains(before.getFirst()));
+        // An unknown instance number and a misspelt name are refused.
         assertThat(call("POST", "/api/services/twice/restart?number=3", "").body())
                 .contains("numbered 1 to 2");
         assertThat(call("POST", "/api/services/twise/restart", "").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void theEnvironmentHasNoPasswordButThatOfRabbitMq() throws Exception {
+    void environmentOfAnInstanceWithholdsAllPasswordsExceptRabbitMqs() throws Exception {
         apply("microservices: {by-hand: {scale: 2, env: {LINE: north, DB_PASSWORD: hunter22}}}");
         String path = "/api/services/by-hand/2/environment";
         await().until(() -> call("POST", path, "").statusCode() == 200);
@@ -102,6 +103,7 @@ class InterventionsOverHttpTest {
         assertThat(answer.at("/variables/AION_AMQP_URL").asString()).matches("amqp://.+:[^*]+@.+");
         assertThat(answer.path("withheld").toString()).isEqualTo("[\"DB_PASSWORD\"]");
         assertThat(answer.toString()).doesNotContain("hunter22");
+        // GET is not allowed, and there is no instance 3.
         assertThat(call("GET", path, "").statusCode()).isEqualTo(405);
         assertThat(call("POST", "/api/services/by-hand/3/environment", "").statusCode())
                 .isEqualTo(404);
@@ -120,6 +122,7 @@ class InterventionsOverHttpTest {
 
             // Simulates a handler that never acknowledges the kanban.
             channel.basicConsume("before.hangs.001", false, (tag, delivery) -> {}, tag -> {});
+            // The drain stops the instance, but can't move the kanban while this consumer holds it.
             await().until(() -> call("POST", "/api/services/hangs/drain?to=keeper", "")
                     .body()
                     .contains("hangs-001"));
@@ -128,6 +131,7 @@ class InterventionsOverHttpTest {
                     .asString()
                     .contains("no instance is processing the 1 kanban left"));
         }
+        // The consumer is gone. The microservice stays listed until a second drain has moved the kanban.
         assertThat(json(call("GET", "/api/services/hangs", "")).path("removed").asBoolean())
                 .isTrue();
         assertThat(call("GET", "/api/services/hangs/explain", "").body()).contains("aionctl drain hangs");
@@ -154,6 +158,7 @@ class InterventionsOverHttpTest {
         }
         await().until(() ->
                 call("GET", "/api/services/holds/waiting/emptying", "").body().contains("\"running\":false"));
+        // A misspelt name is refused, and so is deleting dead letters without naming their queue.
         assertThat(call("POST", "/api/services/holdz/waiting/drop", "").statusCode())
                 .isEqualTo(404);
         assertThat(call("DELETE", "/api/dead", "").statusCode())

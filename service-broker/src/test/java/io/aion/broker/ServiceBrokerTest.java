@@ -128,6 +128,7 @@ class ServiceBrokerTest {
 
     @Test
     void appliesAFileRunsItAndReportsItsStatus() throws Exception {
+        // A dry run applies nothing.
         assertThat(call("PUT", "/api/file?dryRun=true", FILE).statusCode()).isEqualTo(200);
         assertThat(json(call("GET", "/api/services", ""))).isEmpty();
 
@@ -136,6 +137,7 @@ class ServiceBrokerTest {
         assertThat(json(applied).path("changed").asBoolean()).isTrue();
         assertThat(applied.body()).contains("clock").doesNotContain("hunter");
 
+        // "inPlace" means that RabbitMQ has all queues and routes of the file.
         await().until(() ->
                 json(call("GET", "/api/topology", "")).path("inPlace").asBoolean());
         await().until(() -> instance("clock").path("state").asString().equals("running"));
@@ -144,6 +146,7 @@ class ServiceBrokerTest {
                         .path("nextService")
                         .toString())
                 .isEqualTo("{\"default\":[\"report\"],\"alert\":[\"report@far\"]}");
+        // The output of the current and of the previous run can be read.
         await().until(() ->
                 call("GET", "/api/services/clock/1/log?lines=5", "").body().equals("started\n"));
         assertThat(call("GET", "/api/services/clock/1/log/previous", "").body())
@@ -158,17 +161,19 @@ class ServiceBrokerTest {
         }
         assertThat(firstOutput())
                 .contains("\"instance\":\"clock-001\"", "\"service\":\"clock\"", "\"text\":\"started\\n\"");
+        // Only a microservice that was removed from the file can be drained.
         assertThat(call("POST", "/api/services/nobody/drain", "").statusCode()).isEqualTo(404);
         assertThat(call("POST", "/api/services/clock/drain", "").statusCode()).isEqualTo(409);
-        // Lists the RabbitMQ settings that AION can't read, and so can't check.
+        // AION can't read two of RabbitMQ's settings, and lists them as unchecked.
         assertThat(json(call("GET", "/api/topology", "")).path("settingsNotSeen"))
                 .hasSize(2);
         assertThat(call("GET", "/api/services/nobody", "").body()).contains("services.yml has no microservice nobody");
-        // The list also has AION's queues in other virtual hosts, which concurrent tests create.
+        // This lists only queues named in "env", and FILE has none. Concurrent tests may add some elsewhere.
         assertThat(json(call("GET", "/api/queues", "")).findValuesAsString("virtualHost"))
                 .doesNotContain(host.name());
         assertThat(call("GET", "/api/devices", "").body()).contains("10.1.1.1").doesNotContain("hunter");
 
+        // The flag of get() sends the token. Without it, secrets are masked.
         String shown = get("/api/file", false).body();
         assertThat(shown).contains("password: ***", "DB_PASSWORD: ***").doesNotContain("hunter");
         assertThat(get("/api/file", true).body()).isEqualTo(FILE);
@@ -178,6 +183,7 @@ class ServiceBrokerTest {
                         .body())
                 .isEqualTo(FILE);
 
+        // "written=true" returns the file as stored, with an ETag for conditional updates.
         HttpResponse<String> read = get("/api/file?written=true", true);
         assertThat(read.body()).isEqualTo(FILE);
         String version = read.headers().firstValue("ETag").orElseThrow();
@@ -185,17 +191,20 @@ class ServiceBrokerTest {
         HttpResponse<String> masked = get("/api/file?written=true", false);
         assertThat(masked.body()).doesNotContain("hunter");
         assertThat(masked.headers().firstValue("ETag")).isEmpty();
+        // The second update has an outdated ETag.
         assertThat(put(FILE + "# mine", version).statusCode()).isEqualTo(200);
         assertThat(put(FILE + "# theirs", version).statusCode()).isEqualTo(412);
         assertThat(get("/api/file", true).body()).isEqualTo(FILE + "# mine");
         assertThat(put(FILE, "*").statusCode()).isEqualTo(200);
 
+        // An invalid file is refused, and the previous one stays.
         String wrong = FILE.replace("name: report", "name: reprot");
         HttpResponse<String> refused = call("PUT", "/api/file", wrong);
         assertThat(refused.statusCode()).isEqualTo(422);
         // Line 16 of FILE has the first misspelt name.
         assertThat(json(refused).path("faults").get(0).path("line").asInt()).isEqualTo(16);
         assertThat(get("/api/file", true).body()).isEqualTo(FILE);
+        // A diff reports a changed secret without showing it.
         HttpResponse<String> diff = call("POST", "/api/file/diff", FILE.replace("hunter3", "hunter4"));
         assertThat(json(diff).path("changes")).hasSize(1);
         assertThat(diff.body()).doesNotContain("hunter");
@@ -263,6 +272,7 @@ class ServiceBrokerTest {
         assertThat(file).isNotEqualTo(FILE);
         assertThat(call("PUT", "/api/file", file).statusCode()).isEqualTo(200);
         await().until(() -> causeCode("report").equals("waiting-for-kanban"));
+        // The path has the instance number, and only instance 1 exists.
         assertThat(call("GET", "/api/services/report/1/log", "").body()).contains("it has not run yet");
         assertThat(call("GET", "/api/services/report/0/log", "").body()).contains("start at 1");
         assertThat(call("GET", "/api/services/report/9/log?follow=true", "").statusCode())
@@ -281,6 +291,7 @@ class ServiceBrokerTest {
                                 .build(),
                         KanbanCodec.toJson(Kanban.of(Map.of("load", 7))));
             }
+            // The kanban starts the instance, which prints these 17 bytes.
             assertThat(new String(output.readNBytes(17), StandardCharsets.UTF_8))
                     .isEqualTo("a kanban has come");
         }
@@ -315,6 +326,7 @@ class ServiceBrokerTest {
             await().until(() -> channel.basicGet("somewhere", true) != null);
             assertThat(call("DELETE", "/api/dead/two", "").statusCode()).isEqualTo(204);
             assertThat(call("DELETE", "/api/dead/two", "").statusCode()).isEqualTo(404);
+            // "other" is not a dead-letter queue.
             assertThat(call("GET", "/api/dead?queue=other", "").statusCode()).isEqualTo(400);
         }
     }

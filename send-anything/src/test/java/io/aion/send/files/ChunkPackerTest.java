@@ -126,12 +126,13 @@ class ChunkPackerTest {
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
+            // After a file has changed, the transfer starts again at chunk 0.
             Files.writeString(source.resolve("z"), "other");
             offer = offer();
             assertThat(send(fileStore, offer, 0, 3)).isFalse();
             Path progress = home.resolve("there/c_1/.in-hand/arriving/key/progress");
             byte[] bytes = Files.readAllBytes(progress);
-            // Changing the boot ID simulates a reboot.
+            // Changing the boot ID, at offset 8, simulates a reboot. Only chunks synced to disk count after it.
             ByteBuffer.wrap(bytes).putLong(8, 1);
             Files.write(progress, bytes);
             assertThat(send(fileStore, offer, 0, Long.MAX_VALUE)).isTrue();
@@ -140,16 +141,17 @@ class ChunkPackerTest {
     }
 
     @Test
-    void filesThatSurvivedAPowerCutUnconfirmedAreWrittenAgain() throws Exception {
+    void unsyncedChunksAreWrittenAgainEvenIfTheySurvivedAPowerCut() throws Exception {
         Frame.Offer offer = offer();
         try (IncomingFileStore fileStore = new IncomingFileStore(home.resolve("there"), 0)) {
             assertThat(send(fileStore, offer, 0, 6)).isFalse();
             Path progress = home.resolve("there/c_1/.in-hand/arriving/key/progress");
+            // Six chunks were written, but only one is recorded as synced, so the transfer resumes at chunk 1.
             try (ProgressFile file = ProgressFile.open(progress, offer.fingerprint())) {
                 file.recordSynced(1);
             }
             byte[] bytes = Files.readAllBytes(progress);
-            // Changing the boot ID simulates a reboot.
+            // Changing the boot ID, at offset 8, simulates a reboot. Only chunks synced to disk count after it.
             ByteBuffer.wrap(bytes).putLong(8, 1);
             Files.write(progress, bytes);
 
@@ -159,7 +161,7 @@ class ChunkPackerTest {
         }
     }
 
-    /** The receiver checks what the released versions check, so this also shows that they can resume such a file. */
+    /** Released versions of the receiver make the same checks, so they can resume such a file too. */
     @Test
     void aSparseFileResumesAfterEveryChunk() throws Exception {
         Path sparse = source.resolve("sparse");
@@ -185,7 +187,7 @@ class ChunkPackerTest {
         }
     }
 
-    /** The file lists of several such kanban would exhaust the memory. */
+    /** Only one kanban with over 10,000 files is sent at a time, because their file lists take much memory. */
     @Test
     void secondKanbanWithVeryManyFilesWaitsForTheFirst() throws Exception {
         for (int i = 0; i < 10_000; i++) {

@@ -93,6 +93,7 @@ class FrameCodecTest {
     @Test
     void truncatedFrameIsRefusedAtAnyLength() throws ProtocolViolationException {
         byte[] whole = encodeWithoutLength(message((byte) 1));
+        // Without the flag (1 byte), and "c_1" with its 4-byte length.
         int version1Length = whole.length - 1 - 4 - "c_1".length();
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
@@ -154,7 +155,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void propertiesAreForwardedWithoutBrokerSpecificOnes() {
+    void propertiesAreForwardedExceptThoseThatRabbitMqActsOn() {
         AMQP.BasicProperties before = new AMQP.BasicProperties.Builder()
                 .messageId("k1")
                 .correlationId("k0")
@@ -175,6 +176,7 @@ class FrameCodecTest {
                         List.of("other")))
                 .build();
         AMQP.BasicProperties after = MessagePropertiesCodec.unpack(MessagePropertiesCodec.pack(before));
+        // The user ID, the expiration, x-death and CC are dropped. Delivery mode 2 makes the message persistent.
         assertThat(after)
                 .isEqualTo(new AMQP.BasicProperties.Builder()
                         .messageId("k1")

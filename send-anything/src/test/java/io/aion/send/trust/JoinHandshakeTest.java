@@ -53,6 +53,7 @@ class JoinHandshakeTest {
             assertThatThrownBy(() -> three.sockets.joiner().join(next, Set.of()))
                     .as("after 20 wrong tries")
                     .hasMessageContaining("was already used");
+            // A text that is not a code at all gets its own message.
             assertThatThrownBy(() -> two.sockets.joiner().join("edge-1", Set.of()))
                     .hasMessageContaining("a join code must look like");
         }
@@ -104,8 +105,10 @@ class JoinHandshakeTest {
             SocketDevice.join(one, two);
             assertThatThrownBy(() -> two.connect(sameName)).hasMessageContaining("a different key than 'edge-1'");
             SocketDevice.join(three, two);
+            // Another joined device answers at the address given for edge-1.
             assertThatThrownBy(() -> two.sockets.connect("edge-1", "127.0.0.1", three.port, SocketDevice.WITHIN))
                     .hasMessageContaining("is 'edge-3'. Correct addr");
+            // Joining fails if the name is already taken, or if both sides are the same device.
             assertThatThrownBy(() -> SocketDevice.join(sameName, two))
                     .hasMessageContaining("another device called 'edge-1' has already joined")
                     .hasMessageContaining("aionctl device remove edge-1");
@@ -113,6 +116,7 @@ class JoinHandshakeTest {
                     .hasMessageContaining("both devices are called 'edge-1'");
             assertThatThrownBy(() -> SocketDevice.join(one, one)).hasMessageContaining("cannot join itself");
 
+            // Removing a device closes its connection at both ends.
             try (Socket socket = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted("edge-2");
                 SocketDevice.talk(socket, accepted);
@@ -123,6 +127,7 @@ class JoinHandshakeTest {
                 assertThatThrownBy(() -> accepted.socket().getInputStream().read())
                         .isInstanceOf(SocketException.class);
             }
+            // It is gone now. Its next connection is refused, but stays open so that it can be told why.
             assertThat(one.sockets.remove("edge-2")).isFalse();
             try (Socket socket = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
@@ -134,7 +139,7 @@ class JoinHandshakeTest {
     }
 
     @Test
-    void aRenamedDeviceStaysTheSameAndGetsItsNewNameWhenItJoinsAgain() throws Exception {
+    void renamedDeviceIsKnownByItsOldNameUntilItJoinsAgain() throws Exception {
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two = new SocketDevice("edge-2")) {
             two.sockets.joiner().join(one.invite("recorder"), Set.of());

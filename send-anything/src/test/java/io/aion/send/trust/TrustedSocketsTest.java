@@ -49,6 +49,7 @@ class TrustedSocketsTest {
         try (SocketDevice one = new SocketDevice("edge-1");
                 SocketDevice two =
                         new SocketDevice("edge-2", false, IN_1970, Duration.ofDays(30), SocketDevice.WITHIN)) {
+            // The join code ignores case and separators. "recorder" and "all" are what the other device may send to.
             String typed = one.invite("recorder").replace("-", " ").toLowerCase(java.util.Locale.ROOT);
             TrustedDevice joined = two.sockets.joiner().join(typed, Set.of("all"));
             assertThat(joined.name()).isEqualTo("edge-1");
@@ -66,6 +67,7 @@ class TrustedSocketsTest {
                 }
                 assertThat(from.sockets.isConnected(to.name)).isFalse();
             }
+            // Only its owner may read the private key.
             assertThat(Files.getPosixFilePermissions(one.folder.resolve("key")))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             // The joined devices are still known after a restart.
@@ -86,6 +88,7 @@ class TrustedSocketsTest {
             try (Socket outgoing = one.connect(two);
                     Socket incoming = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
+                // Configuring the same key again keeps the connections.
                 configureKey(one, two);
                 SocketDevice.talk(outgoing, two.accepted());
                 SocketDevice.talk(incoming, accepted);
@@ -104,6 +107,7 @@ class TrustedSocketsTest {
                 SocketDevice two = new SocketDevice("edge-2")) {
             configureKey(one, two);
             configureKey(two, one);
+            // The master is the device that manages this one. The call returns the keys that are no longer trusted.
             List<String> revoked = List.of(keyOf(two));
             try (Socket socket = one.connect(two)) {
                 assertThat(one.sockets.applyRevocations(revoked)).isEqualTo(revoked);
@@ -115,6 +119,7 @@ class TrustedSocketsTest {
                 assertThat(restarted.hasJoined("edge-2")).isFalse();
                 assertThat(restarted.devices().permits().allowedByDevice()).isEmpty();
             }
+            // After a new join, the same list no longer revokes the key.
             SocketDevice.join(one, two);
             assertThat(one.sockets.applyRevocations(revoked)).isEmpty();
             assertThat(one.sockets.hasJoined("edge-2")).isTrue();
@@ -189,6 +194,7 @@ class TrustedSocketsTest {
                     Socket second = two.connect(one)) {
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
                 DeviceSockets.AcceptedSocket other = one.accepted();
+                // With a renewal interval of 1 ns, every handshake gets a new certificate for the same key.
                 X509Certificate before = certificate(one);
                 X509Certificate after = certificate(one);
                 assertThat(after.getSerialNumber()).isNotEqualTo(before.getSerialNumber());
@@ -222,14 +228,16 @@ class TrustedSocketsTest {
             try (Socket half = new Socket("127.0.0.1", impatient.port)) {
                 // The start of a TLS ClientHello, which is never completed.
                 half.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1});
-                assertThat(half.getInputStream().read()).as("the limit ends it").isNegative();
+                assertThat(half.getInputStream().read()).as("closed after the 2 s handshake timeout").isNegative();
             }
+            // Clients that do not speak TLS are refused.
             for (byte[] plain : List.of("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII), new byte[5])) {
                 try (Socket socket = new Socket("127.0.0.1", one.port)) {
                     socket.getOutputStream().write(plain);
                     assertThat(one.accepted().refusalReason()).contains("only encrypted connections");
                 }
             }
+            // A joined device connects while 100 clients send nothing.
             List<Socket> silent = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 silent.add(new Socket("127.0.0.1", one.port));
@@ -258,6 +266,7 @@ class TrustedSocketsTest {
                 Thread.ofVirtual().start(() -> copy(in, out, new ByteArrayOutputStream()));
                 // The answer is held back, as on a slow link.
                 int answer = out.getInputStream().read();
+                // Opens 10 more silent connections than are allowed, and waits until 10 are closed.
                 int tooMany = 10;
                 CountDownLatch closed = new CountDownLatch(tooMany);
                 for (int i = 0; i < TrustedSockets.MAX_AWAITING_FIRST_BYTE + tooMany; i++) {
@@ -290,12 +299,14 @@ class TrustedSocketsTest {
                 SocketDevice two =
                         new SocketDevice("edge-2", true, Clock.systemUTC(), Duration.ofDays(30), SocketDevice.WITHIN);
                 ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            // Before joining, a connection is in plain text: anonymous, but not refused.
             try (Socket socket = two.connect(one)) {
                 socket.getOutputStream().write(0);
                 DeviceSockets.AcceptedSocket accepted = one.accepted();
                 assertThat(accepted.device() + accepted.refusalReason()).isEmpty();
                 assertThat(accepted.socket().getInputStream().read()).isZero();
             }
+            // Joining closes the plain-text connections on both devices, and later ones are authenticated.
             try (Socket from = two.connect(one);
                     Socket to = new Socket("127.0.0.1", one.port)) {
                 to.getOutputStream().write(0);
@@ -311,6 +322,7 @@ class TrustedSocketsTest {
                 assertThat(accepted.device()).isEqualTo("edge-2");
                 SocketDevice.talk(socket, accepted);
             }
+            // A server without TLS now answers at the joined device's address.
             Thread.ofVirtual().start(() -> {
                 try (Socket socket = older.accept()) {
                     socket.getOutputStream().write("no TLS here".getBytes(StandardCharsets.US_ASCII));
@@ -320,7 +332,7 @@ class TrustedSocketsTest {
             });
             assertThatThrownBy(
                             () -> two.sockets.connect("edge-1", "127.0.0.1", older.getLocalPort(), SocketDevice.WITHIN))
-                    .as("never in the original's protocol")
+                    .as("no fallback to plain text")
                     .isInstanceOf(DeviceRefusedException.class);
         }
     }

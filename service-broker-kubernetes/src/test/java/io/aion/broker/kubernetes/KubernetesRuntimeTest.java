@@ -100,6 +100,7 @@ class KubernetesRuntimeTest {
                 .endContainerStatus()
                 .endStatus()
                 .build();
+        // A pod that reports the Secret as missing makes the runtime write it again.
         kubernetes.put(PODS, waitingPod, true);
         try (KubernetesRuntime runtime = runtime()) {
             await().until(() -> reconcileAndCheckSecret(runtime));
@@ -109,7 +110,7 @@ class KubernetesRuntimeTest {
     }
 
     @Test
-    void aNameThatBelongsToAnotherDeploymentIsTheCauseOfTheRefusal() {
+    void startIsRefusedIfAForeignDeploymentHasTheSameName() {
         kubernetes.put(
                 "/apis/apps/v1/namespaces/prj/deployments",
                 new DeploymentBuilder()
@@ -149,6 +150,7 @@ class KubernetesRuntimeTest {
                         .build(),
                 true);
         try (KubernetesRuntime runtime = runtime()) {
+            // The secret changes, and then the instance is removed. Its pod still exists, and may print either value.
             for (String secret : List.of("hunter-one", "hunter-two")) {
                 PodLaunch launch = new PodLaunch(
                         "camera", 1, false, LAUNCH.template(), Optional.empty(), Map.of(), List.of(secret), "", secret);

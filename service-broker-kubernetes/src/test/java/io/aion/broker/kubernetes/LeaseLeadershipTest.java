@@ -49,10 +49,11 @@ class LeaseLeadershipTest {
         assertThat(second.term()).isEqualTo(1);
     }
 
-    /** Otherwise, its late request would remove the label from the next leader. */
+    /** If it released the lease first, its late request would take the label from the next leader. */
     @Test
     void closingLeaderKeepsTheLeaseUntilItsLabelRequestCompletes() throws Exception {
         FakeLeases.Way endpoint = endpoint();
+        // Blocks the PATCH request that sets the label.
         endpoint.patches.lock();
         LeaseLeadership first = broker("first", endpoint, Duration.ofHours(1));
         await().until(endpoint.patches::hasQueuedThreads);
@@ -83,7 +84,7 @@ class LeaseLeadershipTest {
         await().until(() -> first.leaderName().equals("second"));
         second.close();
         await().until(first::isLeader);
-        // The term is higher if the machine was too slow to renew the lease in time.
+        // This is its second term, or a later one if a slow machine made it miss a renewal.
         assertThat(first.term()).isGreaterThanOrEqualTo(2);
     }
 

@@ -98,6 +98,7 @@ class PodDiscoveryTest {
                                     "",
                                     false),
                             new PodHealth("send-anything", "", "", "NO_POD", "", "", false));
+            // A new discovery has no earlier result to fall back on.
             assertThatThrownBy(new PodDiscovery(access, WITHIN)::find).hasMessageContaining("could not list the pods");
         } finally {
             up.stop(0);

@@ -58,6 +58,7 @@ class PodLogTest {
                         Duration.ofSeconds(5));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 try (InstanceLog.LogFollower follower = log.follow(10)) {
+                    // "tiger" is withheld, because it may be the start of the secret.
                     await().until(() -> {
                         follower.copyTo(out);
                         return out.toString(StandardCharsets.UTF_8).equals("one\nthe key is ");

@@ -113,6 +113,7 @@ class DeadLettersTest {
         assertThat(parked.from()).isEqualTo(INPUT_QUEUE);
         assertThat(parked.trail().flow()).isEqualTo("flow of one");
         assertThat(parked.kanban()).isNotNull();
+        // An invalid message without an ID is listed too, with a generated ID and its content.
         channel.basicPublish("", "dead", null, "{bad".getBytes(StandardCharsets.UTF_8));
         await().until(() -> letters.list("dead").size() == 2);
         ParkedKanban bad = letters.list("dead").getLast();
@@ -167,6 +168,7 @@ class DeadLettersTest {
     void resendsWithItsIdToTheQueueItCameFrom() throws Exception {
         park("one", INPUT_QUEUE);
         park("one", INPUT_QUEUE);
+        // A repeated ID gets a suffix in the list, but not in the resent message.
         assertThat(letters.list("dead")).extracting(ParkedKanban::id).containsExactly("one", "one~2");
         assertThat(letters.resend("one~2")).contains(INPUT_QUEUE);
         assertThat(letters.resend("nobody")).isEmpty();
@@ -185,6 +187,7 @@ class DeadLettersTest {
         for (String id : new String[] {"erased", "again", "gone"}) {
             park(id, INPUT_QUEUE);
         }
+        // Erasing deletes a kanban without a trace, so the first log entry is that of the resend.
         letters.erase("erased");
         letters.resend("again");
         letters.drop("gone");
@@ -203,6 +206,7 @@ class DeadLettersTest {
     @Test
     void kanbanForAnUnknownDeviceShowsTheReasonAndCanBeResentLater() throws Exception {
         String key = Names.afterKey("alert", 1, "edge.2");
+        // The key names the target device "edge.2", which has no route yet.
         channel.basicPublish("after.watch", key, properties("far", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());
         assertThat(letters.list("unrouted").getFirst().reason())
@@ -268,6 +272,7 @@ class DeadLettersTest {
             channel.queueBind("dead", "dead", "");
             channel.queueDeclare(
                     "work", true, false, false, Map.of("x-queue-type", "quorum", "x-dead-letter-exchange", "dead"));
+            // "bridge" dead-letters every message into "work" at once, so each has an earlier x-death entry.
             channel.queueDeclare(
                     "bridge",
                     true,
@@ -278,6 +283,7 @@ class DeadLettersTest {
                             "x-message-ttl", 0,
                             "x-dead-letter-exchange", "",
                             "x-dead-letter-routing-key", "work"));
+            // A virtual host that does not exist is skipped.
             otherVirtualHosts.set(Set.of(other.name(), "not-there"));
             for (int i = 0; i < 2; i++) {
                 channel.basicPublish("", "bridge", properties("same", Map.of("mine", 7)), body());
@@ -304,6 +310,7 @@ class DeadLettersTest {
 
     @Test
     void kanbanThatCannotBeResentStaysInTheDeadLetterQueue() throws Exception {
+        // The three reasons: the original queue is missing, unknown, or full.
         park("gone", "before.gone.001");
         park("nowhere", "");
         host.policy("full", "^before", Map.of("max-length", 1, "overflow", "reject-publish"));
@@ -354,6 +361,7 @@ class DeadLettersTest {
                 channel.waitForConfirmsOrDie(20_000);
             }
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("a", "b");
+            // "a" and "b" have used up the limit of two bodies.
             assertThat(limited.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una");
             assertThat(limited.hasMore()).isTrue();
             limited.drop("a");
@@ -387,7 +395,7 @@ class DeadLettersTest {
             assertThat(limited.dropAll("dead")).isEqualTo(5);
             assertThat(limited.list("dead")).isEmpty();
         }
-        assertThat(letters.list("dead")).as("none comes back with the channel").isEmpty();
+        assertThat(letters.list("dead")).as("closing the channel requeued none").isEmpty();
     }
 
     /** Publishes a dead letter that failed in the queue {@code from}, with a user's header "mine". */

@@ -62,7 +62,7 @@ class DrainTest {
         publish("1", "one");
         publish("1", "two");
         publish("2", "three");
-        assertThat(drain.hasLeftovers("gone")).as("it is in the file").isFalse();
+        assertThat(drain.hasLeftovers("gone")).as("it is still in services.yml").isFalse();
         apply(Files.file(OTHER));
         awaitTrue(() -> reconciler.queues().stream()
                         .filter(queue -> queue.draining() && queue.name().startsWith("before.gone."))

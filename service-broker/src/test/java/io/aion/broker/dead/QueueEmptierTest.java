@@ -91,6 +91,7 @@ class QueueEmptierTest {
         Channel instance = connection.createChannel();
         List<String> prefetched = prefetchTenIds(instance);
         await().until(() -> prefetched.size() == 10);
+        // The callback simulates the instance's restart, which requeues the 10 prefetched kanban.
         EmptyingProgress done = emptyQueues(true, service -> {
             try {
                 publish(1, List.of("later"));
@@ -108,6 +109,7 @@ class QueueEmptierTest {
                 .endsWith("k99", "second");
         assertThat(dead.getFirst().reason()).isEqualTo("set aside by an operator");
 
+        // A kanban that was set aside can be resent. It then follows "later", which stayed in the queue.
         assertThat(letters.resend("k0")).contains(FIRST_INSTANCE_QUEUE);
         List<String> next = prefetchTenIds(connection.createChannel());
         await().until(() -> next.equals(List.of("later", "k0")));

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests how {@code InstanceCauses} explains to an operator why an instance of a microservice is not handling kanban
  * (messages). The statuses that it diagnoses come from the real instance planner.
+ *
+ * <p>An instance in the mode ALWAYS starts with its first kanban here, and is then kept running. {@code Launchable}
+ * says whether it can be started, and {@code Backlog} is the state of its queue.
  */
 class InstanceCausesTest {
 
@@ -100,6 +103,7 @@ class InstanceCausesTest {
                 full,
                 CauseCode.BROKER_FULL,
                 "its disk has 1 MB free");
+        // An instance without a queue is not affected.
         assertThat(InstanceCauses.diagnose(
                         factsWithoutQueue(StartMode.ALWAYS, READY, run(Optional.empty(), false)), full, NOW))
                 .isEmpty();
@@ -116,6 +120,7 @@ class InstanceCausesTest {
                 List.of());
         InstanceFacts runs = facts(StartMode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
         assertCause(runs, unreachable, CauseCode.BROKER_UNREACHABLE, "it is unreachable: connection refused");
+        // Without the alarm, only the management API is unreachable, which does not affect a running instance.
         RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertThat(InstanceCauses.diagnose(runs, onlyManagement, NOW)).isEmpty();
     }
@@ -186,6 +191,7 @@ class InstanceCausesTest {
         Run run = run(Optional.of(exit(OptionalInt.of(0), "")), false);
         // The planner reports this for an on-demand instance that exited with 0 and left its kanban in the queue.
         InstanceFacts facts = facts(wanted, new Backlog.Known(1, 0, 0), List.of(run));
+        // One failure, of an instance that need not keep running.
         Cause cause = ExitCauses.diagnose(facts.status(), "camera-001: exited 0", 1, false);
         assertThat(cause.code()).isEqualTo(CauseCode.NOTHING_ACKNOWLEDGED);
     }

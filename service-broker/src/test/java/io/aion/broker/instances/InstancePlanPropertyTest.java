@@ -59,6 +59,7 @@ class InstancePlanPropertyTest {
     void plansForAThousandServicesInMilliseconds() {
         Device device = new Device(new Random(1), LIMITS);
         for (int i = 0; i < 1_000; i++) {
+            // Half of the services are always on and start immediately.
             InstanceNumber key = new InstanceNumber("service-" + i, 1);
             StartMode mode = i % 2 == 0 ? StartMode.ALWAYS : StartMode.ON_DEMAND;
             device.wanted.put(
@@ -192,11 +193,11 @@ class InstancePlanPropertyTest {
             boolean runs = device.live(wanted.key()) > 0;
             boolean ready = wanted.launch() instanceof Launchable.Ready;
             if (ready && wanted.mode() == StartMode.ALWAYS && wanted.startsImmediately()) {
-                assertThat(runs).as("kept: %s", wanted).isTrue();
+                assertThat(runs).as("always-on instance is running: %s", wanted).isTrue();
             }
             if (ready && wanted.hasQueue() && wanted.mode() != StartMode.INTERVAL) {
                 assertThat(device.queues.getOrDefault(wanted.key(), new java.util.ArrayDeque<>()))
-                        .as("worked off: %s", wanted)
+                        .as("queue is empty: %s", wanted)
                         .isEmpty();
             }
         }
@@ -208,7 +209,7 @@ class InstancePlanPropertyTest {
             for (int i = 0; i < 20; i++) {
                 loop.turn(Duration.ofSeconds(2));
             }
-            assertThat(device.starts).as("at rest").isEqualTo(before);
+            assertThat(device.starts).as("no further starts").isEqualTo(before);
         }
     }
 
@@ -262,6 +263,7 @@ class InstancePlanPropertyTest {
                 ObservedInstances observed = device.observe(examined);
                 List<DesiredInstance> wanted = List.copyOf(device.wanted.values());
                 last = InstancePlan.plan(wanted, Map.of(), observed, memory, LIMITS, device.now);
+                // The same inputs must give the same plan.
                 assertThat(InstancePlan.plan(wanted, Map.of(), observed, memory, LIMITS, device.now)
                                 .actions())
                         .isEqualTo(last.actions());
@@ -307,14 +309,14 @@ class InstancePlanPropertyTest {
             }
             if (wanted == null) {
                 Backlog backlog = observed.backlogs().getOrDefault(stop.id().withoutCopy(), new Backlog.Unknown());
-                assertThat(backlog.readyCount()).as("drained: %s", stop).isZero();
+                assertThat(backlog.readyCount()).as("stopped only with an empty queue: %s", stop).isZero();
                 return;
             }
             boolean definitionChanged = wanted.launch() instanceof Launchable.Ready(String fingerprint, boolean _)
                     && !fingerprint.equals(run.fingerprint());
             boolean commandRemoved = wanted.launch() instanceof Launchable.NoCommand;
             assertThat(definitionChanged || commandRemoved || stop.id().copy() > wanted.maxCopies())
-                    .as("touched by a change: %s, wanted %s", stop, wanted)
+                    .as("stopped only because of a change: %s, wanted %s", stop, wanted)
                     .isTrue();
         }
 
@@ -330,7 +332,7 @@ class InstancePlanPropertyTest {
             assertThat(all).as("each kanban in exactly one place").hasSize(device.sent());
             assertThat(new HashSet<>(all)).hasSize(device.sent());
             assertThat(device.parked)
-                    .as("only what kills, or what a broken program was given, is given up")
+                    .as("only killers and the kanban of broken programs are dead-lettered")
                     .allMatch(card -> card.killer || device.everBroken.contains(card.service));
         }
     }

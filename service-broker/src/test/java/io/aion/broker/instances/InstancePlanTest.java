@@ -89,7 +89,7 @@ class InstancePlanTest extends PlannedInstance {
         live(ID, 1);
         plan();
         end(1, 0, 1);
-        assertThat(nextTry()).as("it acknowledged one").hasValue(now.plusSeconds(1));
+        assertThat(nextTry()).as("an acknowledged kanban resets the backoff").hasValue(now.plusSeconds(1));
     }
 
     @Test
@@ -122,6 +122,7 @@ class InstancePlanTest extends PlannedInstance {
             ask(new Head("k1", failure - 1));
             now = now.plus(Duration.ofMinutes(5));
         }
+        // Now each run receives the kanban too, so every round adds two deliveries.
         long deliveries = 8;
         for (int failure = 1; failure <= 5; failure++) {
             deliveries++;
@@ -139,6 +140,7 @@ class InstancePlanTest extends PlannedInstance {
     void withoutDeliveryCountsOnlyRunsThatConsumedMakeAKanbanSuspect() {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         backlog = backlog(2, 0);
+        // These runs never consume from the queue. In the second loop, each does.
         for (int failure = 1; failure <= 8; failure++) {
             assertThat(((Action.InspectHead) runOnce(1)).suspectId()).isEmpty();
             ask(new Head("k1", -1));
@@ -162,11 +164,12 @@ class InstancePlanTest extends PlannedInstance {
         wanted = wanted(StartMode.ALWAYS, true, 1);
         plan();
         live(ID, 0);
+        // keptPod turns the run into a Deployment's pod, with the reason why it is still starting, if any.
         runs.set(0, keptPod(runs.getFirst(), Optional.of("its image is being pulled")));
         plan();
         assertThat(state()).isEqualTo("starting");
         assertThat(reason()).isEqualTo("its image is being pulled");
-        assertThat(outcome.wakeUpAt()).as("its informer tells").isEmpty();
+        assertThat(outcome.wakeUpAt()).as("no polling, because Kubernetes reports the change").isEmpty();
         runs.set(0, keptPod(runs.getFirst(), Optional.empty()));
         plan();
         assertThat(state()).isEqualTo("running");
@@ -202,6 +205,7 @@ class InstancePlanTest extends PlannedInstance {
                 false);
         assertThat(plan().actions())
                 .containsExactly(new Action.Stop(ID, runs.getFirst().runId(), "its definition has changed"));
+        // The run is stopping, and then exits with 143 (SIGTERM).
         runs.set(0, runs.getFirst().withState(Optional.empty(), true, Optional.empty()));
         assertThat(plan().actions()).isEmpty();
         runs.set(
@@ -214,7 +218,7 @@ class InstancePlanTest extends PlannedInstance {
 
     /** The flag of {@code Ready} marks a definition from an earlier services.yml. */
     @Test
-    void aPreviousDefinitionStartsAnInstanceButReplacesNone() {
+    void previousDefinitionCanStartAnInstanceButNeverReplacesARunningOne() {
         wanted = alwaysWith(new Launchable.Ready("v1", true));
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Start.class);
         live(ID, 0);
@@ -268,7 +272,7 @@ class InstancePlanTest extends PlannedInstance {
                 .contains("next start; its last run exited 1; last lines: cannot open /dev/x")
                 .endsWith("in 4 s");
         now = now.plusSeconds(4);
-        assertThat(plan().actions()).as("no drift").hasSize(1);
+        assertThat(plan().actions()).as("the start due at 20 s is on time").hasSize(1);
     }
 
     @Test
@@ -290,7 +294,7 @@ class InstancePlanTest extends PlannedInstance {
         backlog = backlog(0, 1);
         now = now.plusSeconds(6);
         assertThat(plan(none).actions())
-                .as("nobody saw it empty for all that time")
+                .as("the unknown backlog restarted the wait")
                 .isEmpty();
         // The queue must be seen empty for 10 s without interruption.
         now = now.plusSeconds(10);
@@ -329,6 +333,7 @@ class InstancePlanTest extends PlannedInstance {
         live(ID, 1);
         plan();
         List<DesiredInstance> none = List.of();
+        // -1 means that the unacknowledged count is unknown.
         backlog = new Backlog.Known(0, 0, -1);
         for (int i = 0; i < 10; i++) {
             assertThat(plan(none).actions()).isEmpty();
@@ -399,6 +404,7 @@ class InstancePlanTest extends PlannedInstance {
 
     @Test
     void connectorRestartsWithoutAnInspectionOfItsQueue() {
+        // The last flag marks a built-in connector. After a crash, its first kanban is not suspected.
         wanted = new DesiredInstance(
                 KEY, StartMode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), wanted.launch(), true);
         failFirst(500, 600, 137);

@@ -79,6 +79,7 @@ class OnDemandPlanTest extends PlannedInstance {
         for (int failure = 1; failure <= 5; failure++) {
             Action.InspectHead inspection = (Action.InspectHead) runOnce(failure == 5 ? 127 : 1);
             deliveries += failure == 5 ? 0 : 1;
+            // A kanban is dead-lettered only if it is the suspect and its delivery count exceeds the threshold.
             assertThat(inspection.suspectId().isPresent() && inspection.deliveryThreshold() < deliveries)
                     .isFalse();
             ask(new Head("k1", deliveries++));
@@ -110,6 +111,7 @@ class OnDemandPlanTest extends PlannedInstance {
         backlog = backlog(1, 0);
         plan();
         live(ID, 1);
+        // The run takes the kanban. Afterwards, another one waits, with a delivery count of 0.
         backlog = backlog(0, 1);
         plan();
         end(1, 1, 0);
@@ -140,6 +142,7 @@ class OnDemandPlanTest extends PlannedInstance {
     void afterFiveFailedRunsTheHeadIsDeadLetteredAndTheBackoffContinues() {
         for (int failure = 1; failure <= 5; failure++) {
             backlog = backlog(2, 0);
+            // The suspect is the kanban to dead-letter. Each run exits with its own number as the code.
             Action.InspectHead inspection = (Action.InspectHead) runOnce(failure);
             assertThat(inspection.suspectId()).isEqualTo(failure < 5 ? Optional.empty() : Optional.of("k1"));
             if (failure < 5) {
@@ -158,7 +161,7 @@ class OnDemandPlanTest extends PlannedInstance {
         now = now.plusSeconds(16);
         Action.InspectHead inspection = (Action.InspectHead) runOnce(7);
         assertThat(inspection.suspectId())
-                .as("the next one has all its attempts")
+                .as("the next kanban gets five attempts of its own")
                 .isEmpty();
     }
 
@@ -176,7 +179,7 @@ class OnDemandPlanTest extends PlannedInstance {
         assertThat(plan().actions()).hasSize(2);
         live(ID, 2);
         live(new InstanceId("alert", 1, 2), 2);
-        assertThat(plan().actions()).as("both are on their way").isEmpty();
+        assertThat(plan().actions()).as("two copies have already started for the two kanban").isEmpty();
         backlog = backlog(9, 2);
         assertThat(plan().actions())
                 .extracting(action -> ((Action.Start) action).id().copy())

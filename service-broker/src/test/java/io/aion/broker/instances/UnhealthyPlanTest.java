@@ -44,6 +44,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(reason()).startsWith("keeps exiting: exited 1, 4 times in").endsWith("cannot open /dev/x");
         assertThat(cause().code()).isEqualTo(CauseCode.CRASH_LOOP);
 
+        // The crash loop ends once a run has lasted 60 s and twice as long as the longest failed run.
         advanceSeconds(seconds + 60);
         assertThat(reason()).isEmpty();
         assertThat(outcome.statuses().getFirst().failures()).isZero();
@@ -134,6 +135,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
         interventions.put(KEY, Intervention.RESTART);
         assertThat(plan().actions()).singleElement().isInstanceOf(Action.Stop.class);
+        // The run exits with 143 (SIGTERM), as requested.
         runs.set(
                 0,
                 runs.getFirst()
@@ -142,7 +144,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void aRestartStartsNothingOnDemandWithoutAKanban() {
+    void restartDoesNotStartAnOnDemandInstanceWithoutAKanban() {
         interventions.put(KEY, Intervention.RESTART);
 
         assertThat(plan().actions()).isEmpty();
@@ -152,13 +154,13 @@ class UnhealthyPlanTest extends PlannedInstance {
     void stuckInstanceReportsItsKanbanAfterTheTimeout() {
         startStuckInstance();
         advanceSeconds(59);
-        assertThat(reason()).as("they waited before it ran").isEmpty();
+        assertThat(reason()).as("the 60 s limit counts from the process's start").isEmpty();
 
         advanceSeconds(121);
         assertThat(reason())
                 .isEqualTo("has handled nothing for 3 min while 2 kanban wait; it has not acknowledged kanban k1");
         assertThat(outcome.statuses().getFirst().waitingCount())
-                .as("also the one in hand")
+                .as("includes the unacknowledged kanban")
                 .hasValue(2);
         assertThat(cause().code()).isEqualTo(CauseCode.STUCK);
         assertThat(cause().advice()).contains("aionctl trace f1", "aionctl restart alert -n 1");
@@ -166,7 +168,7 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
-    void instanceWithAnUnreachableRemoteSystemReportsItAndKeepsDraining() {
+    void instanceWithAnUnreachableRemoteSystemReportsItAndIsNotStoppedOnRemoval() {
         startStuckInstance();
         stuck.put(KEY, new InstanceStall(now, Duration.ofSeconds(10), 2, 1, "k1", "f1", "the PLC can't be reached"));
         advanceSeconds(180);
@@ -181,6 +183,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         startStuckInstance();
         assertThat(plan(List.of()).actions()).isEmpty();
 
+        // It counts as stuck only after its time limit of 60 s per kanban.
         now = now.plusSeconds(60);
         assertThat(plan(List.of()).actions()).singleElement().isInstanceOf(Action.Stop.class);
     }
@@ -213,6 +216,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(plan().statuses().getFirst().isUp()).isTrue();
         assertThat(state()).isEqualTo("running");
 
+        // The rule stalls while the queue of "history" is full. That queue is blamed only if the rule reports it.
         stuck.put(KEY, new InstanceStall(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", "Redis fails"));
         plan();
         assertThat(cause("before.history.001").code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);

@@ -52,7 +52,7 @@ class BridgesTest {
                 .containsEntry(new QueueId("v", "to.a.002.log-2"), new TracedRoute("a", 2, "log-2", "v"))
                 .hasSize(2);
         assertThat(bridges("own", 1).envOverrides())
-                .as("AION's own names are left")
+                .as("AION's own queues get no bridge")
                 .isEqualTo(Map.of("QUEUE_TO", "to.own.001.mid"));
         assertThat(bridges("far", 1).envOverrides()).isEmpty();
         assertThat(bridges("plain", 1).envOverrides()).isEmpty();
@@ -140,7 +140,7 @@ class BridgesTest {
         counter.nextOrdinal("z");
         counter.commit();
         assertThat(counter.nextOrdinal("x"))
-                .as("remembers no more than it is told")
+                .as("y and z have evicted x")
                 .isZero();
     }
 

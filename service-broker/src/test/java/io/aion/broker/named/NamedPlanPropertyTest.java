@@ -154,7 +154,7 @@ class NamedPlanPropertyTest {
             assertThat(host.traced).anyMatch(binding -> binding.queue().equals(log));
             if (!id.virtualHost().equals("aion")) {
                 assertThat(host.inForce(log))
-                        .as("never holds up a bridge")
+                        .as("a full queue of log copies must not block a bridge")
                         .isEqualTo(NamedPolicies.logCopiesPolicyName(log));
             }
         }

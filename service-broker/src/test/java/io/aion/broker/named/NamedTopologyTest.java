@@ -47,6 +47,7 @@ class NamedTopologyTest {
         assertThat(edge.readers()).containsExactly("b");
         assertThat(topology.passwords()).containsExactly(Map.entry("us@er", "p/w"));
         assertThat(topology.access()).containsExactly(new UserAccess("us@er", "v"));
+        // "c" has no URL, so it reads with AION's default user.
         assertThat(topology.defaultUserInputs()).containsExactly("own-queue");
         assertThat(topology.toString()).doesNotContain("p/w");
     }
@@ -64,6 +65,7 @@ class NamedTopologyTest {
                   silent:
                     env: {RABBITMQ_URL: 'amqp://anna@rabbitmq/v', QUEUE_ORIGIN: q}
                 """);
+        // Skipped: a remote host, a missing secret, and a URL with a space. "silent" only lacks a password.
         assertThat(topology.skippedQueues())
                 .extracting(skipped -> skipped.id().name())
                 .containsExactly("there", "secret-queue", "broken-queue");
@@ -162,6 +164,7 @@ class NamedTopologyTest {
         assertThat(QueueNamePattern.parse(QueueNamePattern.of(names))).isEqualTo(names);
         assertThat(names).allMatch(name -> name.matches(QueueNamePattern.of(names)));
         assertThat("aXb").doesNotMatch(QueueNamePattern.of(names));
+        // A pattern that AION has not generated yields no names.
         assertThat(QueueNamePattern.parse(".*")).isEmpty();
         assertThat(QueueNamePattern.parse("^(.*)$")).isEmpty();
         assertThat(QueueNamePattern.parse("")).isEmpty();
@@ -169,7 +172,7 @@ class NamedTopologyTest {
 
     /** The pattern of one RabbitMQ policy lists all the queues, and its length is limited. */
     @Test
-    void moreNamesThanAPolicyHoldsAreRefused() {
+    void queuesThatDoNotFitIntoThePolicyAreReportedAndTheRestAreCreated() {
         StringBuilder yaml =
                 new StringBuilder("microservices:\n  a:\n    env:\n      RABBITMQ_URL: amqp://u:p@rabbitmq/v\n");
         for (int i = 0; i < 200; i++) {

@@ -91,13 +91,15 @@ microservices:
             store.queueUnbind("mine", "after.sensor", "#", arguments);
             soon("the route is back", this::hasBatchRoute);
         }
+        // RabbitMQ returns a batch that has no route.
         store.queueBind("mine", "after.sensor", "#");
         soon("batches are returned", () -> !sendBatch(0));
         assertThat(store.messageCount("mine")).isZero();
     }
 
     @Test
-    void anotherDeviceAProgramAndAMachineGetNoBatches() throws Exception {
+    void receiverOnAnotherDeviceUserProgramOrMachineConnectorDisablesBatching() throws Exception {
+        // Maps a second receiver of the sensor to its definition, which starts with "name:".
         Map<String, String> others = Map.of(
                 "{name: far, device: hall}",
                 "",
@@ -136,8 +138,9 @@ microservices:
 
     /** The files in "upgrades" describe the versions of AION to which a managed device can roll back. */
     @Test
-    void aWorkerSendsNoBatchesWhileItMayReturnToAVersionWithoutThem() throws Exception {
+    void batchingIsOffWhileTheDeviceMayRollBackToAVersionWithoutIt() throws Exception {
         Path upgrades = Files.createDirectories(home.resolve("upgrades"));
+        // An installed version reads batches if it declares "formats=batches".
         Files.writeString(upgrades.resolve("package"), "0.1.0+1\n");
         Files.writeString(upgrades.resolve("running"), "new\n");
         soon("the installed version is too old", () -> !hasBatchRoute());
@@ -145,6 +148,7 @@ microservices:
         Files.writeString(upgrades.resolve("package"), "0.2.0+2\nformats=batches\n");
         soon("the installed version reads batches", this::hasBatchRoute);
 
+        // For the previous version, its launcher script tells. At first it has none.
         Path scripts = Files.createDirectories(upgrades.resolve("other/scripts"));
         Files.writeString(upgrades.resolve("previous"), "other\n");
         soon("the previous version is too old", () -> !hasBatchRoute());
@@ -178,6 +182,7 @@ microservices:
     void aRenameUnpacksTheBacklog() throws Exception {
         leaveBacklog(3);
         scene.apply(services("{name: mine}", "mine: {renamedFrom: store, always: yes}"));
+        // 3 batches of 64.
         scene.read("before.mine.001").getsInOrder(192);
     }
 

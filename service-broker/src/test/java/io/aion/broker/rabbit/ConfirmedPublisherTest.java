@@ -101,6 +101,7 @@ class ConfirmedPublisherTest {
     void acknowledgesNothingForTheTagZero() throws Exception {
         copyTo("target", "target", "target");
 
+        // To RabbitMQ, the tag 0 would mean all unacknowledged messages.
         assertThat(publisher.acknowledgeIfConfirmed(source, 0, TIMEOUT)).isEqualTo(Outcome.CONFIRMED);
         assertOriginalsKept();
     }

@@ -114,6 +114,7 @@ class HandOverOnRabbitTest {
             sender.join();
             awaitTrue(() -> reconciler.queue("before.old.001").isEmpty());
             List<Integer> receivedNumbers = drain("before.new.001", sent.get());
+            // The backlog keeps its order. The later kanban all arrive, possibly reordered or repeated.
             assertThat(receivedNumbers.subList(0, 300))
                     .isEqualTo(IntStream.range(0, 300).boxed().toList());
             assertThat(receivedNumbers.stream().distinct().sorted().toList())
@@ -132,6 +133,7 @@ class HandOverOnRabbitTest {
             for (int i = 0; i < 300; i++) {
                 publish(channel, i);
             }
+            // The renamed receiver's queue takes only 10 kanban, which blocks the move.
             host.api()
                     .put(
                             limitPolicyPath,
@@ -178,6 +180,7 @@ class HandOverOnRabbitTest {
             channel.basicConsume("before.new.001", true, (tag, delivery) -> moved.add(delivery), tag -> {});
             awaitTrue(() -> moved.size() >= 3);
             assertThat(moved).map(Delivery::getBody).containsExactly(body(1), body(2), body(3));
+            // A header records the queue in which the kanban was already delivered.
             assertThat(moved.getFirst().getProperties().getHeaders().get(KanbanMover.DELIVERED_IN_HEADER))
                     .hasToString("before.old.001");
         }
@@ -191,6 +194,7 @@ class HandOverOnRabbitTest {
                 publish(channel, i);
             }
             reconciler.setDesired(MULTIPLE);
+            // A temporary queue, ".next", takes new kanban while the old one is declared again.
             awaitTrue(() -> reconciler.queue("before.old.001.next").isPresent());
             publish(channel, 5);
             awaitTrue(() -> reconciler.status().inPlace());
@@ -214,6 +218,7 @@ class HandOverOnRabbitTest {
         channel.waitForConfirmsOrDie(20_000);
         try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
             KanbanMover mover = unhurried.get();
+            // A result is the number moved and the error. First the destination is missing, and then the source.
             assertThat(mover.move("from", new KanbanMover.QueueDestination("nowhere"), false))
                     .isEqualTo(new KanbanMover.MoveResult(0, "from was not moved: nowhere routes to no queue"));
             assertThat(mover.move("gone", new KanbanMover.QueueDestination("to"), false))
@@ -235,6 +240,7 @@ class HandOverOnRabbitTest {
             channel.basicPublish("", "from", properties(i), body(i));
         }
         channel.waitForConfirmsOrDie(20_000);
+        // Closing this channel requeues all the kanban.
         try (Channel reader = connection.createChannel()) {
             AtomicInteger received = new AtomicInteger();
             reader.basicConsume("from", false, (_, _) -> received.incrementAndGet(), _ -> {});

@@ -56,11 +56,14 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("before.report.001")).isEqualTo("b");
         assertThat(take("device.ot%2Eher.report.002")).isEqualTo("b");
         assertThat(take("activate.report")).isEqualTo("b");
+        // An unlisted key takes the default route. Without one, the kanban goes to "unrouted".
         publish("after.watch", "nonsense.2", "c");
         assertThat(take("before.recorder.001")).isEqualTo("c");
         publish("after.keyed", "nonsense.1", "d");
         assertThat(take("unrouted")).isEqualTo("d");
+        // The key "default" without a route is only logged.
         publish("after.keyed", "default.1", "e");
+        // Direct sends to instance 2, and to instance 9, which does not exist.
         publish("before.watch", "2", "f");
         assertThat(take("before.watch.002")).isEqualTo("f");
         publish("before.watch", "9", "g");
@@ -71,7 +74,7 @@ class KanbanWaysTest extends OwnedTopology {
     }
 
     @Test
-    void eachKanbanTakesExactlyOneRouteWhileAnEdgeChanges() throws Exception {
+    void eachKanbanTakesExactlyOneRouteWhileItsReceiverChanges() throws Exception {
         apply(sendingTo("a"));
         CompletableFuture<Void> changes = CompletableFuture.runAsync(
                 () -> List.of("b", "a", "b").forEach(next -> apply(sendingTo(next))), Thread::startVirtualThread);
@@ -86,6 +89,7 @@ class KanbanWaysTest extends OwnedTopology {
         await().until(
                         () -> channel.messageCount("before.a.001") + channel.messageCount("before.b.001"),
                         count -> count == sent.get());
+        // The temporary exchanges that switch a route are gone.
         assertThat(names("exchanges")).noneMatch(name -> name.startsWith(Names.SWITCH_PREFIX));
     }
 
@@ -136,6 +140,7 @@ class KanbanWaysTest extends OwnedTopology {
 
     @Test
     void kanbanThatNameADeviceGoToItsQueueOrToUnrouted() throws Exception {
+        // This device is "me". A queue name escapes the dot of "ot.her" as %2E.
         apply(Files.withDevices(WATCH, "me", "ot.her"));
         publish("after.watch", Names.afterKey("alert", 2, "ot.her"), "a");
         publish("after.watch", Names.afterKey("nonsense", 1, "ot.her"), "b");
@@ -166,6 +171,7 @@ class KanbanWaysTest extends OwnedTopology {
 
         try (UnhurriedMover mover = new UnhurriedMover(host)) {
             Drain drain = new Drain(owner, mover.get(), Clock.systemUTC());
+            // A removed device is drained by the name of its queue.
             assertThat(drain.hasLeftovers("ot.her")).isFalse();
             assertThat(drain.hasLeftovers("device.ot%2Eher")).isTrue();
             assertThat(drain.drainToDeadLetters("device.ot%2Eher"))
@@ -190,6 +196,7 @@ class KanbanWaysTest extends OwnedTopology {
             publish("after.watch", "alert.1", "kanban " + i);
         }
         await().until(() -> host.countMessages("activate.report") == 1);
+        // An input queue holds 1 MB.
         byte[] large = new byte[300_000];
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 10; i++) {
@@ -220,6 +227,7 @@ class KanbanWaysTest extends OwnedTopology {
         do {
             assertThat(changes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         } while (hintBindingKeys().size() < 3);
+        // One binding for each instance of "watch", and one for direct sends to instance 1.
         assertThat(hintBindingKeys()).containsExactlyInAnyOrder("alert.1", "alert.2", "1");
         publish("after.watch", "alert.1", "c");
         // This is the first hint, because a and b produced none.

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
  * sending numbered kanban (messages). To avoid losses and duplicates, the reconciler ({@code owner}) holds a's new
  * kanban in a queue until b has finished its backlog. It releases them once the routes have changed and the rules
  * (built-in microservices) have adopted the new file.
+ *
+ * <p>{@code apply} and {@code preview} (a dry run) return their warnings in {@code faults()}.
  */
 @Tag("more")
 class MovedEdgeTest extends OwnedTopology {
@@ -70,15 +72,17 @@ class MovedEdgeTest extends OwnedTopology {
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
             owner.close();
         }
+        // After a restart, the change is still pending. "view" is the file that AION's other services see.
         owner = Owners.open(host, home);
         try (DesiredFile file = openDesiredFile()) {
             ServicesView view = new ServicesView(home.resolve("services.yml"));
             assertThat(file.pendingEdges()).isPresent();
             assertThat(view.current(Duration.ZERO)).isEqualTo(file.current());
             startReceivers();
+            // b has finished its backlog, but the hold lasts until the rules have adopted the file.
             sendUntil(() -> ruleChecks.get() >= 2);
             assertThat(new HoldPlan(observe()).isHoldingAll(Set.of("a"))).isTrue();
-            // Releasing the held kanban can be refused too.
+            // A queue may reject the held kanban when they are released, so a further change to a's routes must wait.
             byte[] withExtraStep = bytes(
                     FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
             assertThat(file.preview(withExtraStep).faults().toString()).contains("that receives from a");
@@ -86,6 +90,7 @@ class MovedEdgeTest extends OwnedTopology {
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
             assertThat(view.current(Duration.ZERO)).isEqualTo(file.current());
 
+            // The rollback.
             file.apply(CHAIN);
             sendUntil(() -> file.pendingEdges().isEmpty() && owner.status().inPlace());
         }
@@ -115,6 +120,7 @@ class MovedEdgeTest extends OwnedTopology {
                 file.apply(DIRECT);
                 sendUntil(() -> ruleChecks.get() > 0);
 
+                // changed(set, undo) evaluates the first expression now, and the second when it is closed.
                 CompletableFuture<TestBroker.Changed> alarm = new CompletableFuture<>();
                 // The reconciler calls this just before it sends the held kanban, after its check for an alarm.
                 owner.watchPendingFile(
@@ -125,7 +131,7 @@ class MovedEdgeTest extends OwnedTopology {
                                         SET_MEMORY_LIMIT.formatted("{absolute, \"400MB\"}"))));
                 try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
                     await().atMost(TIMEOUT).until(() -> owner.status().alarm().contains("low on memory"));
-                    // The reconciler fetches these figures when the confirms are overdue.
+                    // The alarm names the memory limit once the confirms of the held kanban are overdue.
                     await().atMost(TIMEOUT).until(() -> owner.status().alarm().contains("its limit"));
                 }
                 sendUntil(() -> owner.status().inPlace());
@@ -135,8 +141,9 @@ class MovedEdgeTest extends OwnedTopology {
         }
     }
 
+    /** A sender resends a rejected kanban to all its receivers. On a new route, they would not detect the duplicate. */
     @Test
-    void noRouteOfASenderChangesWhileItMayRepeatARefusedKanban() throws Exception {
+    void routeChangeWaitsWhileANearlyFullQueueMayRejectItsSender() throws Exception {
         String step = "  step: {startup: yes, nextService: {default: [{name: %s}]}}\n";
         byte[] withExtraStep = bytes(FILE.formatted("{name: b}, {name: step}", "") + step.formatted("c"));
         byte[] stepBeforeFullQueue = bytes(FILE.formatted("{name: step}, {name: c}", "") + step.formatted("b"));
@@ -163,6 +170,7 @@ class MovedEdgeTest extends OwnedTopology {
             file.apply(withExtraStep);
             assertThat(file.current().microservices()).doesNotContainKey("step");
         }
+        // The change still waits after a restart, and takes effect once b's queue is empty.
         try (DesiredFile restarted = openDesiredFile()) {
             assertThat(restarted.current().microservices()).doesNotContainKey("step");
 
@@ -185,6 +193,7 @@ class MovedEdgeTest extends OwnedTopology {
             file.apply(DIRECT);
             sendUntil(() -> new HoldPlan(observe()).isHoldingAll(Set.of("a")));
 
+            // Reports b as stuck for 10 s, with 50 kanban waiting, because of a database outage.
             owner.bypassedBacklogs()
                     .setStuckQueues(List.of(new StuckQueue("b", 1, 10_000, 10_000, 50, 0, "", "", "no database")));
 

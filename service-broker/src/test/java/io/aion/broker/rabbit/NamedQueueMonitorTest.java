@@ -100,11 +100,13 @@ class NamedQueueMonitorTest {
         publishMessagesOf100Kb(25); // 4.5 MB in all
         SOON.until(() -> !savedState().overflows().isEmpty());
         Instant since = savedState().overflows().getFirst().since();
+        // With the budget used up, the limit falls to the 1 MB that every queue may hold.
         assertThat(inputQueueLimitBytes()).isEqualTo(Files.LIMITS.queueBytes());
         program.publish("out", "a queue without a backlog still accepts messages");
 
         SOON.until(() -> !isAccepted());
 
+        // After a restart, reading 2 MB ends the same overflow.
         monitor.close();
         startMonitor();
         program.consume("in");
@@ -124,18 +126,20 @@ class NamedQueueMonitorTest {
         sendKanban("{\"connectionKey\":\"default\",\"metadata\":" + metadata + "}");
         sendKanban("{not JSON");
         sendKanban("{\"plain\":2}");
+        // Nothing is relayed while "in" has no consumer.
         SOON.until(() -> readerState().hasReceivedKanban()
                 && readerState().timeWithoutConsumer().isPositive());
         assertThat(aionChannel.messageCount(AION_INPUT_QUEUE)).isEqualTo(3);
 
         program.consume("in");
+        // The invalid message is skipped, and plain JSON is relayed whole. take(true) acknowledges.
         assertThat(program.take(true)).isEqualTo(metadata);
         assertThat(program.take(true)).isEqualTo("{\"plain\":2}");
         assertThat(readerState().timeWithoutConsumer()).isZero();
     }
 
     @Test
-    void kanbanAreNotRelayedWhileAProgramThatConsumesThemReconnects() throws Exception {
+    void kanbanAreNotRelayedWhileAProgramThatReadsBothQueuesReconnects() throws Exception {
         program.consume("in");
         String consumer = aionChannel.basicConsume(AION_INPUT_QUEUE, (_, _) -> {}, _ -> {});
         // The program's hash is saved once it has been seen reading both queues.
@@ -146,6 +150,7 @@ class NamedQueueMonitorTest {
         SOON.until(() -> reconciler.observer.queuesConsumedByPrograms().isEmpty());
 
         startMonitor();
+        // A relay would have started after the second poll.
         SOON.until(() -> readerState().hasReceivedKanban() && readerState().pollsWithConsumer() > 3);
         assertThat(aionChannel.messageCount(AION_INPUT_QUEUE)).isEqualTo(1);
     }

@@ -110,13 +110,14 @@ class NamedQueuesTest {
             identify.consume("dead");
             assertThat(identify.take(true)).isEqualTo("{\"bad\":1}");
             assertThatThrownBy(() -> register.channel().queueDeclare("mine", true, false, false, Map.of()))
-                    .as("it may configure nothing")
+                    .as("the user may not declare queues")
                     .isInstanceOf(IOException.class);
         }
         // The reconciler sees the queue "dead" at its next poll.
         await().untilAsserted(() -> assertThat(reconciler.deadLetterHosts())
-                .as("what is parked there is shown")
+                .as("this virtual host's dead letters are listed")
                 .containsExactly(host));
+        // The status lists each queue's users and state, without the password.
         NamedQueueView edge = view("register-queue");
         assertThat(edge.writers()).containsExactly("identify");
         assertThat(edge.readers()).containsExactly("register");
@@ -146,6 +147,7 @@ class NamedQueuesTest {
                         Map.of("durable", true, "arguments", Map.of("x-max-length", 7, "x-overflow", "drop-head")));
         JsonNode account = api().get("/users/" + user);
         apply(FILE.formatted(user, host));
+        // AION's policy covers a plain existing queue, but not one with its own arguments.
         await().until(() -> policyOf("identify-queue").equals("aion.named"));
         assertThat(policyOf("register-queue")).isEmpty();
         assertThat(api().get("/queues/" + host + "/register-queue").path("type").asString())
@@ -197,6 +199,7 @@ class NamedQueuesTest {
                 assertThat(client.take(true)).isEqualTo("{\"n\":1}");
             }
             assertThat(names("policies/" + aionHost.name(), api())).contains("aion.named", "aion.before");
+            // Once the file no longer names the queue, the permission to read it is withdrawn.
             reconciler.setDesired(NamedHosts.file("microservices: {}"));
             await().until(() -> !api().get("/permissions/" + aionHost.name() + "/aion-" + aionHost.name())
                     .path("read")
@@ -229,6 +232,7 @@ class NamedQueuesTest {
 
     @Test
     void queueThatRabbitMqRejectsIsReportedAndTheOthersAreCreated() {
+        // The test's environment expands $(AMQ) to "amq.", a prefix that RabbitMQ refuses with a 4xx status.
         String file = FILE.formatted(user, host).replace("log-queue", "$(AMQ)log");
         reconciler.setDesired(NamedHosts.file(file));
         await().until(() -> view("register-queue").state().equals("ok"));

@@ -68,6 +68,7 @@ class SharedRabbitMqTest {
 
             assertThat(topology.status().refused()).isEmpty();
             assertThat(topology.status().alarm()).isEmpty();
+            // A policymaker can't create users or read the node's disk, so the microservices share AION's login.
             assertThat(topology.microserviceUrl()).contains(team.amqp());
             assertThat(topology.freeDiskBytes()).isEmpty();
             assertThat(named.observer.queuesConsumedByPrograms()).isEmpty();
@@ -94,11 +95,12 @@ class SharedRabbitMqTest {
 
     @Test
     void aionDoesNotLockOutItsOwnUser() throws Exception {
+        // AION itself logs in with the name that it would give to its microservices' user.
         assertUsesFallbackUserName(asUser(sharedUser, "administrator"));
     }
 
     @Test
-    void aionRecognizesItsUserAfterTheLossOfItsHome(@TempDir Path newHome) {
+    void aionRecognizesItsUserAfterTheLossOfItsHomeFolder(@TempDir Path newHome) {
         for (Path folder : new Path[] {home, newHome}) {
             try (TopologyReconciler topology = Owners.open(aionHost, folder)) {
                 await().until(() -> topology.microserviceUrl().isPresent());
@@ -119,11 +121,13 @@ class SharedRabbitMqTest {
             first.setDesired(NamedHosts.file(yaml.formatted(user, "password", host)));
             await().until(() -> first.deadLetterHosts().contains(host));
         }
+        // The same AION remembers the virtual host after a restart with an empty file.
         try (NamedQueuesReconciler restarted = NamedHosts.owner(aionHost, home, Set::of, () -> 1)) {
             restarted.setDesired(EMPTY);
             assertThat(NamedHosts.view(restarted, host, "wages").state()).isEqualTo("unused");
         }
 
+        // Another AION, with its own home folder, neither lists it nor gives itself access.
         TestVirtualHost other = asUser(hosts.user("other"), "administrator");
         try (NamedQueuesReconciler stranger = NamedHosts.owner(other, otherHome, Set::of, () -> 1)) {
             stranger.setDesired(OWN_QUEUE);
@@ -136,7 +140,7 @@ class SharedRabbitMqTest {
                     .doesNotContain(hosts.user("other"));
         }
 
-        // An earlier release kept no record, but one of its revisions names the virtual host.
+        // After an upgrade, the home folder has no such record, but an old services.yml names the virtual host.
         Set<String> inRevision = NamedTopology.virtualHostsNamedIn(
                 NamedHosts.file(yaml.formatted(user, "${secret:lost}", host)),
                 new OwnRabbit("localhost", aionHost.name(), sharedUser));

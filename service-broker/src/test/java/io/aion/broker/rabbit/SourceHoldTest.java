@@ -84,6 +84,7 @@ class SourceHoldTest {
         }
 
         assertThat(minute).hasValue(expectedMinutes);
+        // Only the 20-minute case empties its backlog. The others time out, 3 minutes after a rule's last progress.
         assertThat(notices.readAll().stream().map(Notices.Notice::name))
                 .isEqualTo(expectedMinutes == 20 ? List.of() : List.of("rerouted." + service));
     }

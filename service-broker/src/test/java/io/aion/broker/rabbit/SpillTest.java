@@ -72,6 +72,7 @@ class SpillTest {
             alarm.getsInOrder(1_000);
             soon("all count as waiting", () -> scene.waiting(STORE_QUEUE) == 1_000);
 
+            // The spill survives AION's restart, and ends although the sensor keeps sending while the store catches up.
             scene.restartServiceBroker();
             SpillScene.Reader store = scene.read(STORE_QUEUE);
             scene.sendAheadOf(store);
@@ -98,6 +99,7 @@ class SpillTest {
             assertThat(scene.hasSpill()).isFalse();
             assertThat(scene.sent()).isLessThan(600);
 
+            // Once "store" is reported as stuck, a spill takes the remaining kanban.
             scene.owner()
                     .spills()
                     .setStuckQueues(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
@@ -175,6 +177,7 @@ class SpillTest {
             soon("the disk buffer is full", () -> scene.hoursLeft().equals(List.of(0.0)));
             scene.sendUntil(1_500);
 
+            // The flag means that the queue will stay full.
             soon(
                     "AION knows it",
                     () -> scene.owner().spills().report().fullQueues().contains(new FullQueue(STORE_QUEUE, true)));
@@ -197,6 +200,7 @@ class SpillTest {
             soon("the spill has ended", () -> scene.noted().spills().stream().anyMatch(one -> one.ended() != null));
             DroppedKanban dropped =
                     Objects.requireNonNull(scene.noted().spills().getFirst().dropped());
+            // The exact count depends on timing. The newest kanban arrives, and every missing one is counted.
             assertThat(dropped.kanban()).isGreaterThan(300);
             assertThat(store.numbers()).isSorted().endsWith(1_499).hasSize(1_500 - (int) dropped.kanban());
         }

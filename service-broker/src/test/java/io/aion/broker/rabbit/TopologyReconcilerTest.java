@@ -26,6 +26,7 @@ class TopologyReconcilerTest extends OwnedTopology {
     @Test
     void removedServiceIsDeletedAfterItsBacklogIsProcessed() throws Exception {
         apply(WATCH);
+        // "orders" and "to.print" are a user's own objects, which must survive.
         channel.exchangeDeclare("orders", "topic", true);
         channel.queueDeclare("to.print", true, false, false, Map.of("x-queue-type", "quorum"));
         channel.queueBind("to.print", "after.sensor", "#");
@@ -36,7 +37,7 @@ class TopologyReconcilerTest extends OwnedTopology {
                 .filter(queue -> queue.draining() && queue.messages() == 1)
                 .isPresent());
         assertThat(names("queues")).contains("before.watch.001", "to.print");
-        // The remaining instance handles the kanban and forwards it along the old edges.
+        // The remaining instance handles the kanban and forwards it along the old routes.
         publish("after.watch", "default.1", "worked off");
         assertThat(take("before.recorder.001")).isEqualTo("worked off");
         assertThat(take("before.watch.001")).isEqualTo("waiting");
@@ -51,6 +52,7 @@ class TopologyReconcilerTest extends OwnedTopology {
 
     @Test
     void deletedObjectsAreRestoredAndConflictsAreReported() throws Exception {
+        // The conflict: AION needs a quorum queue with this name.
         channel.queueDeclare("before.sensor.001", true, false, false, Map.of("x-queue-type", "classic"));
         owner.setDesired(WATCH);
         await().until(() -> owner.status().inPlace());

@@ -119,6 +119,8 @@ class TracedQueuesTest {
             assertThat(entries)
                     .extracting(each -> text(each.getBody()))
                     .containsExactlyElementsOf(bodies(50, "{\"n\":50}"));
+            // Each entry names its sender and instance number, and has a send time in microseconds, within a minute of
+            // now.
             assertThat(entries).allSatisfy(each -> {
                 assertThat(each.getEnvelope().getExchange()).isEqualTo("traced");
                 assertThat(each.getEnvelope().getRoutingKey()).isEqualTo(BRIDGE + "." + Names.escape(host));
@@ -134,6 +136,7 @@ class TracedQueuesTest {
                     .extracting(each -> each.getProperties().getMessageId())
                     .doesNotHaveDuplicates();
         }
+        // No copy is left over, and the status shows "identify", not its bridge, as the queue's writer.
         await().until(() -> messageCount(host, "traced." + aionHost.name()) == 0);
         NamedQueueView edge = NamedHosts.view(reconciler, host, "my.queue");
         assertThat(edge.writers()).containsExactly("identify");

@@ -65,6 +65,7 @@ class OnDemandTest {
             world.send("k2");
             world.awaitState("running");
             await().untilAsserted(() -> assertThat(world.view().waiting()).isEqualTo(1));
+            // An exit without an acknowledgement is a failure, even with code 0.
             world.end(0);
             world.awaitState("backing-off", "exited 0 without acknowledging a kanban, next try in");
             world.awaitState("running");
@@ -78,6 +79,8 @@ class OnDemandTest {
     void renamedServiceStartsWithTheCompleteStateOfTheOldName(TestVirtualHost host) throws Exception {
         Path state = Files.createDirectories(home.resolve("Data/former_1/.state"));
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
+            // "former" writes "first" to its state when it starts, and "last" when it is stopped. Its successor copies
+            // that state to "seen" when it starts.
             world.declare("before.former.001");
             world.fixture.apply("""
                 microservices:
@@ -106,6 +109,7 @@ class OnDemandTest {
             world.awaitState("running");
             Instant since = Objects.requireNonNull(world.view().since());
             await().until(() -> Set.of(new Instance("alert", 1)).equals(longRunning.get()));
+            // HINT_FOR is how long an instance must run before its hints are switched off.
             assertThat(Duration.between(since, Instant.now())).isGreaterThanOrEqualTo(Fixture.HINT_FOR);
             world.handle("k1");
             world.end(0);
@@ -133,6 +137,7 @@ class OnDemandTest {
     @Test
     void afterFiveFailedRunsTheHeadIsDeadLetteredAndTheNextKanbanIsHandled(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Fixture.NEVER)) {
+            // The program fails with code 3 until the file "work" exists.
             world.fixture.apply(
                     """
                     microservices:
@@ -187,6 +192,7 @@ class OnDemandTest {
             world.publish(2, "k2");
             await().until(() -> world.fixture.all("alert").get(1).state().equals("running"));
 
+            // Scales down to one instance. The second stays until its queue is empty.
             world.fixture.apply(FILE);
             await().untilAsserted(() -> {
                 assertThat(world.fixture.all("alert").get(1).state()).isEqualTo("draining");

@@ -61,19 +61,21 @@ class StateHandoverTest {
                 .contains("stay in Data/parts_1: received");
         assertThat(StateHandover.warnings(data, renamed, renamed)).isEmpty();
 
+        // Nothing moves while "parts" is still running.
         assertThat(handOverAndListBlocked(renamed, "parts")).containsExactly("results");
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
         assertThat(handOverAndListBlocked(renamed)).isEmpty();
         assertThat(filesIn("results_1")).contains(stateFiles);
         assertThat(filesIn("parts_1")).containsExactly(".in-hand/arriving/b.csv", "received/a.csv");
 
+        // The rollback moves the files back.
         assertThat(handOverAndListBlocked(OLD.withRenamesOf(renamed))).isEmpty();
         assertThat(filesIn("parts_1")).contains(stateFiles);
         assertThat(filesIn("results_1")).containsExactly(".in-hand/arriving/c.csv");
     }
 
     @Test
-    void existingDatabaseOfTheNewNameIsNotReplacedOrGivenAnotherJournal() throws IOException {
+    void existingDatabaseOfTheNewNameIsKeptAndGetsNoOldWalFile() throws IOException {
         create("parts_1", ".sent.db", ".sent.db-wal", "db/parts.db", "db/parts.db-wal");
         create("results_1", ".sent.db", "db/parts.db");
         ServicesFile renamed = parse(RENAMED).withRenamesOf(OLD);

@@ -50,6 +50,7 @@ class TakeOverTest {
             do {
                 line = Objects.requireNonNull(out.readLine(), "the broker ended before its instance ran");
             } while (!line.equals("running"));
+            // The file starts with the process ID.
             pid = Long.parseLong(
                     Files.readString(home.resolve("run/ticker-001/pid")).split(" ")[0]);
         } finally {
@@ -58,7 +59,7 @@ class TakeOverTest {
         Path output = home.resolve("run/ticker-001/output.log");
         long size = Files.size(output);
         await().untilAsserted(
-                        () -> assertThat(Files.size(output)).as("it prints on").isGreaterThan(size));
+                        () -> assertThat(Files.size(output)).as("still printing").isGreaterThan(size));
 
         Fixture next = new Fixture(home, new NoQueues(), Fixture.NEVER);
         try (next) {
@@ -75,6 +76,7 @@ class TakeOverTest {
             await().untilAsserted(
                             () -> assertThat(next.only("ticker").restarts()).isEqualTo(1));
         }
+        // Closing a Fixture stops its instances.
         await().untilAsserted(() -> assertThat(next.runtime.observe()).noneMatch(run -> run.isAlive()));
     }
 
@@ -147,6 +149,7 @@ class TakeOverTest {
                 """);
             await().untilAsserted(() -> assertThat(broker.only("crashing").reason())
                     .matches("exited 1, [0-9]+ times in .*, next try in .*; last lines: no camera"));
+            // Without a command, AION looks for a program at this default path.
             await().untilAsserted(() -> {
                 assertThat(broker.only("nothing").state()).isEqualTo("no-command");
                 assertThat(broker.only("nothing").reason()).contains("/Runtime/nothing/run");

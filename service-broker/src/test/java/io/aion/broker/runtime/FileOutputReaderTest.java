@@ -101,7 +101,7 @@ class FileOutputReaderTest {
         print("two\nthree\nfour\n");
         log().rotate(6, 2);
         print("five\n");
-        assertThat(read()).as("12 bytes are kept").isEqualTo("three\nfour\nfive\n");
+        assertThat(read()).as("2 files of 6 bytes keep the last 12 bytes").isEqualTo("three\nfour\nfive\n");
         print("six\n");
         // Simulates a full disk: the copy fails, and "six" is truncated anyway.
         Files.createSymbolicLink(folder.resolve("output.log.copy"), Path.of("/dev/full"));
@@ -118,9 +118,10 @@ class FileOutputReaderTest {
         OutputOffsets offsets = new OutputOffsets(folder);
         offsets.beginTruncation(4); // the 4 bytes of "one\n"
         print("two\n");
-        assertThat(read()).as("nobody knows yet").isEmpty();
+        assertThat(read()).as("the offset is unknown until the recovery").isEmpty();
         log().recover();
         assertThat(read()).isEqualTo("two\n");
+        // This time, the 8 bytes of "one\n" and "two\n" are truncated before the kill.
         offsets.beginTruncation(8);
         Files.writeString(folder.resolve("output.log"), "");
         log().recover();
@@ -146,6 +147,7 @@ class FileOutputReaderTest {
         String text = "x".repeat(200_000);
         print(text);
         String first = read();
+        // The reader does not wait for the newline once it has a full chunk.
         assertThat(first.length()).isGreaterThan(64_000);
         print("\n");
         assertThat(first + read()).isEqualTo(text + "\n");

@@ -89,6 +89,7 @@ class PodCausesTest {
     @Test
     void adviceForAMissingConnectorImageSaysHowToBuildIt() throws IOException {
         PodFacts facts = Recorded.facts("image-missing");
+        // The recorded image is a user's. aion-ready-made is the image of AION's built-in connectors.
         assertThat(PodCauses.diagnose(facts).getFirst().advice()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
         assertThat(PodCauses.diagnose(facts).getFirst().advice()).contains("Build it with `make images`");
@@ -128,6 +129,7 @@ class PodCausesTest {
     @Test
     void missingPermissionToReadNodesIsMentionedOnlyWhereRelevant() throws IOException {
         assertThat(withoutNodes("no-node-target").problem()).contains("it must run on edge-9", "can't read nodes");
+        // WITH=nodes is the build option that grants the permission.
         assertThat(withoutNodes("no-node-target").advice()).contains("WITH=nodes");
         assertThat(withoutNodes("image-missing").problem()).doesNotContain("nodes");
         assertThat(withoutNodes("claim-missing").problem()).doesNotContain("nodes");

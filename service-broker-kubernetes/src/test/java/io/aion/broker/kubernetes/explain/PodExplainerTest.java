@@ -49,6 +49,7 @@ class PodExplainerTest {
     /** Reading events needs a separate permission. Causes that need no events are still reported. */
     @Test
     void reportsForbiddenEventsOnlyWhereTheyAreNeeded() throws IOException {
+        // NO_RIGHT is the code for a missing permission.
         assertThat(withoutEvents("ContainerCreating")).containsExactly(CauseCode.NO_RIGHT);
         assertThat(withoutEvents("InvalidImageName")).containsExactly(CauseCode.IMAGE_NAME_INVALID);
     }

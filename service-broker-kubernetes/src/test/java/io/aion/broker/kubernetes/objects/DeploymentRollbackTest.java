@@ -32,7 +32,7 @@ class DeploymentRollbackTest {
         assertThat(DeploymentRollback.isDue(Told.deployment("d", CHANGED))).isFalse();
         assertThat(DeploymentRollback.isDue(stuck(7, "True"))).isFalse();
         assertThat(DeploymentRollback.isDue(stuck(6, "False")))
-                .as("an earlier one")
+                .as("the status describes an earlier generation")
                 .isFalse();
         assertThat(DeploymentRollback.isDue(stuck(7, "False"))).isTrue();
     }
@@ -40,6 +40,7 @@ class DeploymentRollbackTest {
     @Test
     void rollbackRestoresThePreviousPodsAndDoesNotRetryTheChange() {
         Deployment stuck = stuck(7, "False");
+        // Revision 2, with tag 1, is the newest earlier revision of the Deployment "d".
         Deployment rolledBack = DeploymentRollback.toPrevious(
                         stuck,
                         List.of(
@@ -62,7 +63,7 @@ class DeploymentRollbackTest {
                 .getFirst()
                 .run();
         assertThat(run.fingerprint())
-                .as("so that a plan has nothing to change")
+                .as("keeps the changed fingerprint, so that the change is not applied again")
                 .isEqualTo(Compiled.launch(CHANGED).fingerprint());
         assertThat(run.note()).contains("runs with its previous definition", "ErrImagePull, no such image");
         assertThat(DeploymentRollback.isDue(asObserved(rolledBack))).isFalse();

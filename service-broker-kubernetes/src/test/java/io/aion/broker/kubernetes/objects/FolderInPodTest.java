@@ -29,11 +29,13 @@ class FolderInPodTest {
 
     @Test
     void servicesFolderIsMountedOnlyWhereNeeded() {
+        // Not needed: these files are in the image or in the instance's data folder.
         assertThat(mountedReadOnly("command: [./camera/run]")).isEmpty();
         assertThat(mountedReadOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
                 .isEmpty();
         assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}"))
                 .isEmpty();
+        // Needed: writable for a database, and read-only for PLC's tags.csv.
         assertThat(mountedReadOnly("readyMade: {sql: {url: 'sqlite:$(AION_SERVICES_DIR)/a.db', table: t}}"))
                 .contains(false);
         assertThat(mountedReadOnly(PLC)).contains(true);
@@ -75,6 +77,7 @@ class FolderInPodTest {
 
     @Test
     void onlyAWorkerInTheClusterIsWarned() {
+        // A worker runs in the cluster if it reaches its master by this Kubernetes Service name.
         assertThat(warningsOfWorker("aion-sendanything.prj"))
                 .singleElement()
                 .asString()
@@ -83,7 +86,7 @@ class FolderInPodTest {
     }
 
     @Test
-    void pageIsExposedOnTheNodesOnlyWithANodePort() {
+    void webPageIsExposedOnTheNodesOnlyWithANodePort() {
         List<UserPage> pages =
                 PageResources.pagesWithService(ServicesParser.parse("""
                 microservices: {}
@@ -91,6 +94,7 @@ class FolderInPodTest {
                 """.getBytes(StandardCharsets.UTF_8), "")
                         .file()
                         .orElseThrow());
+        // "own" listens only on localhost, so it gets no Service.
         assertThat(pages)
                 .map(page -> PageResources.buildService(page).getSpec().getType())
                 .containsExactly("ClusterIP", "NodePort");
@@ -100,6 +104,7 @@ class FolderInPodTest {
                 .containsExactly(1, 0);
         assertThat(new EndpointDescriber("prj", "fd00::7").describe(pages.getLast()))
                 .isEqualTo("page hall: http://[fd00::7]:30810");
+        // A connector's listening port stays inside the cluster, even with "network: NodePort".
         assertThat(Compiled.launch(
                                 "network: NodePort, readyMade: {webhook: {listen: 8101, address: 0.0.0.0, token: 0123456789abcdefgh}}")
                         .kubernetesService())
@@ -113,6 +118,7 @@ class FolderInPodTest {
         assertThat(launch.fingerprint()).isEqualTo(onClaim("two").fingerprint());
         var pod = Compiled.deployment(launch).getSpec().getTemplate();
         assertThat(pod.getSpec().getVolumes()).singleElement().matches(volume -> volume.getHostPath() == null);
+        // The affinity selects the pod's own labels, so all pods that use the claim share a node.
         var affinityTerms =
                 pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
         assertThat(pod.getMetadata().getLabels())
@@ -124,6 +130,7 @@ class FolderInPodTest {
     void onlyAionsOwnProgramsAreRestrictedByDefault() {
         assertThat(Compiled.container(PLC).getSecurityContext().getRunAsNonRoot())
                 .isTrue();
+        // A user's image, a connector with its own tag, and a user's program. 10010 is AION's user ID.
         for (String keys : List.of("tag: '1'", PLC + ", tag: mine", "command: [./run], fromFolder: yes")) {
             assertThat(Compiled.container(keys).getSecurityContext()).isNull();
             assertThat(restricted(keys).getRunAsUser()).isEqualTo(10010);
@@ -134,12 +141,13 @@ class FolderInPodTest {
 
     @Test
     void warnsThatAPodHasNoRealTimePriority() {
+        // "cycle" is the deadline for each message. For 1 ms, the advice is to use AION's package outside Kubernetes.
         assertThat(warnings("cycle: 1ms")).contains("real-time CPU priority", "package");
         assertThat(warnings("cycle: 10ms")).isEmpty();
         assertThat(warnings("command: [chrt, --rr, '10', /run]")).contains("'chrt'");
     }
 
-    /** Maps the keys of a microservice to its expected image and pull policy. */
+    /** {@code built} is the image built with this AION. The map gives the expected image and pull policy by keys. */
     @Test
     void builtImageReplacesOnlyTheDefaultConnectorImage() {
         String built = "latonaio/aion-ready-made:1-a";

@@ -33,6 +33,7 @@ class MovablePodsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                // The second only reads a value that happens to be called "write".
                 READER,
                 "readyMade: {modbus: {host: plc, read: {write: 40001 INT}, units: [{unit: 1}, {unit: 2}]}}",
                 "readyMade: {opcua: {url: 'opc.tcp://plc:4840', read: {state: i=2259}}}"
@@ -42,13 +43,14 @@ class MovablePodsTest {
         assertThat(isMovable(pod)).isTrue();
         // This label marks the pod of the active service broker, AION's orchestrator.
         assertThat(affinityLabels(pod)).isEqualTo(Map.of("aion.io/acts", "yes"));
-        // With this label, it would hold the other pods on its node, or draw them away from a node that is not fenced.
+        // Pods with this label must share a node, so a moved reader would pull them off a node that is not fenced.
         assertThat(pod.getMetadata().getLabels()).doesNotContainKey("aion.io/claim");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
+                // Each may write to a machine, runs a user's program, or needs something on its node.
                 "readyMade: {modbus: {host: plc, read: {bar: 40001 INT}, write: {speed: 40005 INT}}}",
                 "readyMade: {modbus: {host: plc, read: {bar: 40001 INT}, units: [{unit: 1}, {unit: 2, write: {speed: 40005 INT}}]}}",
                 "readyMade: {modbus: {serial: /dev/ttyUSB0, read: {bar: 40001 INT}}}",
@@ -67,6 +69,7 @@ class MovablePodsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                // Mail, or a webhook that gets only health alerts ("trouble") or alarms, even through a step.
                 "  out: {" + MAIL + "}",
                 HOOK + "trouble: {to: out}",
                 HOOK + ALARM + "out}]}}",
@@ -86,6 +89,7 @@ class MovablePodsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                // A webhook that gets other data or listens, and mail with its own image, account or mount.
                 HOOK + COMPUTE,
                 HOOK + ALARM + "out}]}}\n  press: {" + READER + ", nextService: {default: [{name: out}]}}",
                 "  out: {readyMade: {webhook: {listen: 8080}}}\ntrouble: {to: out}",
@@ -111,7 +115,7 @@ class MovablePodsTest {
     }
 
     @Test
-    void onlyPodsOfTheComponentMountTheOptionalCa() {
+    void podsMountTheOptionalCaCertificateOnlyWithTheComponent() {
         assertThat(pod("always: yes", true).getSpec().getVolumes())
                 .filteredOn(volume -> volume.getName().equals("aion-ca"))
                 .singleElement()

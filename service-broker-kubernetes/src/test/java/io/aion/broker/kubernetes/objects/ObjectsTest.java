@@ -41,7 +41,10 @@ class ObjectsTest {
                         .getTemplate());
     }
 
-    /** The preload script sets {@code frameMax} for old AMQP clients. It is an annotation, mounted as a file. */
+    /**
+     * A program that names a queue ({@code QUEUE_ORIGIN}) may use an old AMQP client, so it gets a preload script that
+     * raises {@code frameMax}. The script is an annotation, mounted as a file.
+     */
     @Test
     void aPodWithThePreloadHasTheScriptThatNodeJsLoads() {
         var pod = Compiled.deployment(
@@ -53,6 +56,7 @@ class ObjectsTest {
                 pod.getSpec().getVolumes().getLast().getDownwardAPI().getItems().getFirst();
         String path = container.getVolumeMounts().getLast().getMountPath() + "/" + file.getPath();
         assertThat(container.getEnv()).contains(new EnvVar("NODE_OPTIONS", "--title=own --require " + path, null));
+        // The field path has the form metadata.annotations['KEY'].
         assertThat(pod.getMetadata()
                         .getAnnotations()
                         .get(file.getFieldRef().getFieldPath().split("'", 3)[1]))
@@ -86,6 +90,7 @@ class ObjectsTest {
         assertThat(Labels.instanceIdOf(Map.of("aion.io/service", "camera", "aion.io/number", "1")))
                 .as("not made by AION")
                 .isEmpty();
+        // An instance number must be a positive integer.
         assertThat(Labels.instanceIdOf(
                         Map.of(Labels.MANAGED_BY, Labels.AION, "aion.io/service", "camera", "aion.io/number", "one")))
                 .isEmpty();
@@ -125,7 +130,7 @@ class ObjectsTest {
             eeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee       | scale: 999
             camera  | ports: [{name: http, port: 80}]
             """)
-    void theLongestNamesFit(String name, String keys) {
+    void namesJustWithinTheLimitsAreAccepted(String name, String keys) {
         assertThat(PodCompiler.findError(
                         Compiled.file(name, keys).microservice(name).orElseThrow()))
                 .isEmpty();

@@ -52,7 +52,7 @@ class PendingRequestOverlayTest {
         List<ObservedRun> before =
                 RunObservation.of(List.of(), List.of(Told.ended(Told.job("j0", 0, "scale: 1"), "Complete")), List.of());
         assertThat(singleRun(overlay(before, accepted)).isAlive())
-                .as("an ended run does not stand for the new one")
+                .as("an earlier, finished Job is not mistaken for the new run")
                 .isTrue();
     }
 
@@ -67,12 +67,13 @@ class PendingRequestOverlayTest {
         assertThat(late.runs()).isEmpty();
         assertThat(PendingRequestOverlay.of(List.of(), List.of(start("scale: 1", "")), later(999), TIMEOUT)
                         .completedRequests())
-                .as("what was not taken is asked for until it is")
+                .as("a request that Kubernetes has not accepted never expires")
                 .isEmpty();
     }
 
     @Test
     void restartOfACrashedAlwaysOnPodIsLeftToKubernetes() {
+        // The arguments of crashLoop: restart count, exit code, output. running takes the restart count.
         ObservedRun crashed = seen("always: yes", Told.crashLoop(0, 1, "no camera"));
         PendingRequest again = start("always: yes", crashed.run().runId()).asAccepted("d", NOW);
         PendingRequestOverlay overlay = overlay(List.of(crashed), again);
@@ -82,7 +83,7 @@ class PendingRequestOverlayTest {
         assertThat(overlay.completedRequests()).isEmpty();
         assertThat(PendingRequestOverlay.of(List.of(crashed), List.of(again), later(200), TIMEOUT)
                         .completedRequests())
-                .as("its pause may be minutes")
+                .as("no expiry, because the restart backoff can take minutes")
                 .isEmpty();
         PendingRequestOverlay next = overlay(List.of(seen("always: yes", Told.running(1))), again);
         assertThat(next.completedRequests()).containsExactly(again);
@@ -90,7 +91,7 @@ class PendingRequestOverlayTest {
         PendingRequestOverlay crashedAgain =
                 overlay(List.of(seen("always: yes", Told.crashLoop(1, 1, "no camera"))), again);
         assertThat(singleRun(crashedAgain).isAlive())
-                .as("its next life has ended")
+                .as("the restarted container has crashed too")
                 .isFalse();
     }
 
@@ -106,7 +107,7 @@ class PendingRequestOverlayTest {
                 NOW);
         ObservedRun old = seen("always: yes", Told.running(0));
         assertThat(singleRun(overlay(List.of(old), change)).fingerprint())
-                .as("so that it is not ordered twice")
+                .as("the new fingerprint shows at once, so that the change is not requested twice")
                 .isEqualTo(Compiled.launch("always: yes, tag: '2'").fingerprint());
         assertThat(overlay(List.of(old), change).completedRequests()).isEmpty();
         PendingRequest accepted = change.asAccepted("d", NOW);
@@ -118,6 +119,7 @@ class PendingRequestOverlayTest {
     @Test
     void stopCompletesWhenTheObjectIsTerminatingOrGone() {
         ObservedRun seen = seen("always: yes", Told.running(0));
+        // The arguments: instance, request number, run ID, UID of the object to delete, time.
         PendingRequest stop = PendingRequest.stop(CAMERA, 1, "p/0", "d", NOW);
         assertThat(singleRun(overlay(List.of(seen), stop)).isStopping()).isTrue();
         Deployment terminating = new DeploymentBuilder(Told.deployment("d", "always: yes"))
@@ -134,7 +136,7 @@ class PendingRequestOverlayTest {
                                         List.of(Told.deployment("another", "always: yes")), List.of(), List.of()),
                                 stop)
                         .completedRequests())
-                .as("one of the same name that came after it")
+                .as("a Deployment with the same name but another UID has replaced it")
                 .containsExactly(stop);
     }
 
@@ -165,6 +167,7 @@ class PendingRequestOverlayTest {
                 Compiled.launch("ports: [{port: 80}]").kubernetesService().orElseThrow();
         Service other =
                 Compiled.launch("ports: [{port: 81}]").kubernetesService().orElseThrow();
+        // The arguments: the desired Kubernetes Services, the existing ones, and the running instances.
         assertThat(KubernetesServicePlan.plan(List.of(wanted), List.of(), Set.of())
                         .toApply())
                 .containsExactly(wanted);
@@ -179,7 +182,7 @@ class PendingRequestOverlayTest {
                 .containsExactly(wanted);
         assertThat(KubernetesServicePlan.plan(List.of(), List.of(wanted), Set.of(CAMERA.withoutCopy()))
                         .isEmpty())
-                .as("its number still drains")
+                .as("kept while its instance is still running")
                 .isTrue();
     }
 

@@ -28,9 +28,9 @@ class PodCompilerTest {
 
     @Test
     void commandIsPassedToTheContainer() {
-        assertThat(container("always: yes").getCommand()).as("the image's own").isEmpty();
+        assertThat(container("always: yes").getCommand()).as("the image's default").isEmpty();
         assertThat(container("command: [python3, '$(AION_HOME)/main.py']").getCommand())
-                .as("Kubernetes fills it in")
+                .as("Kubernetes expands the variable")
                 .containsExactly("python3", "$(AION_HOME)/main.py");
     }
 
@@ -47,6 +47,7 @@ class PodCompilerTest {
 
     @Test
     void onlyAPodWithAGpuJoinsTheGroupVideo() {
+        // 44 is the ID of that group.
         for (String keys : new String[] {"gpu: 1", "runtimeClass: nvidia"}) {
             assertThat(launch(keys).template().getSpec().getSecurityContext().getSupplementalGroups())
                     .containsExactly(44L);
@@ -80,7 +81,7 @@ class PodCompilerTest {
     }
 
     @Test
-    void startupRunsOnce() {
+    void startupAloneDoesNotMakeThePodAlwaysOn() {
         assertThat(launch("startup: yes").alwaysOn()).isFalse();
         assertThat(launch("startup: yes, always: yes").alwaysOn()).isTrue();
     }
@@ -99,13 +100,14 @@ class PodCompilerTest {
         assertThat(Compiled.deployment(second).getMetadata().getName()).isEqualTo("camera-002");
         assertThat(envValue(second, "MS_NUMBER")).isEqualTo("2");
         assertThat(second.fingerprint())
-                .as("one more number is no reason to end the others")
+                .as("scaling up does not replace the existing pods")
                 .isEqualTo(launch(Compiled.file("camera", "always: yes, scale: 3"), 2, Compiled.SETTINGS)
                         .fingerprint());
     }
 
     @Test
     void copiesOfMultipleAreJobsWithRunNumbers() {
+        // "multiple" allows several copies of an instance at once. A name without a run number yields 0.
         PodLaunch launch = launch("multiple: yes");
         assertThat(Compiled.job(launch, 7).getMetadata().getName()).isEqualTo("camera-001-7");
         assertThat(ObjectNames.runNumber("camera-001-7", "camera", 1)).isEqualTo(7);
@@ -113,7 +115,7 @@ class PodCompilerTest {
     }
 
     @Test
-    void intervalRunsOnceEachTime() {
+    void intervalDoesNotMakeThePodAlwaysOn() {
         assertThat(launch("interval: 1000").alwaysOn()).isFalse();
     }
 
@@ -123,8 +125,9 @@ class PodCompilerTest {
                 + " QUEUES: '$(RABBITMQ_URL)', KEY: '${secret:camera-key}'}");
         assertThat(envValue(launch, "LEVEL")).isEqualTo("debug");
         assertThat(envValue(launch, "PRICE"))
-                .as("Kubernetes takes it as it stands")
+                .as("$ is escaped as $$, so that Kubernetes expands nothing")
                 .isEqualTo("5 $$ $$(AION_HOME)");
+        // A value is secret because of its variable's name, a ${secret:...} reference, or RabbitMQ's URL in it.
         assertThat(secretKeyOf(launch, "DB_PASSWORD")).isEqualTo("camera-001.DB_PASSWORD");
         assertThat(secretKeyOf(launch, "KEY")).isEqualTo("camera-001.KEY");
         assertThat(secretKeyOf(launch, "AION_AMQP_URL")).isEqualTo("url");
@@ -139,7 +142,7 @@ class PodCompilerTest {
         assertThat(launch.template().toString()).doesNotContain("hidden", "of the camera", "pw@");
         assertThat(launch.toString()).doesNotContain("hidden");
         assertThat(launch.fingerprint())
-                .as("another secret is another pod")
+                .as("a changed secret replaces the pod")
                 .isNotEqualTo(launch("env: {LEVEL: debug, PRICE: '5 $ $$(AION_HOME)', DB_PASSWORD: other,"
                                 + " QUEUES: '$(RABBITMQ_URL)', KEY: '${secret:camera-key}'}")
                         .fingerprint());
@@ -204,6 +207,7 @@ class PodCompilerTest {
 
     @Test
     void volumesAreFoldersOfTheNode() {
+        // An entry is container path:node path[:propagation]. Every pod also mounts AION's data folder.
         List<Volume> volumes = pod("volumeMountPathList: ['/dev:/dev', '/in/usb:/mnt/usb:Bidirectional']")
                 .getVolumes();
         assertThat(volumes)

@@ -39,6 +39,7 @@ class RunObservationTest {
         assertThat(run.isAlive()).isTrue();
         assertThat(run.isUp()).isFalse();
         assertThat(run.startingReason()).contains("its pod is being created");
+        // KEPT_POD is the kind of a Deployment's run, and POD that of a Job.
         assertThat(run.kind()).isEqualTo(Run.Kind.KEPT_POD);
         assertThat(run.queue()).isEqualTo("before.camera.001");
         assertThat(run.fingerprint()).isEqualTo(Compiled.launch("always: yes").fingerprint());
@@ -61,9 +62,10 @@ class RunObservationTest {
         Run crashed = alwaysOnRun(Told.crashLoop(0, 3, "one\ntwo\nthree\nfour\n"));
         assertThat(crashed.isAlive()).isFalse();
         assertThat(crashed.runId()).isEqualTo(first.runId());
-        assertThat(crashed.startedAt()).as("of that life").isEqualTo(first.startedAt());
+        assertThat(crashed.startedAt()).as("the crashed container's start").isEqualTo(first.startedAt());
         Exit exit = crashed.exit().orElseThrow();
         assertThat(exit.code()).isEqualTo(OptionalInt.of(3));
+        // Only the last three lines are kept.
         assertThat(exit.lastLines()).isEqualTo("two | three | four");
         assertThat(exit.endedAt()).isEqualTo(Instant.parse("2026-01-01T10:00:09Z"));
         assertThat(alwaysOnRun(Told.running(1)).runId()).isNotEqualTo(first.runId());
@@ -82,6 +84,7 @@ class RunObservationTest {
 
     @Test
     void outOfMemoryKillIsReportedInTheExit() {
+        // Told gives exit code 137 the reason OOMKilled.
         assertThat(alwaysOnRun(Told.terminated(0, 137, "")).exit().orElseThrow().lastLines())
                 .contains("more memory than its limit");
     }
@@ -96,6 +99,7 @@ class RunObservationTest {
         assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(terminating))
                         .startingReason())
                 .contains("its pod is being created");
+        // A run's ID is the pod's UID and the restart count.
         Pod next = Told.pod("new", "ReplicaSet", "rs", "2026-01-01T10:09:00Z", Told.running(0));
         assertThat(singleRun(List.of(ALWAYS_ON), List.of(), List.of(next, terminating))
                         .runId())
@@ -156,7 +160,7 @@ class RunObservationTest {
         Run ended = singleRun(
                 List.of(), List.of(job), List.of(Told.pod("p", "Job", "j1", MADE, Told.terminated(0, 0, ""))));
         assertThat(ended.exit().orElseThrow().isSuccess())
-                .as("before Kubernetes counts it")
+                .as("the pod's exit counts before the Job's status shows it")
                 .isTrue();
     }
 
@@ -180,6 +184,7 @@ class RunObservationTest {
         assertThat(singleRun(List.of(), List.of(Told.job("j0", 0, "scale: 1"), second, first), List.of())
                         .runId())
                 .isEqualTo("j0");
+        // A Deployment is preferred to an active Job.
         assertThat(singleRun(List.of(ALWAYS_ON), List.of(Told.job("j3", 3, "scale: 1")), List.of())
                         .kind())
                 .isEqualTo(Run.Kind.KEPT_POD);
@@ -204,7 +209,7 @@ class RunObservationTest {
                 .endMetadata()
                 .build();
         assertThat(Jobs.nextRunNumber(List.of(last), key))
-                .as("and from the first again")
+                .as("the numbers wrap around")
                 .isEqualTo(1);
         assertThat(Jobs.nextRunNumber(all, new InstanceNumber("camera", 2))).isEqualTo(1);
     }
@@ -222,7 +227,7 @@ class RunObservationTest {
         assertThat(Jobs.finishedExceptNewest(all, CAMERA.withoutCopy(), 1)).containsExactly(before);
         assertThat(singleRun(List.of(), all, List.of()).runId()).isEqualTo("j8");
         assertThat(Jobs.compareRunNumbers(ObjectNames.MAX_RUN_NUMBER, 1))
-                .as("begins again")
+                .as("1 follows the highest number")
                 .isNegative();
     }
 

@@ -123,6 +123,7 @@ class DataControllerTest {
         assertThat(getRange("bytes=8-99")).isEqualTo("206 bytes 8-9/10 89");
         assertThat(getRange("bytes=-3")).isEqualTo("206 bytes 7-9/10 789");
         assertThat(getRange("bytes=10-")).isEqualTo("416 bytes */10 ");
+        // A request for several ranges, or in another unit, gets the whole file.
         assertThat(getRange("bytes=0-1,4-5")).isEqualTo("200  0123456789");
         assertThat(getRange("lines=1")).isEqualTo("200  0123456789");
     }
@@ -179,6 +180,7 @@ class DataControllerTest {
         assertThat(send(request(signedWithAnotherToken.urlFor(path))).statusCode())
                 .isEqualTo(404);
         assertThat(send(request(expiredLinks.urlFor(path))).statusCode()).isEqualTo(404);
+        // The signature of another path, and no signature at all.
         assertThat(send(request(links.urlFor("camera_1/large").replace("large", "other")))
                         .statusCode())
                 .isEqualTo(404);

@@ -177,15 +177,18 @@ class OriginalToolsTest {
         client.answer("Apply", SETTING);
         String before = currentServicesYml();
 
+        // Two errors: scale (3) is too large, and network (13) has an unknown value.
         assertThat(client.answer("Apply", message(1, entry("a", message(3, 1000)), 1, entry("b", message(13, "Host")))))
                 .startsWith("2 Failed")
                 .contains("\nmicroservices.a.scale: error: ", "\nmicroservices.b.network: error: ");
         assertThat(client.answer("Apply", ByteString.EMPTY))
                 .startsWith("2 Failed")
                 .contains("is it a services.yml?");
+        // A truncated message: field 1 announces 127 bytes.
         assertThatThrownBy(() -> client.call("Apply", ByteString.copyFromUtf8("\n\u007fcut")))
                 .hasMessageContaining("INVALID_ARGUMENT");
         assertThat(currentServicesYml()).isEqualTo(before);
+        // A valid setting that removes all existing microservices is applied, with a warning.
         assertThat(client.answer("Apply", message(1, entry("other", message()))))
                 .contains("1 Success", "ENDS EVERY MICROSERVICE");
     }
@@ -201,6 +204,7 @@ class OriginalToolsTest {
 
         assertThat(client.answer("Delete", message(1, entry("unknown", message()))))
                 .isEqualTo("1 Success");
+        // "b" can't be deleted alone, because "a" sends to it.
         assertThat(client.answer("Delete", message(1, entry("b", message()))))
                 .startsWith("2 Failed")
                 .contains("microservices.a.nextService.default: error: ");
@@ -220,6 +224,7 @@ class OriginalToolsTest {
         assertThat(bytes(workerSetting, 3).toStringUtf8()).isEqualTo("edge");
         // If the worker found its own name among the devices, it would send its kanban to itself.
         assertThat(map(workerSetting, 2)).doesNotContainKey("edge");
+        // "current" means that the worker has its latest setting.
         assertThat(workerStates()).containsExactly("edge current");
 
         // The worker reports its name, its address, and whether each microservice is running.
@@ -231,6 +236,8 @@ class OriginalToolsTest {
                         "edge/10.0.0.2",
                         "{\"camera\":true,\"store\":false}")));
 
+        // Neither change affects the worker: "clock" runs on the master, and the original has no "gpu". So the next
+        // setting that it gets is the one with "report".
         apply(currentServicesYml()
                 .replace("60000", "70000")
                 .replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
@@ -246,6 +253,7 @@ class OriginalToolsTest {
         close();
         open();
 
+        // "a" is still assigned to the worker, not to the master. "away" means disconnected.
         assertThat(file.current().microservices()).isEmpty();
         assertThat(workerStates()).containsExactly("edge away");
         apply("microservices: {a: {}}");
@@ -286,13 +294,14 @@ class OriginalToolsTest {
                           b: {}
                         """).faults()).extracting(Fault::message).isEmpty();
         ByteString workerSetting = edge.next();
+        // The devices (2) have the master's address, and the nextService (2) of "a" names that device.
         assertThat(map(workerSetting, 2)).containsExactly(Map.entry("master", message(1, "10.0.0.1")));
         assertThat(map(map(workerSetting, 1).values().iterator().next(), 2))
                 .containsEntry("default", message(1, message(1, "b", 2, "n", 3, "master")));
     }
 
     @Test
-    void aNameBelongsToOneWorker() throws Exception {
+    void workerNameMustBeValidAndUniqueButAWorkerMayReconnect() throws Exception {
         Joined first = client.join("edge", "10.0.0.2");
         first.next();
 
@@ -302,6 +311,7 @@ class OriginalToolsTest {
         // Simulates a restart of the worker that the master has not noticed.
         client.join("edge", "10.0.0.2").next();
         assertThat(first.whyEnded()).contains("has opened a new connection");
+        // "unused" means that no microservice is assigned to the worker.
         assertThat(workerStates()).containsExactly("edge unused");
     }
 
