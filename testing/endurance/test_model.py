@@ -47,6 +47,7 @@ class Model(unittest.TestCase):
     def test_model_finds_each_fault(self):
         # Each key is a part of the message that the fault must cause.
         for expected, inject_fault in {
+            # Outputs that are missing, repeated or wrong. The indexes of the rows are listed in valid_history.
             "missing in the second device": lambda history: history.copies.clear(),
             "twice in the short windows": lambda history: history.rows.append(window(2, 4, [0], 2)),
             "missing in the meters' table": lambda history: history.meter_rows.clear(),
@@ -64,12 +65,16 @@ class Model(unittest.TestCase):
             "are gone": lambda history: history.alarms.pop(),
             "seen=True": lambda history: history.actions.append(("seen", "d")),
             "PLC twice": lambda history: history.writes.append((0, 2)),
+            # A write may be at most 5 s old.
             "PLC late": lambda history: setattr(history, "writes", [(0, 27)]),
             "nor dead": lambda history: history.writes.clear(),
             "parked": lambda history: history.dead.append({"queue": "dead", "service": "long", "reason": "late"}),
+            # A shape demands more: "wide" must be parked, "large" must be archived, and "load" must reach the slow
+            # receiver.
             "(rows, parked)": lambda history: setattr(history.readings[0], "shape", "wide"),
             "missing in the archive": lambda history: setattr(history.readings[0], "shape", "large"),
             "incomplete at the slow receiver": lambda history: setattr(history.readings[0], "shape", "load"),
+            # No row arrives for 95 s, but every poll reports good health. The limit is 90 s.
             "health was good": lambda history: history.health.insert(1, (95, 5, True)) or history.health.pop(),
         }.items():
             with self.subTest(expected):
@@ -86,5 +91,6 @@ class Model(unittest.TestCase):
             polls = [(10 * count, count, True) for count in range(14)]
             [found] = health(History(readings=readings, rows=[row] * 14, health=polls))
             self.assertIn(expected, found)
+            # One poll with bad health is enough to pass.
             polls[7] = (70, 7, False)
             self.assertEqual(list(health(History(readings=readings, rows=[row] * 14, health=polls))), [])

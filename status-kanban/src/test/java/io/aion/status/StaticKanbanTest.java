@@ -64,6 +64,7 @@ class StaticKanbanTest {
         JsonNode list = Service.json(service.get("/api/static/plan"));
         assertThat(list.get(0).path("kanban").path("metadata").path("n").asInt())
                 .isEqualTo(1);
+        // The event stream sends the stored entry, and then each new one.
         HttpResponse<InputStream> events = Service.HTTP.send(
                 service.request("/api/static/plan/events").GET().build(), BodyHandlers.ofInputStream());
         try (Events in = new Events(events.body())) {
@@ -73,6 +74,7 @@ class StaticKanbanTest {
                     .asString();
             assertThat(in.next().getFirst()).isEqualTo("id: " + second);
         }
+        // Deleting twice is harmless, and the second entry remains.
         assertThat(service.send(service.request("/api/static/plan/" + id).DELETE())
                         .statusCode())
                 .isEqualTo(204);
@@ -85,6 +87,7 @@ class StaticKanbanTest {
     /** A microservice's client sends no token. */
     @Test
     void clientKeepsFollowsAndDeletesStaticKanban() throws Exception {
+        // The spaces and the question mark need URL encoding.
         String topic = "recipes of line 1/2?".replace("/", "-");
         List<StaticKanban.Kept> followed = new CopyOnWriteArrayList<>();
         try (StaticKanban client = new StaticKanban(service.uri("/"))) {
@@ -107,6 +110,7 @@ class StaticKanbanTest {
             client.delete(topic, second);
             client.delete(topic, second);
             assertThat(client.list(topic)).isEmpty();
+            // The client also reports the server's error for a topic that is too long.
             assertThatIOException()
                     .isThrownBy(() -> client.keep("x".repeat(300), Kanban.empty()))
                     .withMessageContaining("returned HTTP 400")

@@ -72,7 +72,7 @@ class StatusKanbanTest {
     }
 
     @Test
-    void kanbanFlowAndTheBoardShowsThem() throws Exception {
+    void kanbanPassesThroughThreeServicesAndTheBoardCountsIt() throws Exception {
         ManagedChannel channel = channel(service);
         KanbanGrpc.KanbanBlockingStub calls = KanbanGrpc.newBlockingStub(channel);
         HttpResponse<String> sent = service.post("/api/services/a/1/kanban", "{\"metadata\":{\"n\":1}}");
@@ -90,6 +90,7 @@ class StatusKanbanTest {
                     .build());
         }
         await().atMost(TIMEOUT).untilAsserted(() -> {
+            // "d" uses no kanban, so the board omits it.
             JsonNode board = Service.json(service.get("/api/board"));
             assertThat(names(board)).containsExactly("a", "b", "c");
             JsonNode b = board.path("services").get(1);
@@ -104,6 +105,7 @@ class StatusKanbanTest {
             assertThat(board.path("totals").path("lost").asInt()).isZero();
             assertThat(board.path("totals").path("hopP99Ms").asDouble()).isPositive();
         });
+        // Closing the channel also ends the receive streams in the server.
         channel.shutdownNow();
         GatewayInstances instances = service.bean(GatewayInstances.class);
         await().atMost(TIMEOUT).until(() -> instances.receiverCount() == 0);
@@ -125,7 +127,7 @@ class StatusKanbanTest {
             }
         }
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .as("the first at once, three more")
+                .as("the first event comes at once, and three more 500 ms apart")
                 .isBetween(Duration.ofMillis(1_200), Duration.ofSeconds(20));
     }
 
@@ -141,8 +143,9 @@ class StatusKanbanTest {
         }
         assertThat(status).isEqualTo(503);
         assertThat(open)
-                .as("16 and the one too many; another test may just be leaving")
+                .as("16 accepted and 1 refused, less any subscribers left over from another test")
                 .hasSizeBetween(15, 17);
+        // Closing the streams makes room for a new subscriber.
         for (InputStream body : open) {
             body.close();
         }
@@ -169,11 +172,12 @@ class StatusKanbanTest {
     }
 
     @Test
-    void aKanbanForAServiceThatWasJustAppliedWaitsForItsQueue(@TempDir Path fresh) throws Exception {
+    void sendingToANewServiceWaitsUntilItsQueueExists(@TempDir Path fresh) throws Exception {
         Service.prepare(fresh, "microservices: {late: {always: yes}}");
         try (Service early = new Service(fresh, wires)) {
             CompletableFuture<HttpResponse<String>> answer = early.later("/api/services/late/1/kanban", "{}");
             await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
+            // The exchange alone is not enough. wires.add then creates the queue.
             wires.addDirectExchange("late");
             await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
             wires.add("late");
@@ -204,6 +208,7 @@ class StatusKanbanTest {
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
                 .as("Spring would wait 30 s for open streams")
                 .isLessThan(Duration.ofSeconds(25));
+        // Returns only if the stream has ended.
         events.body().readAllBytes();
         channel.shutdownNow();
         await().atMost(TIMEOUT).until(() -> wires.ready(Names.beforeQueue("c", 1)) == 3);

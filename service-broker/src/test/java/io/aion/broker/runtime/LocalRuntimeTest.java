@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
  * Tests how {@code LocalRuntime} runs a microservice instance as a real local process, from start to exit. The
  * inherited {@code start(script, environment)} runs a shell script as instance {@code sensor-001}, {@code only()}
  * returns that run, and {@code open(timeout)} opens a runtime that waits that long between SIGTERM and SIGKILL. The
- * exit codes 137 and 143 mean SIGKILL and SIGTERM.
+ * exit codes 137 and 143 mean SIGKILL and SIGTERM. An exit's {@code lastLines()} joins the last three lines with " | ".
+ * The wrapper is the shell that starts the program and records its exit code.
  */
 class LocalRuntimeTest extends RealProcesses {
 
@@ -37,11 +38,12 @@ class LocalRuntimeTest extends RealProcesses {
         assertThat(exit.lastLines())
                 .isEqualTo("number 1 in " + home.toRealPath().resolve("work"));
         assertThat(home.resolve("run/sensor-001/exit")).hasContent("7");
+        // The runtime also notifies its listener.
         await().until(() -> changes.get() > 0);
     }
 
     @Test
-    void thePreviousRunIsTheNewestThatHasEnded() throws IOException {
+    void previousLogShowsTheMaskedOutputOfTheLastEndedRun() throws IOException {
         assertThat(runtime.previousLog(ID, 10)).isEmpty();
         for (String script : List.of("echo first", "echo second; printf $PASSWORD; exit 1")) {
             start(script, Map.of("PASSWORD", "tiger-42"));
@@ -51,13 +53,14 @@ class LocalRuntimeTest extends RealProcesses {
         start("echo third; exec sleep 1000", Map.of());
         await().until(() -> log().endsWith("third\n"));
         assertThat(runtime.previousLog(ID, 10)).hasValue("second\n***\n");
+        // A rotation (20 bytes per file, 2 files) keeps that output.
         runtime.log(ID).orElseThrow().rotate(20, 2);
         assertThat(runtime.previousLog(ID, 10)).hasValue("second\n***\n");
         assertThat(runtime.previousLog(ID, 1)).hasValue("***\n");
     }
 
     @Test
-    void reportsWhyAProgramCannotBeStarted() {
+    void missingProgramIsReportedWithExitCode127() {
         runtime.start(ID, launch(Map.of(), "no-such-program"), OptionalInt.empty());
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(127);
@@ -75,6 +78,7 @@ class LocalRuntimeTest extends RealProcesses {
                 .contains("the interpreter /no/such/python is missing")
                 .doesNotContain("Windows");
         assertThat(lastLinesOf("\uFEFF#!/usr/bin/env python3\nexit(1)\n")).contains("begins with a byte order mark");
+        // A script that starts and then fails gets no hint.
         assertThat(lastLinesOf("#!/bin/sh\necho done; exit 3\n")).isEqualTo("done");
         assertThat(lastLinesOf("")).isEqualTo("AION: " + home.resolve("run.sh") + " is empty");
         runtime.start(ID, launch(Map.of(), home.toString()), OptionalInt.empty());
@@ -89,6 +93,7 @@ class LocalRuntimeTest extends RealProcesses {
                 new ProcessLaunch(List.of(places.getFirst().toString()), home, Map.of(), "", List.of(), places),
                 OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).endsWith("none of these places: %s, %s, %s".formatted(places.toArray()));
+        // A bare name is searched in PATH.
         runtime.start(ID, launch(Map.of(), "watch.py"), OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).contains("no folder of PATH").endsWith("write ./watch.py");
     }
@@ -131,16 +136,16 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
-    void openingTheOutputAgainKeepsAllLines() {
+    void reopeningStdoutOrStderrDoesNotTruncateTheLog() {
         start("echo one; echo two >/dev/stderr; echo three >/dev/stdout; echo four; exit 1", Map.of());
         assertThat(awaitEnd().lastLines()).isEqualTo("two | three | four");
         assertThat(log()).isEqualTo("one\ntwo\nthree\nfour\n");
     }
 
     @Test
-    void aProgramThatDoesNotWaitForThePipeLosesNoOutput() {
+    void largeNonBlockingWriteJustBeforeTheExitIsLoggedCompletely() {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/perl")), "needs Perl");
-        // One write that never blocks, and then an exit, as with process.exit() in Node.js.
+        // One non-blocking write of 100,000 lines of 5 bytes, and then an exit, as with process.exit() in Node.js.
         start(
                 "exec /usr/bin/perl -e \"$CODE\"",
                 Map.of("CODE", "use Fcntl; fcntl STDOUT, F_SETFL, O_NONBLOCK; syswrite STDOUT, qq(line\\n) x 100_000"));
@@ -184,6 +189,7 @@ class LocalRuntimeTest extends RealProcesses {
         long pid = awaitPid();
         Path status = Path.of("/proc/" + pid + "/status");
         await().until(() -> Files.readString(status).contains("State:\tZ")); // The process looks like a zombie.
+        // The marker is the run ID in the environment, by which the new runtime recognizes the process.
         assertThat(ProcessTable.hasMarker(pid, only().runId())).isTrue();
         runtime.close();
         runtime = open(Duration.ofSeconds(5));
@@ -229,6 +235,7 @@ class LocalRuntimeTest extends RealProcesses {
 
     @Test
     void childrenOfACrashedProcessAreKilledEvenWithAClearedEnvironment() {
+        // The script waits until its child has none of AION's variables, prints the child's PID, and fails.
         start("env -i sleep 1000 & while grep -q AION /proc/$!/environ; do :; done; echo $!; exit 1", Map.of());
         long childPid = Long.parseLong(awaitEnd().lastLines());
         assertThat(ProcessTable.find(childPid).filter(entry -> !entry.isDead())).isEmpty();
@@ -243,12 +250,14 @@ class LocalRuntimeTest extends RealProcesses {
         await().until(() -> ProcessTable.find(wrapper).isEmpty());
         assertThat(only().isAlive()).isTrue();
         ProcessHandle.of(pid).orElseThrow().destroy();
+        // Without the wrapper, nothing records the exit code.
         assertThat(awaitEnd().code()).isEmpty();
     }
 
     @Test
-    void worksWithoutSetsid() throws IOException {
+    void stopEndsAllProcessesEvenWithoutSetsid() throws IOException {
         runtime.close();
+        // The last argument is the path of setsid, without which a run has no process group of its own.
         runtime = LocalRuntime.open(
                 LocalRuntimeSettings.defaults(home, Optional.empty()), Clock.systemUTC(), Optional.empty());
         start("sleep 1000 & wait", Map.of());
@@ -321,6 +330,7 @@ class LocalRuntimeTest extends RealProcesses {
                 Map.of(
                         "SERVER_PRIVATE_KEY",
                         "-----BEGIN PRIVATE KEY-----\r\n" + "tigertiger\n".repeat(5) + "lion-43=\nno\n"));
+        // The line "no" is too short to be masked by itself.
         assertThat(awaitEnd().lastLines()).isEqualTo("*** |   *** |   no");
         assertThat(runtime.log(ID).orElseThrow().lastLines(5))
                 .doesNotContain("tiger")
@@ -355,6 +365,7 @@ class LocalRuntimeTest extends RealProcesses {
     /** Such a start must not count as running forever, and the rejected value must not be logged. */
     @Test
     void launchThatJavaRejectsCountsAsFailed() {
+        // Java rejects a NUL character in the environment.
         runtime.start(ID, launch(Map.of("A", "hidden\0value"), "true"), OptionalInt.empty());
         Exit exit = awaitEnd();
         assertThat(exit.lastLines()).contains("could not be started").doesNotContain("hidden");

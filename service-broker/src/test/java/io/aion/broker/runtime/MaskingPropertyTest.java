@@ -63,7 +63,8 @@ class MaskingPropertyTest {
         Seeds.forEach(30, random -> {
             List<String> secrets = List.of(secret(random), secret(random));
             OutputLog log = new OutputLog(Files.createTempDirectory(root, "run"), secrets);
-            // The readers also split a line that is longer than their buffer.
+            // One text in four starts with dashes that almost fill the readers' 64 KiB buffer, so that a secret may
+            // span two buffers.
             StringBuilder text =
                     new StringBuilder(random.nextInt(4) == 0 ? "-".repeat(65_536 - random.nextInt(60)) : "");
             for (int i = 0; i < 4; i++) {
@@ -74,6 +75,7 @@ class MaskingPropertyTest {
             StringBuilder stored = new StringBuilder();
             try (InstanceLog.LogFollower follower = log.follow(0);
                     OutputReader reader = log.read("")) {
+                // Prints the text in pieces of up to 80 bytes, but most of the dashes at once.
                 for (int start = 0, end; start < bytes.length; start = end) {
                     end = Math.min(
                             bytes.length,
@@ -98,9 +100,9 @@ class MaskingPropertyTest {
         });
     }
 
-    /** Health alerts, mails, pages and {@code explain} show these messages. */
+    /** Operators see these messages, for example in health alerts and mails. */
     @Test
-    void noPartOfASecretIsInAReasonOrAReportThatItsSenderShortened() {
+    void noPartOfASecretIsInAnErrorMessageThatItsSenderTruncated() {
         Seeds.forEach(200, random -> {
             Path home = Files.createTempDirectory(root, "home");
             String secret = secret(random);
@@ -113,7 +115,10 @@ class MaskingPropertyTest {
         });
     }
 
-    /** Up to three characters before a cut stay visible, because ordinary words end with them too. */
+    /**
+     * Removes the dashes, a final ellipsis, and the last three characters. Up to three characters of a truncated secret
+     * stay visible, because an ordinary word may end with them too.
+     */
     private static String withoutEnd(String text) {
         return text.replace("-".repeat(100), "").replaceFirst(".{0,3}( \\.\\.\\.| ?…|\uFFFD)?$", "");
     }

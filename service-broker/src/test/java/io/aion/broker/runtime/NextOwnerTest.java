@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
  * Tests how a restarted {@code LocalRuntime} recovers the runs (processes of microservices) that it finds in AION's
  * home folder. The inherited {@code start(script, environment)} runs a shell script as instance {@code sensor-001},
  * {@code only()} returns that run, and {@code open(timeout)} opens a runtime that waits that long between SIGTERM and
- * SIGKILL. Overwriting {@code run/boot}, the saved boot ID, simulates a reboot.
+ * SIGKILL. Overwriting {@code run/boot}, the saved boot ID, simulates a reboot. The wrapper is the shell that starts
+ * the program and records its exit code.
  */
 class NextOwnerTest extends RealProcesses {
 
@@ -83,6 +84,7 @@ class NextOwnerTest extends RealProcesses {
         runtime.start(second, launch(Map.of("AION_HOME", home.toString()), "sleep", "1000"), OptionalInt.empty());
         await().until(() -> Files.exists(home.resolve("run/sensor-002/pid")));
         runtime.close();
+        // Defines the polling function that instances.sh needs, and stops all instances of this home.
         String script = "until_true() { for _ in $(seq 99); do ! \"$2\" \"$3\" || return 0; sleep 0.1; done; }\n"
                 + ". ../scripts/lib/instances.sh; end_instances \"$1\" 10";
         Process ending = new ProcessBuilder("bash", "-c", script, "bash", home.toString())
@@ -137,6 +139,7 @@ class NextOwnerTest extends RealProcesses {
         // The wrapper, the program, its child, and two processes that copy the output.
         await().until(() -> ProcessTable.processesOfRun(runId).size() == 5);
         ProcessHandle.of(wrapper).orElseThrow().destroyForcibly();
+        // Only the program and its child remain.
         await().until(() -> ProcessTable.processesOfRun(runId).size() == 2);
         runtime.close();
         // The run's watcher thread outlives the closed runtime in this JVM, so the child survives only briefly.
@@ -151,6 +154,7 @@ class NextOwnerTest extends RealProcesses {
         start("exec sleep 1000", Map.of());
         awaitPid();
         Path pidFile = home.resolve("run/sensor-001/pid");
+        // The PID file will name this JVM, which is alive but does not belong to the run.
         String own = ProcessHandle.current().pid() + " "
                 + ProcessTable.find(ProcessHandle.current().pid()).orElseThrow().startTicks() + "\n";
         runtime.stop(ID, only().runId());
@@ -163,7 +167,7 @@ class NextOwnerTest extends RealProcesses {
     }
 
     @Test
-    void runsFromBeforeARebootAreIgnored() throws IOException {
+    void runsFromBeforeARebootAreForgottenButTheirLogsRemain() throws IOException {
         start("exit 0", Map.of());
         awaitEnd();
         runtime.close();
@@ -184,10 +188,12 @@ class NextOwnerTest extends RealProcesses {
         runtime.close();
         Files.writeString(home.resolve("run/boot"), "another life");
         runtime = open(Duration.ofSeconds(5));
+        // services.yml now lists only instance 1, so both of its copies keep their folders.
         runtime.setDesired(Map.of(ID.withoutCopy(), wanted));
         assertThat(home.resolve("run/sensor-001/secrets")).exists();
         assertThat(home.resolve("run/sensor-001.2")).exists();
         assertThat(home.resolve("run/sensor-011")).doesNotExist();
+        // Then it lists nothing. Only the folder of the run that this runtime has started stays.
         start("exit 0", Map.of());
         runtime.setDesired(Map.of());
         assertThat(home.resolve("run/sensor-001/record")).exists();
@@ -208,6 +214,7 @@ class NextOwnerTest extends RealProcesses {
         for (int i = 0; i < 3; i++) {
             secondRuntimeCannotLockTheSameHome();
         }
+        // Once this deliberately leaked channel is closed, the garbage collector has run.
         Path leaked = home.resolve("left");
         FileChannel.open(leaked, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         await().until(() -> {
@@ -257,6 +264,7 @@ class NextOwnerTest extends RealProcesses {
         Files.writeString(home.resolve("run/boot"), "another life");
         runtime = open(Duration.ofSeconds(5));
         assertThat(log()).isEqualTo("the key is *** and ***\n");
+        // The secrets are saved for this purpose, in a file that only its owner can read.
         assertThat(Files.getPosixFilePermissions(home.resolve("run/sensor-001/secrets")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }

@@ -67,6 +67,7 @@ class OutputLogTest {
 
     @Test
     void outputIsTruncatedEvenIfAFullDiskPreventsTheCopy() throws IOException {
+        // A rotation writes these two temporary files. A link to /dev/full makes the write fail.
         for (String full : List.of("output.log.copy", "output.cutting.new")) {
             print("a line\n");
             Files.createSymbolicLink(folder.resolve(full), Path.of("/dev/full"));
@@ -75,6 +76,7 @@ class OutputLogTest {
             assertThat(folder.resolve("output.log.copy")).doesNotExist();
             Files.deleteIfExists(folder.resolve(full));
         }
+        // Rotation works again afterwards.
         print("another line\n");
         log().rotate(7, 2);
         assertThat(log().lastLines(1)).isEqualTo("another line\n");
@@ -150,11 +152,12 @@ class OutputLogTest {
 
     @Test
     void aLineIsCutNeitherWithinACharacterNorWithinASecret() throws IOException {
+        // An oversized line is cut after 64 KiB. The "x" puts that position inside a two-byte character.
         print("x" + "ä".repeat(1_000_000));
         assertThat(log().lastLines(1)).doesNotContain("\uFFFD").startsWith("xää");
         Files.delete(folder.resolve("output.log"));
         String secret = "tiger-and-lion-42";
-        // An oversized line is cut after 64 KiB.
+        // The cut would fall inside the secret, and below inside a URL's password.
         print("-".repeat(64 * 1024 - 5) + secret + "-".repeat(1_000_000));
         assertThat(new OutputLog(folder, List.of(secret)).lastLines(1)).doesNotContain("tig");
         Files.delete(folder.resolve("output.log"));
@@ -185,6 +188,7 @@ class OutputLogTest {
         for (String part : new String[] {"the key: tig", "er-4", "2 of amqp://me:li", "on@host\n"}) {
             print(part);
             follower.copyTo(out);
+            // A second call normally shows an unterminated line that has stopped growing.
             follower.copyTo(out);
         }
         assertThat(out).hasToString("the key: *** of amqp://***@host\n");
@@ -208,6 +212,7 @@ class OutputLogTest {
     @Test
     void followerDoesNotSplitMultiByteCharacters() throws IOException {
         InstanceLog.LogFollower follower = log().follow(0);
+        // The "x" puts the end of the 64 KiB read buffer inside a two-byte character.
         String line = "x" + "ä".repeat(60_000) + "\n";
         print(line);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -43,7 +43,7 @@ class ProcessLaunchResolverTest {
     private Optional<String> url = Optional.of("amqp://ms:pw@broker:5672/v");
 
     @Test
-    void setsTheVariablesOfTheOriginalAionAndItsClients() {
+    void setsTheStandardVariablesAndExpandsThemInTheCommand() {
         ProcessLaunch launch = launch("""
                 deviceName: cell-7
                 debug: yes
@@ -52,6 +52,7 @@ class ProcessLaunchResolverTest {
                     command: [java, -cp, '$(AION_SERVICES_DIR)/app.jar', Main, '$$HOME', '$(NOT_SET)']
                     scale: 2
                 """, 2);
+        // Some values have several names, because existing clients expect them. RabbitMQ names encode a dot as %2E.
         assertThat(launch.environment())
                 .containsEntry("AION_HOME", home.toString())
                 .containsEntry("AION_SERVICES_DIR", services.toString())
@@ -69,9 +70,11 @@ class ProcessLaunchResolverTest {
                 .containsEntry("QUEUE_TO", "to.load%2Ewatch.002")
                 .containsEntry("AION_EXCHANGE", "after.load%2Ewatch")
                 .containsEntry("OTEL_SERVICE_NAME", "load.watch");
+        // As in Kubernetes, $$ is a literal $, and an unknown variable stays unchanged.
         assertThat(launch.command())
                 .containsExactly("java", "-cp", services.resolve("app.jar").toString(), "Main", "$HOME", "$(NOT_SET)");
         assertThat(launch.directory()).isEqualTo(home.resolve("Runtime/load.watch"));
+        // toString() must not reveal the environment.
         assertThat(launch.toString()).doesNotContain("pw@").doesNotContain("cell-7");
     }
 
@@ -86,6 +89,7 @@ class ProcessLaunchResolverTest {
 
     @Test
     void inMemoryVariableIsSetOnlyForInMemoryMicroservices() {
+        // The value says, by routing key, whether outputs travel in memory. This service has no in-memory receiver.
         assertThat(launch("microservices: {press: {command: [run], inMemory: yes}}", 1)
                         .environment())
                 .containsEntry("AION_IN_MEMORY", "{\"default\":false}");
@@ -132,6 +136,7 @@ class ProcessLaunchResolverTest {
                 .containsEntry("COPY", "amqp://user:p@ss@broker:5672/vision?heartbeat=5");
         assertThat(resolvedRabbitUrl(file, "amqp://rabbitmq")).isEqualTo("amqp://broker:5672");
         assertThat(resolvedRabbitUrl(file, "amqp://u:p@RabbitMQ/")).isEqualTo("amqp://u:p@broker:5672/");
+        // The host of these URLs is not exactly "rabbitmq", so they stay unchanged.
         for (String other : List.of(
                 "amqp://u:p@rabbitmq.example.com/v",
                 "amqp://rabbitmq:pw@elsewhere:5672/rabbitmq",
@@ -156,13 +161,14 @@ class ProcessLaunchResolverTest {
     @Test
     @Tag("more")
     void nodeJsKeepsItsUrlWhileAnOldAmqplibGetsALargerFrameSize() throws IOException {
-        // The two files through which amqplib 0.8 negotiates.
+        // Stubs of the Node.js library amqplib 0.8, which return the frame size that it would request.
         Path lib = Files.createDirectories(home.resolve("amqplib/lib"));
         Files.writeString(
                 lib.resolve("connection.js"), "exports.Connection = class { open(fields) { return fields.frameMax } }");
         Files.writeString(
                 lib.resolve("connect.js"),
                 "module.exports = frameMax => new (require('./connection').Connection)().open({frameMax})");
+        // AION adds a script from the home folder to NODE_OPTIONS, so that path must be quoted correctly.
         home = home.resolve("a \"home\"");
         String file =
                 "microservices: {a: {command: [run], env: {RABBITMQ_URL: 'amqp://h', NODE_OPTIONS: --title=own}}}";
@@ -241,6 +247,7 @@ class ProcessLaunchResolverTest {
                     position: UI
                     directoryPath: shared/a
                 """;
+        // The search order is the service's folder, the folder of services.yml, and the parent of the service's folder.
         assertThat(launch(file, 1).command())
                 .containsExactly(home.resolve("UI/shared/a/bin/start").toString());
         assertThat(launch(file, 1).notFoundAt())
@@ -248,6 +255,7 @@ class ProcessLaunchResolverTest {
                         home.resolve("UI/shared/a/bin/start"),
                         services.resolve("bin/start"),
                         home.resolve("UI/shared/bin/start"));
+        // Creates the program in reverse search order, so each new one takes precedence.
         Files.createDirectories(home.resolve("UI/shared/bin"));
         Files.createFile(home.resolve("UI/shared/bin/start"));
         assertThat(launch(file, 1).notFoundAt()).isEmpty();
@@ -297,7 +305,7 @@ class ProcessLaunchResolverTest {
                 .isEqualTo(same);
         assertThat(launch(file + "    nextService: {default: [{name: b}]}\n  b:\n    command: [run]\n", 1)
                         .fingerprint())
-                .as("edges are the broker's business")
+                .as("a changed route needs no restart")
                 .isEqualTo(same);
         assertThat(launch(file.replace("x]", "y]"), 1).fingerprint()).isNotEqualTo(same);
         assertThat(launch(file.replace("'2'", "'3'"), 1).fingerprint()).isNotEqualTo(same);
@@ -314,6 +322,8 @@ class ProcessLaunchResolverTest {
                       mqtt: {url: 'mqtt://b', subscribe: ['$(DEVICE_NAME)/#'], qos: 0, retain: yes, username: me, password: '${secret:db}'}
                 """;
         writeSecret("a\"b\\c\nd".getBytes(StandardCharsets.UTF_8));
+        // "readyMade" selects a built-in connector. While their launcher is missing, the error names the setting for
+        // it.
         assertThat(resolve(file, 1).launchable().toString()).contains("aion.service-broker.ready-made-dir");
 
         Path run = Files.createFile(
@@ -324,9 +334,11 @@ class ProcessLaunchResolverTest {
                 .isEqualTo("{\"url\":\"mqtt://b\",\"subscribe\":[\"somewhere/#\"],\"qos\":0,\"retain\":true,"
                         + "\"username\":\"me\",\"password\":\"a\\\"b\\\\c\\nd\"}");
         assertThat(launch.secrets()).contains("a\"b\\c\nd");
+        // A literal password is masked too.
         assertThat(launch(file.replace("${secret:db}", "written out"), 1).secrets())
                 .contains("written out");
 
+        // An explicit command replaces the launcher, and gets the same settings.
         ProcessLaunch own = launch(file + "    command: [mine]\n", 1);
         assertThat(own.command()).containsExactly("mine");
         assertThat(own.environment()).isEqualTo(launch.environment());
@@ -352,10 +364,12 @@ class ProcessLaunchResolverTest {
                 Files.createDirectories(services.resolve("tool/.venv/bin")).resolve("python"));
 
         ProcessLaunch launch = launch(pinnedToolFolder, 1);
+        // Paths in ./tool lead to the pinned version, except for the locally installed .venv. tool2 is not pinned.
         assertThat(launch.command()).containsExactly(python.toString(), version + "/a.py", services + "/tool2/b");
         assertThat(launch.environment()).containsEntry("LIBS", version + ":" + services + "/tool/.venv");
         assertThat(launch.directory()).isEqualTo(home.resolve("Runtime/a"));
 
+        // The working directory can be pinned too.
         ProcessLaunch pinnedWorkingDirectory = launch(workerFile.formatted("{}", "Runtime/a"), 1);
         assertThat(pinnedWorkingDirectory.command()).containsExactly(version + "/run");
         assertThat(pinnedWorkingDirectory.directory()).isEqualTo(version);

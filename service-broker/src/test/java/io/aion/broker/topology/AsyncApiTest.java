@@ -70,9 +70,11 @@ class AsyncApiTest {
 
     @Test
     void routingKeysMatchTheCode() {
+        // The arguments are the sender's key, its instance number, and optionally a target device.
         assertThat(summary("finish")).endsWith(Names.afterKey("default", 1));
         assertThat(String.valueOf(map(document, "operations", "finish").get("description")))
                 .endsWith(Names.afterKey("default", 1, "edge-2"));
+        // A receipt reports kanban that were handled without an output.
         assertThat(summary("leaveReceipt")).contains(Names.receiptKey(1).replace("1", "<number>"));
         assertThat(summary("tellProgress")).contains(Names.progressKey(1).replace("1", "<number>"));
     }
@@ -109,6 +111,7 @@ class AsyncApiTest {
         assertThat(contentType("finished")).isEqualTo(KanbanCodec.JSON_CONTENT_TYPE);
         assertThat(contentType("receipt")).isEqualTo(Receipt.CONTENT_TYPE);
         assertThat(contentType("progress")).isEqualTo(Progress.CONTENT_TYPE);
+        // The expected values come from the document's examples.
         assertThat(KanbanCodec.fromJson(example("kanban")).metadata()).containsEntry("load", 0.93);
         assertThat(KanbanCodec.fromJson(example("finished")).connectionKey()).isEqualTo("alert");
         assertThat(Receipt.read(new AMQP.BasicProperties(), example("receipt"))).hasSize(1);

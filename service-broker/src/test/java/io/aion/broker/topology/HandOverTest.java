@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
  * Tests renaming a service and changing the type of its queue, on {@code World}, a model of RabbitMQ. The backlog of
  * kanban (messages) must move to the new queue ahead of newer ones. A service publishes to the exchange
  * {@code after.NAME} with the routing key {@code key.instanceNumber}, and its instance N reads the queue
- * {@code before.NAME.00N}; {@code world.reach} returns the queues that a kanban would reach.
+ * {@code before.NAME.00N}; {@code world.reach} returns the queues that a kanban would reach. {@code world.messages} and
+ * {@code world.consumers} hold the counts of each queue, and a plan's {@code unroutedSenders()} lists the services
+ * whose routes are not yet as desired.
  */
 class HandOverTest {
 
@@ -60,9 +62,12 @@ class HandOverTest {
         // The old instance still consumes, so new kanban keep going to the old queue, behind the backlog.
         assertThat(reconcileOnce(desired).isUnfinished()).isTrue();
         assertThat(world.reach("after.a", "default.1")).contains("before.b.001").doesNotContain("before.new.001");
-        assertThat(world.exchanges).as("who sends to it directly must wait").doesNotContainKey("before.new");
+        assertThat(world.exchanges)
+                .as("direct senders must wait until the backlog has moved")
+                .doesNotContainKey("before.new");
         assertThat(world.messages).containsEntry("before.b.001", 3);
 
+        // The old instance stops, so both backlogs (3 + 2) move to the single new instance.
         world.consumers.put("before.b.001", 0);
         reconcileOnce(desired);
         assertThat(world.messages).containsEntry("before.new.001", 5).containsEntry("before.b.001", 0);
@@ -94,6 +99,7 @@ class HandOverTest {
         reconcileOnce(between);
         world.messages.put(Names.beforeQueue("in.between", 1), 5);
 
+        // "in.between" is removed with 5 kanban queued. Its outputs get no route until the backlog of "b" has moved.
         Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
         reconcileOnce(desired);
         assertThat(world.reach(Names.afterExchange("in.between"), "default.1")).isEmpty();
@@ -115,6 +121,7 @@ class HandOverTest {
                         Files.startup("b", 2, Map.of()),
                         Files.onDemand("mail", 1, Map.of())),
                 Files.LIMITS);
+        // Each plan reports the state before its own actions. The first creates "mail", and the third binds its queue.
         assertThat(reconcileOnce(desired).unroutedSenders()).containsExactlyInAnyOrder("a", "mail");
         assertThat(reconcileOnce(desired).unroutedSenders()).containsExactly("a");
         advanceSeconds(2);
@@ -139,7 +146,7 @@ class HandOverTest {
     }
 
     @Test
-    void newRoutesLeadBehindABacklogThatCannotMove() {
+    void newRoutesLeadToTheOldQueueWhileAFullNewQueueBlocksTheMove() {
         Topology desired = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
         world.messages.put("before.b.001", 3);
         world.full.add("before.new.001");
@@ -154,6 +161,7 @@ class HandOverTest {
         assertThat(world.reach("after.scanner", "default.1"))
                 .as("a new sender does not overtake the backlog")
                 .containsExactlyInAnyOrder("before.b.001", Names.LOG_STREAM);
+        // A further plan only retries the move.
         List<TopologyAction> changes = new ArrayList<>();
         world.carryOut(
                 TopologyPlan.plan(desired, world.observe(), world.now, DELAYS).actions(), desired, changes::add);
@@ -192,22 +200,28 @@ class HandOverTest {
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.ORDERED))
                 .containsEntry("before.b.001.next", new Queue("before.b.001.next", QueueKind.SHARED));
         world.publish("after.a", "default.1");
-        world.messages.put("before.b.001.next", 1); // The model's routing treats both queues as one.
+        // The model routes to both queues as one, so the test places the new kanban in the temporary queue itself.
+        world.messages.put("before.b.001.next", 1);
         world.messages.put("before.b.001", 2);
         advanceSeconds(60);
         reconcileOnce(desired);
-        assertThat(world.queues).as("not while its reader has work").containsKey("before.b.001");
+        assertThat(world.queues)
+                .as("the old queue stays while its consumer has kanban left")
+                .containsKey("before.b.001");
         world.messages.put("before.b.001", 0);
         converge(desired);
         assertThat(world.queues)
                 .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.SHARED))
                 .doesNotContainKey("before.b.001.next");
-        assertThat(world.messages).as("what came meanwhile").containsEntry("before.b.001", 1);
+        assertThat(world.messages).as("the kanban from the temporary queue").containsEntry("before.b.001", 1);
     }
 
-    /** A rule is a built-in microservice, here "b". The backlog of the program "a" moves to its temporary queue. */
+    /**
+     * A rule, here "b", runs inside AION and lacks a consumer only briefly, so its backlog is left for it. The backlog
+     * of the ordinary program "a" moves to the temporary queue.
+     */
     @Test
-    void theBacklogOfAnAbsentRuleStaysInItsFirstQueue() {
+    void backlogOfARuleWithoutAConsumerStaysInItsQueueDuringAChangeOfType() {
         String file = """
                 microservices:
                   a: {startup: yes, fast: yes, nextService: {default: [{name: b}]}}
@@ -244,7 +258,10 @@ class HandOverTest {
         assertThat(world.messages).containsEntry("before.b.001", 3);
     }
 
-    /** A foreign binding keeps the removed sender's queue forever. That must not keep its route to the old queue. */
+    /**
+     * The sender "a" is removed, but a third party's binding keeps its queue forever. Its route to "b" must not stop
+     * "b" from becoming SHARED.
+     */
     @Test
     void idleRemovedSenderDoesNotBlockAChangeOfType() {
         world.exchanges.put("orders", new Exchange("orders", "topic", ""));
@@ -318,6 +335,7 @@ class HandOverTest {
             assertThat(totalBacklog()).as("kanban after %s", plan.actions()).isEqualTo(before);
             advanceSeconds(random.nextInt(4));
         }
+        // Finally, all consumers stop and one last file is applied, at first with all its queues full.
         world.consumers.replaceAll((name, count) -> 0);
         int before = totalBacklog();
         Topology last = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
@@ -327,7 +345,7 @@ class HandOverTest {
             advanceSeconds(2);
         }
         assertThat(reconcileOnce(last).unroutedSenders())
-                .as("behind full queues")
+                .as("senders get their routes although the queues are full")
                 .doesNotContain("a", "scanner");
         world.full.clear();
         converge(last);

@@ -10,10 +10,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks on {@code World}, a model of RabbitMQ, that a new quorum queue is bound only after a delay of 2 s, when a kill
- * of RabbitMQ can no longer empty it. The new file reroutes the kanban (messages) of "a" from "b" to the new service
- * "c". A service publishes to the exchange {@code after.NAME} with the routing key {@code key.instanceNumber}, and
- * reads the queue {@code before.NAME.001}.
+ * Checks on {@code World}, a model of RabbitMQ, that a new quorum queue is bound only after a delay of 2 s, because a
+ * kill of RabbitMQ empties a queue that is younger than that. The new file reroutes the kanban (messages) of "a" from
+ * "b" to the new service "c". A service publishes to the exchange {@code after.NAME} with the routing key
+ * {@code key.instanceNumber}, and reads the queue {@code before.NAME.001}.
  */
 class NewQueuesTest {
 

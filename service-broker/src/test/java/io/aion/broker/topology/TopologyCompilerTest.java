@@ -54,7 +54,7 @@ class TopologyCompilerTest {
     private final Topology topology = TopologyCompiler.compile(WATCH, Files.LIMITS);
 
     @Test
-    void aClusterGetsNoClassicQueue() {
+    void aClusterGetsOnlyReplicatedQueuesAndAWarningForFast() {
         ServicesFile file = Files.file(
                 Files.startup("sensor", 1, Map.of("default", List.of(Files.to("history"), Files.to("report")))),
                 Files.fast(Files.startup("history", 1, Map.of())),
@@ -62,6 +62,7 @@ class TopologyCompilerTest {
 
         Topology cluster = TopologyCompiler.compile(file, Files.LIMITS, Set.of(), true); // true: on a cluster
 
+        // LOG is a stream, and SHARED and ORDERED are quorum queues. "fast" normally selects a classic queue.
         assertThat(cluster.queues().values())
                 .extracting(Queue::kind)
                 .containsOnly(QueueKind.LOG, QueueKind.SHARED, QueueKind.ORDERED);
@@ -75,6 +76,7 @@ class TopologyCompilerTest {
 
     @Test
     void everyServiceGetsItsQueuesAndThoseStartedByKanbanAHintQueue() {
+        // Kanban start "watch" and "report", which lack "startup". "run-only" uses no kanban, so it gets no queue.
         assertThat(topology.queues().values().stream()
                         .map(queue -> queue.name() + " " + queue.kind())
                         .toList())
@@ -99,6 +101,7 @@ class TopologyCompilerTest {
 
     @Test
     void outputIsRoutedByKeyThenByDefaultThenToUnrouted() {
+        // "report" has no receivers, so it needs no route exchange.
         assertThat(topology.exchanges().values())
                 .contains(
                         // Name, type, alternate exchange.
@@ -117,6 +120,7 @@ class TopologyCompilerTest {
     void bindsEveryKeyForEveryNumber() {
         assertThat(bindingsOf("after.watch")).containsExactlyInAnyOrder("# kanban.log", "# route.watch");
         assertThat(bindingsOf("after.report")).containsExactly("# kanban.log");
+        // "kanban.*.*" matches status reports, such as progress, which go only to the log.
         assertThat(bindingsOf("route.watch"))
                 .containsExactlyInAnyOrder(
                         "kanban.*.* kanban.log",
@@ -148,11 +152,13 @@ class TopologyCompilerTest {
                         Binding.queue("before.report", "2", "activate.report"));
         assertThat(noneRunning.bindings()).containsAll(secondRunning.bindings());
         assertThat(secondRunning.queues()).isEqualTo(noneRunning.queues());
+        // Running instances that the file does not list change nothing.
         assertThat(TopologyCompiler.compile(
                         file, Files.LIMITS, Set.of(new Instance("report", 3), new Instance("x", 1)), false))
                 .isEqualTo(noneRunning);
     }
 
+    /** With {@code multiple}, a further kanban may start another copy of a running instance. */
     @Test
     void serviceWithMultipleKeepsItsHintBindingsWhileRunning() {
         ServicesFile file = Files.file(
@@ -189,7 +195,8 @@ class TopologyCompilerTest {
     }
 
     @Test
-    void highPriorityGetsItsOwnQueueAndTheNormalQueueRemains() {
+    void highPriorityRouteToADeviceGetsItsOwnQueueAndTheNormalQueueRemains() {
+        // The receiver is "report" on the device "far", and true means high priority.
         Topology topology = TopologyCompiler.compile(
                 Files.file(Files.always(
                         "a", 1, Map.of("alert", List.of(new Next("report", Pattern.SAME, "far", true))))),
@@ -198,6 +205,7 @@ class TopologyCompilerTest {
                 .contains(Binding.queue("route.a", "alert.1", "device.far.report.001.high"))
                 .doesNotContain(Binding.queue("route.a", "alert.1", "device.far.report.001"));
         assertThat(topology.queues()).containsKey("device.far.report.001");
+        // AION recognizes the new queue as its own.
         assertThat(topology.queues().get("device.far.report.001.high")).matches(Ownership::owns);
         assertThat(Ownership.serviceOf("device.far.report.001.high")).contains("report");
     }
@@ -214,7 +222,7 @@ class TopologyCompilerTest {
         Topology without = TopologyCompiler.compile(Files.withDevices(file), Files.LIMITS);
         Set<Binding> more = new HashSet<>(named.bindings());
         more.removeAll(without.bindings());
-        // This device gets no binding, and neither does a service without nextService.
+        // This device ("me") gets no binding, and neither does "b", which has no receivers.
         assertThat(more)
                 .containsExactlyInAnyOrder(
                         Binding.queue("route.a", "*.*.device.ot%2Eher", "device.ot%2Eher"),
@@ -222,6 +230,7 @@ class TopologyCompilerTest {
         Set<String> queues = new HashSet<>(named.queues().keySet());
         queues.removeAll(without.queues().keySet());
         assertThat(queues).containsExactlyInAnyOrder("device.ot%2Eher", "device.7");
+        // A device's queue belongs to AION, is replicated, and is covered by a policy.
         assertThat(named.queues().get("device.7"))
                 .matches(Ownership::owns)
                 .matches(queue -> queue.kind().isQuorum());
@@ -229,15 +238,17 @@ class TopologyCompilerTest {
         assertThat("device.7")
                 .containsPattern(Objects.requireNonNull(named.policies().get("aion.device"))
                         .pattern());
+        // The device name "7" must not be mistaken for an instance number, which is the second word of a key.
         assertThat(Ownership.instanceNumberInKey("*.*.device.7"))
-                .as("of all numbers")
+                .as("0 means that the key matches all instances")
                 .isZero();
         assertThat(Ownership.instanceNumberInKey("device.7")).isEqualTo(7);
     }
 
     @Test
     void allLimitsAreSetThroughPolicies() {
-        // The test limits are 1 MB for a queue, and 10 MB and 7 days for the log.
+        // The test limits are 1 MB for a queue, and 10 MB and 7 days for the log. A "to" queue forwards by expiring
+        // each message at once, and dead-lettering it to the service's exchange.
         assertThat(topology.policies().get("aion.to.watch.002"))
                 .isEqualTo(new Policy(
                         "aion.to.watch.002",
@@ -258,13 +269,14 @@ class TopologyCompilerTest {
                                 "max-length-bytes", 10_000_000L,
                                 "max-age", "604800s",
                                 "stream-max-segment-size-bytes", 1_000_000L)));
+        // "aion.parked" covers the queues "dead" and "unrouted".
         assertThat(topology.policies().keySet()).contains("aion.before", "aion.device", "aion.activate", "aion.parked");
     }
 
     /** After a kill, RabbitMQ scans the last segment, and no sender can publish until it has finished. */
     @Test
     void aLargeLogHasNoLargeSegments() {
-        // The log holds 1 GB.
+        // The log holds 1 GB. A segment is normally a tenth of the log, but at most 10 MB.
         assertThat(new TopologyLimits(1, 1, 1_000_000_000, Duration.ofDays(7)).logSegmentBytes())
                 .isEqualTo(10_000_000);
     }
@@ -294,6 +306,7 @@ class TopologyCompilerTest {
                 new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of()),
                 now,
                 pauses));
+        // The second plan starts with the thousand services in place, and must remove those of WATCH.
         World world = World.of(TopologyCompiler.compile(WATCH, Files.LIMITS));
         World.of(desired).queues.values().forEach(queue -> {
             if (!world.queues.containsKey(queue.name())) {

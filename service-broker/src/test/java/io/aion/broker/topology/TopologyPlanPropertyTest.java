@@ -63,6 +63,8 @@ class TopologyPlanPropertyTest {
                 @Override
                 public void after(TopologyAction action) {
                     expectedRoutes.forEach(route -> assertDelivered(world, route, action));
+                    // This temporary exchange exists only while a route is being switched. Sometimes abort the plan
+                    // then.
                     if (world.exchanges.containsValue(RouteSwitch.EXCHANGES.getFirst()) && random.nextInt(30) == 0) {
                         throw new CancellationException("the service broker is killed during a switch");
                     }
@@ -126,7 +128,7 @@ class TopologyPlanPropertyTest {
             boolean idle = world.messages.entrySet().stream()
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
-            // A new queue is bound only after a delay.
+            // The plan may be waiting to bind a new queue, to delete an old one, or to change a queue's type.
             boolean waits =
                     plan.replanAt().isPresent() || awaitsQueueDeletion(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
@@ -211,7 +213,7 @@ class TopologyPlanPropertyTest {
         Foreign.of(world).bindings().forEach(binding -> {
             held.add(binding.source());
             held.add(binding.destination());
-            held.add(binding.destination() + ".next"); // Its first queue cannot be replaced.
+            held.add(binding.destination() + ".next"); // The temporary queue of a blocked change of type.
         });
         return held;
     }
@@ -260,7 +262,8 @@ class TopologyPlanPropertyTest {
                                     : Names.afterKey(keyAndDevice[0], number, keyAndDevice[1]),
                             expected(old, before.name(), keyAndDevice, number),
                             stays ? Optional.of(expected(file, before.name(), keyAndDevice, number)) : Optional.empty(),
-                            // A device that the new file adds applies to all instance numbers.
+                            // A route to a named device serves all instance numbers, even those that the new file
+                            // lacks.
                             after == null || (number > after.scale() && keyAndDevice.length == 1)));
                 }
             }
@@ -270,6 +273,7 @@ class TopologyPlanPropertyTest {
 
     /** Checks that a kanban reaches all old or all new queues, and never a mixture of both. */
     private static void assertDelivered(World world, ExpectedRoute route, TopologyAction action) {
+        // A removed sender needs its routes only while it has queued kanban left to handle.
         boolean drains = route.removed()
                 && world.messages.getOrDefault(Names.beforeQueue(route.service(), route.number()), 0) > 0;
         if (route.byNew().isEmpty() && !drains) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * microseconds. The source "sensor" must send a kanban (message) every 10 ms, and the receiver "control" must handle
  * each within 10 ms; {@code onTime()} is a percentage. The causes are "program" (sent late), "queue" (slow delivery),
  * "handler" (slow handling), "standstill" (no activity), "core" (waited for a CPU) and "collector" (garbage
- * collection).
+ * collection). A cycle is one such period of 10 ms, and the goal is 99.9 % on time.
  */
 class BoardCyclesTest {
 
@@ -146,6 +146,7 @@ class BoardCyclesTest {
         assertThat(sensor().onTime()).isEqualTo(99.3);
         assertThat(sensor().belowGoal()).isTrue();
         assertThat(delays(sensor()).longestMs()).isEqualTo(74);
+        // The send times around the longest delay, in ms after kanban 500 was due.
         assertThat(delays(sensor()).nearbyMs()).contains(-10.0, 74.0, 74.7, 80.0);
     }
 
@@ -158,6 +159,7 @@ class BoardCyclesTest {
 
     @Test
     void stalledSourceMissesCyclesButItsReceiverDoesNot() {
+        // The source sends only during the first second.
         deliverAll(100, _ -> MS, _ -> MS);
         runUntil(21);
         assertThat(sensor().causes()).singleElement().returns("standstill", CauseCount::cause);
@@ -167,7 +169,7 @@ class BoardCyclesTest {
         // The source resumes after 20 s, which are 2,000 cycles.
         sendAll(100, n -> 21_005 * MS + n * CYCLE);
         runUntil(25);
-        assertThat(sensor().late()).as("each of 20 s once").isEqualTo(2_000);
+        assertThat(sensor().late()).as("each missed cycle counts once").isEqualTo(2_000);
         assertThat(delays(sensor()).longestMs()).isEqualTo(20_005);
         assertThat(delays(sensor()).p50Ms()).isBetween(8_000.0, 11_000.0);
     }
@@ -182,6 +184,7 @@ class BoardCyclesTest {
 
     @Test
     void theStartOfAProgramIsNotLate() {
+        // The receiver takes 3 s to start, so the first kanban and those behind it wait.
         deliverAll(1_000, n -> n == 0 ? 3 * SECOND : MS, _ -> MS);
         runUntil(13);
         assertThat(control().onTime()).isEqualTo(100);
@@ -190,6 +193,7 @@ class BoardCyclesTest {
     @Test
     void aLogThatIsReadLateMakesNoCycleLate() {
         deliverAll(3_000, _ -> MS, _ -> MS);
+        // The board reads the log at half speed, and falls ever further behind.
         for (int tick = 1; tick <= 62; tick++) {
             long now = START + tick * SECOND;
             while (!log.isEmpty() && log.peek().sentAt() < START + tick * SECOND / 2) {
@@ -207,16 +211,19 @@ class BoardCyclesTest {
         runUntil(13);
         assertThat(control().causes()).containsExactly(new CauseCount("handler", 5), new CauseCount("queue", 3));
         assertThat(delays(control()).longestCause()).isEqualTo("handler");
+        // 1 ms of delivery and 52 ms of handling.
         assertThat(delays(control()).longestMs()).isEqualTo(53);
     }
 
     @Test
     void aHandlerThatIsTooSlowStaysTheCauseAsItsBacklogGrows() {
+        // The process also waits 50 ms per second for a CPU, which is too little to explain the delay.
         defaultWaits = new ProcessWaits(50 * MS, 0, "camera");
         deliverAll(6_000, _ -> MS, _ -> 30 * MS);
         runUntil(60);
         assertThat(control().onTime()).isZero();
         assertThat(control().causes()).singleElement().returns("handler", CauseCount::cause);
+        // Each kanban takes 20 ms too long, so the delay grows to about 40 s in a minute.
         assertThat(control().late()).isBetween(4_300L, 5_000L);
         assertThat(delays(control()).longestMs()).isBetween(35_000.0, 42_000.0);
     }
@@ -237,7 +244,8 @@ class BoardCyclesTest {
     }
 
     @Test
-    void onlyWaitsThatCoverTheDelayReplaceItsCause() {
+    void cpuWaitOrGcPauseIsTheCauseOnlyIfItExplainsTheDelay() {
+        // A steady CPU wait of up to 50 ms per second counts as normal. Only the excess can explain a delay.
         defaultWaits = new ProcessWaits(60 * MS, 0, "");
         waits.put(1, new ProcessWaits(900 * MS, 900 * MS, "")); // the start
         waits.put(12, new ProcessWaits(70 * MS, 5 * MS, "camera"));
@@ -249,6 +257,7 @@ class BoardCyclesTest {
         assertThat(control().causes())
                 .containsExactlyInAnyOrder(
                         new CauseCount("handler", 5), new CauseCount("core", 5), new CauseCount("collector", 5));
+        // The rival is the program that competed for the CPU.
         assertThat(control().rival()).isEqualTo("camera");
     }
 
@@ -256,6 +265,7 @@ class BoardCyclesTest {
     void aProgramWhoseClockJumpsIsNotLate() {
         sendAll(300, n -> n * CYCLE);
         runUntil(4);
+        // At second 4, the sensor sends a kanban whose timestamp is an hour ahead.
         board.recordFinished(
                 new FinishedKanban("x", "x", List.of(), "sensor", 1, "default", START + 3_600 * SECOND, 0, 0),
                 START + 4 * SECOND);
@@ -267,7 +277,8 @@ class BoardCyclesTest {
     @Test
     void lateCyclesLeaveTheWindowAfterAnHour() {
         applyCycle("1s", "100%");
-        // One cycle is late, at second 10. The window consists of 60 steps of one minute.
+        // From second 10, all kanban are shifted by 1.5 s, which misses one cycle. lateByStep() counts the late cycles
+        // in each of the last 60 minutes.
         sendAll(3_700, n -> n * SECOND + (n >= 10 ? 1_500 * MS : 0));
         runUntil(125);
         assertThat(sensor().lateByStep()).hasSize(60).endsWith(1L, 0L, 0L);
@@ -278,6 +289,7 @@ class BoardCyclesTest {
 
     @Test
     void newGoalKeepsTheCountsAndNewCycleLengthResetsThem() {
+        // 80 % of the cycles are on time, which meets the new goal of 75 %.
         sendAll(800, n -> n * 12_500L);
         runUntil(12);
         applyCycle("10ms", "75%");

@@ -16,14 +16,16 @@ import org.junit.jupiter.api.Test;
  * neither handled, queued nor dead-lettered after a grace period of 15 s. In the fixture, {@code send(service, time)}
  * logs an output and returns its ID, {@code handle(service, id, start, end)} logs that it was handled, and
  * {@code depths(deadLetters, time)} reports the queue lengths in {@code waiting}. Most tests first let b handle one
- * kanban, because the board counts losses only for a receiver that reports its inputs ("parents").
+ * kanban, because the board counts losses only for a receiver that reports its inputs ("parents"). {@code lost(time)}
+ * returns the board's count at that time.
  */
 class LostTest extends BoardFixture {
 
     /** A named queue is one that a microservice chooses itself, outside the routes of services.yml. */
     @Test
-    void aFullNamedQueueMakesTheLossUnknownAlsoWhileRabbitMqIsDown() {
+    void lossUnknownSinceIsKeptWhileQueueDepthsAreUnknown() {
         String since = "2026-03-02T08:00:00Z";
+        // The last argument says since when a named queue has been full, and may have dropped kanban uncounted.
         board.updateDepths(
                 new ReportedDepths(Map.of(), Map.of(), 0, 0, Map.of(), Optional.of(Instant.parse(since))), START);
         board.markDepthsUnknown();
@@ -44,6 +46,7 @@ class LostTest extends BoardFixture {
     @Test
     void kanbanSentToAnotherDeviceIsNotLost() {
         handle("b", send("a", START), START, START);
+        // "x" goes to the device "edge-2", and "y" below stays on this device.
         board.recordFinished(
                 new FinishedKanban("x", "x", List.of(), "a", 1, "default", "edge-2", false, START, 0, 0), START);
         depths(0);
@@ -52,7 +55,7 @@ class LostTest extends BoardFixture {
         assertThat(line(board.snapshot(START), "a").lastOut())
                 .isEqualTo(new BoardState.LastOut("x", "x", "default", "edge-2", IsoTimes.formatMicros(START)));
         board.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", "", false, START, 0, 0), START);
-        assertThat(lost(START + 16 * SECOND)).as("one that stays here").isEqualTo(1);
+        assertThat(lost(START + 16 * SECOND)).as("the local kanban y is lost").isEqualTo(1);
     }
 
     @Test
@@ -89,7 +92,8 @@ class LostTest extends BoardFixture {
                 parse(file.formatted("{readyMade: {sql: {url: 'sqlite:b.db', table: b}}}")), START - 60 * SECOND);
         handle("b", send("a", START), START, START);
         board.updateRoutes(parse(file.formatted("{command: [plain]}")), START);
-        // The connector handles one more kanban, and the plain program handles all later ones.
+        // The old program, an SQL connector, handles one more kanban. The new one may never report its inputs, so x and
+        // y do not count as lost.
         handle("b", send("a", START), START, START);
         long later = START + 70 * SECOND;
         for (String id : List.of("x", "y")) {
@@ -98,6 +102,7 @@ class LostTest extends BoardFixture {
         depths(0, later);
         assertThat(lost(later + 16 * SECOND)).isZero();
 
+        // The new program reports an input, so the next missing kanban, z, counts.
         handle("b", "y", later, later);
         board.recordFinished(new FinishedKanban("z", "z", List.of(), "a", 1, "default", later, 0, 0), later);
         assertThat(lost(later + 16 * SECOND)).isEqualTo(1);
@@ -129,6 +134,7 @@ class LostTest extends BoardFixture {
             send("a", back + i * SECOND / 10);
         }
         assertThat(line(board.snapshot(back + 5 * SECOND), "a").outRate()).isEqualTo(10.0);
+        // Only the kanban from before the clock change is overdue.
         assertThat(lost(back + 5 * SECOND)).isEqualTo(1);
     }
 
@@ -140,7 +146,9 @@ class LostTest extends BoardFixture {
         board.recordBacklogRemoved("b");
         send("a", START);
         depths(0);
-        assertThat(lost(START + 16 * SECOND)).as("only the one after it").isEqualTo(1);
+        assertThat(lost(START + 16 * SECOND))
+                .as("only the kanban sent after the operator dropped the backlog")
+                .isEqualTo(1);
     }
 
     @Test
@@ -161,12 +169,14 @@ class LostTest extends BoardFixture {
     void kanbanSentBeforeTheFirstDepthReportIsNotLost() {
         Board restarted = new Board(Board.MemoryLimits.DEFAULT);
         restarted.updateRoutes(chain(), START);
+        // x and y were sent 30 s before the first report, and never arrive. z shows that b reports its inputs.
         long before = START - 30 * SECOND;
         restarted.recordFinished(new FinishedKanban("x", "x", List.of(), "a", 1, "default", before, 0, 0), START);
         restarted.updateDepths(counts(0), START);
         restarted.recordFinished(new FinishedKanban("y", "y", List.of(), "a", 1, "default", before, 0, 0), START);
         restarted.recordFinished(new FinishedKanban("z", "z", List.of("w"), "b", 1, "", START, START, START), START);
         assertThat(restarted.snapshot(START + 60 * SECOND).totals().lost()).isZero();
+        // A kanban sent after the report does count.
         long later = START + 60 * SECOND;
         restarted.recordFinished(new FinishedKanban("n", "n", List.of(), "a", 1, "default", later, 0, 0), later);
         assertThat(restarted.snapshot(later + 16 * SECOND).totals().lost()).isEqualTo(1);
@@ -180,10 +190,12 @@ class LostTest extends BoardFixture {
         assertThat(lost(START + 16 * SECOND)).isEqualTo(1);
         board.markDepthsUnknown();
         String pendingId = send("a", START + 20 * SECOND);
-        assertThat(lost(START + 60 * SECOND)).as("as before").isEqualTo(1);
+        assertThat(lost(START + 60 * SECOND)).as("the count is frozen while the depths are unknown").isEqualTo(1);
         long back = START + 70 * SECOND;
         depths(0, back);
-        assertThat(lost(back + SECOND)).as("the log has to catch up").isEqualTo(1);
+        assertThat(lost(back + SECOND))
+                .as("the count stays frozen for the grace period, so that the log can catch up")
+                .isEqualTo(1);
         handle("b", pendingId, back, back);
         assertThat(lost(back + 16 * SECOND)).isEqualTo(1);
     }
@@ -194,6 +206,7 @@ class LostTest extends BoardFixture {
         String pendingId = send("a", START);
         depths(1);
         assertThat(lost(START + 16 * SECOND)).isZero();
+        // An operator resends the dead letter, and b handles it. The next kanban never arrives.
         handle("b", pendingId, START + 20 * SECOND, START + 20 * SECOND);
         depths(0, START + 21 * SECOND);
         send("a", START + 30 * SECOND);
@@ -208,12 +221,13 @@ class LostTest extends BoardFixture {
         send("a", START);
         String first = IsoTimes.formatMicros(START + 17 * SECOND);
         assertThat(board.snapshot(START + 17 * SECOND).totals().lostAt()).isEqualTo(first);
+        // While another kanban waits in the queue, the count of lost ones drops to 0. Then it returns to 1.
         waiting.put(B, 1L);
         depths(0, START + 18 * SECOND);
         waiting.put(B, 0L);
         depths(0, START + 19 * SECOND);
         assertThat(board.snapshot(START + 20 * SECOND).totals().lostAt())
-                .as("one that waited has hidden it")
+                .as("returning to the earlier count is not a new loss")
                 .isEqualTo(first);
         send("a", START);
         depths(0, START + 30 * SECOND);
@@ -222,7 +236,7 @@ class LostTest extends BoardFixture {
     }
 
     @Test
-    void newLossIsReportedAfterAHigherFalseCount() {
+    void newLossUpdatesLostAtAfterThreeOverdueKanbanArrivedAfterAll() {
         handle("b", send("a", START), START, START);
         String[] late = {send("a", START), send("a", START), send("a", START)};
         depths(0);
@@ -240,8 +254,8 @@ class LostTest extends BoardFixture {
     void kanbanDeliveredSinceTheLastDepthReportIsNotLost() {
         handle("b", send("a", START), START, START);
         send("a", START);
-        // The queue's own depth is 0, but the management API still counts 1. The 3 dead letters are as old as the
-        // fixture.
+        // The queue's own depth is 0, but the management API still counts 1 waiting (0 unacknowledged, 0 dequeued). The
+        // fixture starts with 3 dead letters, so none is new.
         board.updateDepths(
                 new ReportedDepths(
                         Map.of(B, 0L),
@@ -256,6 +270,7 @@ class LostTest extends BoardFixture {
 
     @Test
     void deadLettersOfAServiceThatReportsNoParentsDoNotHideALoss() {
+        // a now sends to b and c. c never reports an input, and the dead letter is its copy of the first kanban.
         ServicesFile wider = Chains.file(Chains.service("a", "b", "c"), Chains.service("b"), Chains.service("c"));
         board.updateRoutes(wider, START - 30 * SECOND);
         handle("b", send("a", START), START, START);
@@ -332,10 +347,11 @@ class LostTest extends BoardFixture {
         send("a", START);
 
         board.suspendLossDetection();
+        // This report resumes the detection, after a grace period that ends at 35 s.
         depths(0, START + 20 * SECOND);
 
         assertThat(lost(START + 30 * SECOND)).isZero();
-        assertThat(lost(START + 40 * SECOND)).as("the detour is long gone").isEqualTo(1);
+        assertThat(lost(START + 40 * SECOND)).as("detection has resumed").isEqualTo(1);
     }
 
     @Test
@@ -352,6 +368,7 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         send("a", START);
 
+        // Reroutes a from b to c, and back. An edge is a route between two services.
         board.updateRoutes(Chains.file(Chains.service("a", "c"), Chains.service("b"), Chains.service("c")), START);
         board.updateRoutes(chain(), START);
         board.updateRoutes(chain(), START);
@@ -365,6 +382,7 @@ class LostTest extends BoardFixture {
         handle("b", send("a", START), START, START);
         String first = send("a", START);
         String second = send("a", START);
+        // b handles the first kanban a minute late. The second gets another grace period, as b is catching up.
         long later = START + 60 * SECOND;
 
         board.recordFinished(new FinishedKanban("x", first, List.of(first), "b", 1, "", later, later, later), later);
@@ -373,7 +391,7 @@ class LostTest extends BoardFixture {
         assertThat(lost(later + 16 * SECOND)).isEqualTo(1);
         handle("b", second, later, later);
         assertThat(board.snapshot(later + 17 * SECOND).totals().lostAt())
-                .as("it has arrived after all")
+                .as("the second kanban has arrived after all")
                 .isNull();
     }
 
@@ -381,12 +399,14 @@ class LostTest extends BoardFixture {
     void newEdgeCountsOnlyOnceItsQueueIsCertainlyBound() {
         handle("b", send("a", START), START, START);
         handle("c", "some", START, START);
+        // Adds a route (an edge) from a to c. The next kanban reaches only b, since c's queue may not be bound yet.
         ServicesFile wider = Chains.file(Chains.service("a", "b", "c"), Chains.service("b"), Chains.service("c"));
         board.updateRoutes(wider, START);
         String pendingId = send("a", START + 1);
         handle("b", pendingId, START + 1, START + 1);
         depths(0);
         assertThat(lost(START + 60 * SECOND)).isZero();
+        // 16 s later, a kanban that reaches only b counts as lost at c.
         board.recordFinished(
                 new FinishedKanban("n", "n", List.of(), "a", 1, "default", START, 0, 0), START + 16 * SECOND);
         handle("b", "n", START + 1, START + 1);

@@ -10,14 +10,16 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests how the board (the live status) detects growing and stuck queues of kanban (messages). The fixture's
  * {@code waiting} holds the queue lengths, {@code left} counts the kanban that have left each queue, and {@code B} is
- * instance 1 of service b. An outage is a microservice's own report that its remote system is unreachable.
+ * instance 1 of service b. An outage is a microservice's own report that its remote system is unreachable. A queue is
+ * growing once it has grown in three consecutive steps of 20 s, and stuck after 60 s without any work. {@code send}
+ * logs a kanban from a to b, and {@code handle} logs its start and end at b.
  */
 class QueueHealthTest extends BoardFixture {
 
     private long now = START;
 
     @Test
-    void kanbanOfARemovedMicroserviceCount() {
+    void removedMicroserviceIsListedOnlyWhileKanbanWaitForIt() {
         waiting.put(new Instance("gone", 2), 245L);
         waiting.put(new Instance("empty", 1), 0L);
         advance(5);
@@ -40,7 +42,7 @@ class QueueHealthTest extends BoardFixture {
     }
 
     @Test
-    void aFullQueueHasNotRecoveredButAShorterOneHas() {
+    void queueThatStopsGrowingHasRecoveredOnlyOnceItShrinks() {
         grow(300, 100);
         grow(300, 0);
         assertThat(lineOfB().growingSince()).isNotNull();
@@ -50,7 +52,7 @@ class QueueHealthTest extends BoardFixture {
     }
 
     @Test
-    void aBurstAndAShortQueueAreNoGrowth() {
+    void burstOrVerySlowRiseDoesNotCountAsGrowth() {
         advance(70);
         grow(10, 500);
         grow(120, 0);
@@ -83,6 +85,7 @@ class QueueHealthTest extends BoardFixture {
         send("a", START);
         String hangs = send("a", START);
         send("a", START);
+        // Of the three unhandled kanban only two wait, so the oldest must have been dead-lettered.
         waiting.put(B, 2L);
         advance(70);
 
@@ -114,26 +117,31 @@ class QueueHealthTest extends BoardFixture {
 
     @Test
     void outageShowsAfterTenSecondsEvenWithoutKanbanUntilItEndsOrExpires() {
+        // Two outages of 5 s each are too short.
         reportOutage("away", 1);
         reportOutage("", 1);
         reportOutage("away", 1);
         assertThat(board.stuckQueues(now)).isEmpty();
 
+        // The second one continues with another reason, and lasts 20 * 5 s in all.
         reportOutage("refused", 19);
         assertThat(board.stuckQueues(now))
                 .containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
+        // An outage is reported like progress, but is not shown as such.
         assertThat(lineOfB().progress()).isNull();
         reportOutage("", 1);
         assertThat(board.stuckQueues(now)).isEmpty();
 
         reportOutage("away", 3);
         assertThat(board.stuckQueues(now)).hasSize(1);
+        // An outage expires 20 s after its last report.
         advance(20);
         assertThat(board.stuckQueues(now)).isEmpty();
     }
 
     @Test
-    void theOutageOfASlowedCameraNamesTheReaderAtWhichFramesWait() {
+    void outageOfABlockedCameraNamesTheReceiverWhoseQueueHasFrames() {
+        // a is the camera. The board names b only while frames wait in b's queue.
         waiting.put(new Instance("a", 1), 0L);
         for (long frames : new long[] {0, 4}) {
             waiting.put(B, frames);
@@ -163,6 +171,7 @@ class QueueHealthTest extends BoardFixture {
 
     @Test
     void queueCountsGiveTheHandlingTimeOfAProgramThatLogsNothing() {
+        // The first kanban leaves the queue after about 100 s, so the limit rises to three times that.
         waiting.put(B, 4L);
         advance(100);
         left++;
@@ -175,10 +184,12 @@ class QueueHealthTest extends BoardFixture {
     void stuckTimerRestartsAfterARabbitMqOutageButNotAfterOneMissedReport() {
         waiting.put(B, 4L);
         advance(70);
+        // Skips one report.
         now += 5 * SECOND;
         advance(5);
         assertThat(board.stuckQueues(now)).hasSize(1);
 
+        // RabbitMQ is down for 90 s, and uncountedSince() says since when.
         board.markDepthsUnknown();
         assertThat(board.snapshot(now + 90 * SECOND).totals().uncountedSince()).isEqualTo(IsoTimes.formatMicros(now));
         now += 90 * SECOND;

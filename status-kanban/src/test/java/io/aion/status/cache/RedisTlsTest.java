@@ -64,8 +64,9 @@ class RedisTlsTest {
     }
 
     @Test
-    void withoutACaOnlyTheChainMustMatch() throws Exception {
+    void withoutACaTheJvmMustTrustTheChainButTheNameIsNotChecked() throws Exception {
         String wrongName = "rediss://localhost:" + port + "/1";
+        // The JVM does not trust the certificate yet, and the error suggests the option cacertfile.
         assertThatThrownBy(() -> ping(wrongName)).hasStackTraceContaining("cacertfile");
 
         SSLContext original = SSLContext.getDefault();
@@ -78,7 +79,7 @@ class RedisTlsTest {
     }
 
     @Test
-    void sentinelTakesTheCaBesideItsPassword() throws Exception {
+    void sentinelUrlAcceptsTheCaAndThePasswordInEitherOrderAndChecksTheName() throws Exception {
         int sentinel = FreePorts.next();
         startServer(sentinel, "requirepass secret\nsentinel monitor plant 127.0.0.1 " + port + " 1", "--sentinel");
         String ca = "cacertfile=" + folder.resolve("company.crt");

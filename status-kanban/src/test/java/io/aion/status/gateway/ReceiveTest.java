@@ -55,6 +55,7 @@ class ReceiveTest {
             for (int n = 0; n < 200; n++) {
                 StatusKanban kanban = b.next();
                 assertThat(Microservice.n(kanban)).isEqualTo(n);
+                // The gateway fills in the instance number and the name of this device.
                 assertThat(kanban.getProcessNumber()).isEqualTo(1);
                 assertThat(kanban.getNextDeviceName()).isEqualTo("here");
                 b.answer(n);
@@ -62,14 +63,14 @@ class ReceiveTest {
         }
         try (Microservice next = gateway.microservice("b").receive()) {
             wires.put("b", 200, 201);
-            assertThat(next.nextN()).as("nothing of before is left").isEqualTo(200);
+            assertThat(next.nextN()).as("no answered kanban is redelivered").isEqualTo(200);
         }
         // No kanban was counted as handled without an answer.
         assertThat(gateway.silently).isEmpty();
     }
 
     @Test
-    void nothingIsLostWhenAReceiverIsKilledMidWindow() throws Exception {
+    void nothingIsLostWhenAReceiverDisconnectsWithUnansweredKanban() throws Exception {
         wires.put("b", 0, 400);
         Set<Integer> handled = new HashSet<>();
         try (Microservice first = gateway.microservice("b").receive()) {
@@ -89,6 +90,7 @@ class ReceiveTest {
             }
         }
         assertThat(second).isSorted().doesNotHaveDuplicates();
+        // The acknowledgement of the last answered kanban, 149, may not have reached RabbitMQ.
         assertThat(second.getFirst())
                 .as("only what was not answered comes again")
                 .isBetween(149, 150);
@@ -138,7 +140,10 @@ class ReceiveTest {
         }
     }
 
-    /** The gateway generates the start kanban. Its time is in Japan's zone. */
+    /**
+     * The gateway generates a start kanban, which has only a time in Japan's zone, a data folder and the instance
+     * number. Queued kanban follow it.
+     */
     @Test
     void microserviceThatStartsWithoutKanbanGetsAStartKanban() throws Exception {
         OffsetDateTime before = OffsetDateTime.now(ZoneOffset.ofHours(9)).minusSeconds(1);
@@ -231,7 +236,7 @@ class ReceiveTest {
     }
 
     @Test
-    void redeliveredKanbanArrivesAlone() throws Exception {
+    void firstKanbanAfterACrashArrivesAloneUntilItIsAnswered() throws Exception {
         wires.put("b", 0, 3);
         try (Microservice dying = gateway.microservice("b").receive()) {
             assertThat(dying.nextN()).isZero();

@@ -59,10 +59,11 @@ class SendTest extends TwoServices {
     }
 
     @Test
-    void outputOfTheSecondPodBelongsToItsInstanceEvenIfItNamesTheFirst() throws Exception {
+    void outputIsAttributedToTheInstanceThatReceivesAtTheSameIpAddress() throws Exception {
         String tap = wires.tap("a", Map.of());
         try (Microservice one = gateway.microservice("a", "127.0.0.2");
                 Microservice two = gateway.microservice("a", "127.0.0.3")) {
+            // The clients connect from different addresses as instances 1 and 2, and each reads its start kanban.
             one.receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE, 1)
                     .next();
             two.receive(InitializeType.START_SERVICE_WITHOUT_KANBAN, Integer.MAX_VALUE, 2)
@@ -91,12 +92,16 @@ class SendTest extends TwoServices {
         }
         List<Wires.Taken> taken = wires.take(tap);
         assertThat(taken.get(0).trail().parents()).containsExactly(ids.get(0));
+        // The ID derives from the parent, the service, the instance and the index of the output.
         assertThat(taken.get(0).trail().id()).isEqualTo(KanbanId.derive(ids.get(0), "b", 1, 0));
+        // "entered" and "left" are the start and the end of the handling.
         assertThat(taken.get(0).trail().entered())
                 .isLessThanOrEqualTo(taken.get(0).trail().left())
                 .isPositive();
         assertThat(taken.get(1).trail().parents()).containsExactly(ids.get(1));
-        assertThat(taken.get(2).trail().flow()).as("a further output").isEqualTo(ids.get(1));
+        assertThat(taken.get(2).trail().flow())
+                .as("the extra output stays in the flow of the last input")
+                .isEqualTo(ids.get(1));
     }
 
     @Test
@@ -120,6 +125,7 @@ class SendTest extends TwoServices {
         }
         List<Wires.Taken> taken = wires.take(tap);
         assertThat(taken).hasSize(800);
+        // Each caller's kanban also keep their order, as caller 3 shows.
         List<Long> fromOneCaller = taken.stream()
                 .map(one -> (Long) one.kanban().metadata().get("n"))
                 .filter(n -> n / 1000 == 3)
@@ -165,6 +171,7 @@ class SendTest extends TwoServices {
             assertThat(b.next().getMetadata()).isEqualTo(large.getMetadata());
             b.answer(0);
         }
+        // The same kanban also reaches a Java client that reads RabbitMQ directly.
         gateway.microservice("a").answer(large);
         BlockingQueue<Kanban> received = new LinkedBlockingQueue<>();
         BrokerAddress address = new BrokerAddress(wires.host().amqp());

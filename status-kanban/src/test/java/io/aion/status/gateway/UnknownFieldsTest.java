@@ -67,6 +67,7 @@ class UnknownFieldsTest {
             StatusKanban received = b.next();
             assertThat(received.getUnknownFields()).isEqualTo(fields);
             assertThat(Microservice.n(received)).isEqualTo(1);
+            // The next kanban does not inherit them.
             gateway.microservice("a").answer(2);
             assertThat(b.next().getUnknownFields().asMap()).isEmpty();
         }
@@ -97,6 +98,7 @@ class UnknownFieldsTest {
             StatusKanban first = b.next();
             assertThat(first.getDataPath()).isEmpty();
             assertThat(first.getProcessNumber()).isEqualTo(1);
+            // Invalid protobuf, and then a header of the wrong type.
             putWithHeader(2, new byte[] {(byte) 0xff, 1, 2});
             assertThat(b.nextN()).isEqualTo(2);
             putWithHeader(3, "a text");

@@ -54,6 +54,7 @@ class WindowTest {
             await().atMost(SOON).until(() -> slow.received.size() == 65);
             await().during(Duration.ofMillis(300)).until(() -> slow.received.size() == 65);
         }
+        // Only kanban 0 was answered, so the next receiver starts with 1.
         try (Microservice after = gateway.microservice("b").receive()) {
             assertThat(after.nextN()).isEqualTo(1);
         }
@@ -67,7 +68,7 @@ class WindowTest {
             await().atMost(SOON).until(() -> silent.received.size() == 500);
             assertThat(silent.received.stream().map(Microservice::n))
                     .containsExactlyElementsOf(IntStream.range(0, 500).boxed().toList());
-            // A kanban counts as handled and is settled shortly after the next one is written.
+            // Each kanban beyond the window makes the oldest one count as handled, so the last 64 remain.
             await().atMost(SOON).until(() -> gateway.silently.size() == 500 - 64);
         }
     }
@@ -150,11 +151,14 @@ class WindowTest {
         // This client reads one kanban, and then stays connected without reading.
         try (Microservice stuck = gateway.microservice("b").receive(InitializeType.START_SERVICE, 1)) {
             stuck.next();
+            // Only kanban that the transport has sent can time out, and its buffers hold fewer than 30 of the 40.
             await().during(Duration.ofSeconds(3)).atMost(SOON).until(() -> gateway.silently.size() < 30);
             before = gateway.silently.size();
         }
         try (Microservice after = gateway.microservice("b").receive()) {
-            assertThat(after.nextN()).as("what was still here is not lost").isBetween(before, gateway.silently.size());
+            assertThat(after.nextN())
+                    .as("delivery resumes with the first kanban that did not count as handled")
+                    .isBetween(before, gateway.silently.size());
         }
     }
 

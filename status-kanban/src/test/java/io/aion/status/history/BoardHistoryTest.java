@@ -44,11 +44,12 @@ class BoardHistoryTest {
         simulateRun(NOON.plusSeconds(60), 10, 2);
         LastDay day = readLastDay(NOON.plusSeconds(3_600));
         assertThat(day.from()).isEqualTo("2026-02-28T13:05:00Z");
+        // A period is "watched" if AION ran in it. Both runs fall into the period that starts at noon.
         assertThat(day.watched()).hasSize(288).containsOnlyOnce(true);
         assertThat(day.watched().get(NOW - 12)).isTrue();
         ServiceDay reader = day.services().getFirst();
-        assertThat(reader.handled().get(NOW - 12)).as("40 in 20 s").isEqualTo(2.0);
-        assertThat(reader.waiting().get(NOW - 12)).as("two instances").isEqualTo(14);
+        assertThat(reader.handled().get(NOW - 12)).as("30 + 10 kanban in two runs of 10 s").isEqualTo(2.0);
+        assertThat(reader.waiting().get(NOW - 12)).as("7 kanban at each of two instances").isEqualTo(14);
     }
 
     @Test
@@ -57,14 +58,16 @@ class BoardHistoryTest {
         simulateRun(NOON, 30, 7);
         assertThat(readLastDay(tomorrow).services()).isEmpty();
         simulateRun(tomorrow, 10, 0);
+        // The Redis hash has one field per period.
         assertThat(redis.opsForHash().size("aion:history:" + namespace)).isEqualTo(1);
         assertThat(readLastDay(tomorrow).services().getFirst().handled().get(NOW))
                 .isEqualTo(1.0);
-        assertThat(readLastDay(NOON).services()).as("the clock was set back").isEmpty();
+        assertThat(readLastDay(NOON).services()).as("tomorrow's data is hidden if the clock is set back").isEmpty();
     }
 
     @Test
     void keepsTheBestResultOfACycleThatWasMeasuredForAMinute() {
+        // This run is perfect, but lasts only 30 s.
         sendAtInterval(30, 1_000_000);
         assertThat(new BestCycleStore(redis, namespace).all()).isEmpty();
         // Sending every 1.25 s meets about 80 % of the cycles. Every 2 s is worse, and is not kept.

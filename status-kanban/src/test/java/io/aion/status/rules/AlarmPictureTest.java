@@ -42,11 +42,14 @@ class AlarmPictureTest extends HostedRules {
                       zone: {readyMade: {alarm: {when: person, for: 1500ms}}}
                     """);
 
+            // "gate" has personalData, so the picture goes to its folder, where that retention applies.
             Kanban alarm = take(wires, raised, 1).getFirst().kanban();
             Path picture = Path.of(alarm.fileList().getFirst());
             assertThat(picture).hasBinaryContent(jpeg(2)).startsWith(home.resolve("Data/gate_1/received"));
+            // The alarm no longer refers to the frame, and its clearing names the same picture.
             assertThat(alarm.metadata()).containsOnlyKeys("camera", "machine", "person", "alarm");
             assertThat(take(wires, cleared, 1).getFirst().kanban().fileList()).isEqualTo(alarm.fileList());
+            // All five frames are deleted.
             await().atMost(SOON).ignoreExceptions().until(this::files, List.of(picture)::equals);
 
             // An outage that the camera reports becomes a health alert of the alarm rule.
@@ -58,15 +61,16 @@ class AlarmPictureTest extends HostedRules {
     }
 
     @Test
-    void eachBranchBehindAComputeGetsTheFrameAndTheLastOneFreesIt() throws Exception {
+    void frameIsDeletedOnceBothBranchesOfAForkAreDone() throws Exception {
         checkForkedFrame(1);
     }
 
     @Test
-    void aForkLeavesTheFrameToTheOtherReaderOfTheCamera() throws Exception {
+    void forkKeepsTheFrameUntilTheCamerasOtherReaderIsDone() throws Exception {
         checkForkedFrame(2);
     }
 
+    /** Sends a frame to "fork", which feeds two rules. With 2 readers, "beside" must also handle the frame. */
     private void checkForkedFrame(int readers) throws Exception {
         try (Wires wires = new Wires("fork", "zone", "end", "beside");
                 Running host = new Running(wires, TestRedis.get())) {
@@ -92,12 +96,13 @@ class AlarmPictureTest extends HostedRules {
     }
 
     @Test
-    void anAlarmIsRaisedWithoutAFrameThatIsGone() throws Exception {
+    void alarmHasNoPictureIfTheFrameIsMissingOrTheSenderSuppliesThePath() throws Exception {
         try (Wires wires = new Wires("zone");
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("zone", "raised.1");
             put(wires, "zone", 0, frame(0, true, 1));
             Files.delete(files().getFirst());
+            // Clears the first alarm. The second names an arbitrary file as its saved picture, which must be ignored.
             put(wires, "zone", 1, Map.of("person", false));
             put(
                     wires,

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that a single unusual kanban (message) cannot stop the rules (built-in processing steps). {@code host.follow}
  * applies a services.yml, {@code put} queues a kanban (message) with a timestamp in ms, and {@code take} waits for that
- * many messages in a queue from {@code wires.tap}, which collects a rule's outputs by routing key.
+ * many messages in a queue from {@code wires.tap}, which collects a rule's outputs by routing key. Connected rules run
+ * together as a group.
  */
 @OnRabbitMq
 class OddKanbanTest extends HostedRules {
@@ -58,6 +59,7 @@ class OddKanbanTest extends HostedRules {
             assertThat(take(wires, rows, 6))
                     .hasSize(6)
                     .allSatisfy(row -> assertThat(row.kanban().metadata()).containsEntry("id", 3L));
+            // Ids 1 and 2 exceed the limits on count and size, and are dead-lettered as inputs of the first split.
             assertThat(take(wires, Names.DEAD, 2))
                     .satisfiesExactly(
                             first -> assertThat(first.headers()).contains("before.each.001", "more than 10000 kanban"),
@@ -96,7 +98,8 @@ class OddKanbanTest extends HostedRules {
         try (Wires wires = new Wires("high");
                 Connection connection = wires.host().connect()) {
             Channel channel = connection.createChannel();
-            // A receipt tells the log that a kanban was handled without an output. This queue rejects each receipt.
+            // A receipt tells the log that a kanban was handled without an output. This queue simulates a full log by
+            // rejecting each receipt, so the kanban is never acknowledged.
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             channel.queueBind("full", Names.afterExchange("high"), Names.receiptKey(1));
             String receipts = wires.tap("high", Names.receiptKey(1));
@@ -143,12 +146,13 @@ class OddKanbanTest extends HostedRules {
                 assertThat(deadLetter.headers()).contains("5 times");
             });
             assertThat(attempts).hasValue(5);
+            // No health alert remains.
             host.awaitTrouble();
         }
     }
 
     @Test
-    void aBacklogOfMoreBytesThanTheInboxTakesArrivesWholeAndInOrder() throws Exception {
+    void backlogLargerThanTheInboxArrivesCompletelyAndInOrder() throws Exception {
         try (Wires wires = new Wires("all");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("all", "default.1");
@@ -162,6 +166,7 @@ class OddKanbanTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata())
                     .containsEntry("n", Map.of("list", List.of(0L, 1L, 2L)));
+            // None of the 4 kanban counts as waiting any more, even if it is still unacknowledged.
             await().until(() -> host.host.waitingCount(new Names.Instance("all", 1), 4) == 0);
         }
     }

@@ -88,6 +88,7 @@ class RedisFailoverTest extends HostedRules {
             sendAndCheckTotal(wires, outputs);
             assertThat(host.host.storageHealth().stateLosses()).isEmpty();
 
+            // The old primary is now the only replica. Its loss is reported until a new replica starts.
             oldPrimary.destroyForcibly().waitFor();
             sendAndCheckTotal(wires, outputs);
             assertThat(host.host.storageHealth().noReplica()).isTrue();
@@ -108,6 +109,7 @@ class RedisFailoverTest extends HostedRules {
             Map<Object, Object> older = host.redis.opsForHash().entries(host.key("sum"));
             sendAndCheckTotal(wires, outputs);
             sendAndCheckTotal(wires, outputs);
+            // Waits until all three readings are acknowledged, so that no redelivery can restore the state.
             String queue = "/queues/" + wires.host().name() + "/" + Names.beforeQueue("sum", 1);
             await().atMost(SOON)
                     .until(() -> wires.host()
@@ -127,10 +129,11 @@ class RedisFailoverTest extends HostedRules {
     }
 
     @Test
-    void aRefusedCommitNeverCountsAgainstAKanban() throws Exception {
+    void commitsRefusedByRedisDoNotUseUpAKanbansAttempts() throws Exception {
         CompletableFuture<Runnable> secondWriter = new CompletableFuture<>();
         AtomicInteger attempts = new AtomicInteger();
-        // The group asks the clock while it handles a kanban that has no time of its own.
+        // The rule reads this clock once per attempt, because the kanban has no timestamp. The first seven reads run
+        // the second writer.
         InstantSource time = () -> {
             if (StackWalker.getInstance()
                             .walk(frames -> frames.anyMatch(

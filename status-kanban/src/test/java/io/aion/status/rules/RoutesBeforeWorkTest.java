@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
  * Tests that a rule (a built-in processing step) adopts a new services.yml only when the service broker has recorded
  * the rule's new routes in RabbitMQ. Until then it keeps running on the old file. {@code host.follow} applies a file,
  * {@code put} queues a kanban (message) with a timestamp in ms, and {@code awaitAlarms("hot")} waits until that rule
- * runs without an alarm.
+ * runs without an alarm. {@code host.host.revision()} identifies the file that the rules run on, and
+ * {@code host.file.revision()} the newest file.
  */
 @OnRabbitMq
 class RoutesBeforeWorkTest extends HostedRules {
@@ -38,7 +39,7 @@ class RoutesBeforeWorkTest extends HostedRules {
             """;
 
     @Test
-    void anAlarmThatAnEditRaisesReachesTheReceiverOfThatEdit() throws Exception {
+    void loweredLimitAppliesOnlyOnceItsNewRouteIsRecordedEvenAfterARestart() throws Exception {
         try (Wires wires = new Wires("hot", "tell")) {
             // A receipt shows that the rule has handled a kanban without an output.
             String receipts = wires.tap("hot", Names.receiptKey(1));
@@ -53,7 +54,7 @@ class RoutesBeforeWorkTest extends HostedRules {
                 host.awaitAlarms("hot");
                 assertThat(host.host.revision()).isNotEqualTo(host.file.revision());
             }
-            // The service broker is down, and the rule starts on the previous file.
+            // After a restart, the new routes are still missing, so the rule starts on the previous file.
             try (Running host = new Running(wires, TestRedis.get())) {
                 host.file.reload();
                 put(wires, "hot", 1_000, Map.of("n", 86));
@@ -71,7 +72,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     }
 
     @Test
-    void aKanbanThatArrivesDuringThePauseIsJudgedByTheNewFile() throws Exception {
+    void kanbanThatArrivesDuringThePauseIsCheckedAgainstTheNewLimit() throws Exception {
         try (Wires wires = new Wires("hot", "tell");
                 Running host = new Running(wires, TestRedis.get())) {
             wires.tap("hot", Names.receiptKey(1));
@@ -90,6 +91,7 @@ class RoutesBeforeWorkTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("hot", "raised.1");
             pauseForEdit(host);
+            // The pause times out, and the rule resumes on the old file, whose limit 95 exceeds too.
             put(wires, "hot", 0, Map.of("n", 95));
 
             take(wires, raised, 1);
@@ -100,6 +102,7 @@ class RoutesBeforeWorkTest extends HostedRules {
 
     @Test
     void aRuleThatChangesTogetherWithItsReceiverWaitsForTheServiceBroker() throws Exception {
+        // Changes the limit and the receiver's environment, but no route.
         String edited = LOWERED.replace("80", "70").replace("always: yes", "always: yes, env: {UNIT: bar}");
         try (Wires wires = new Wires("hot", "tell");
                 Running host = new Running(wires, TestRedis.get())) {
@@ -135,6 +138,7 @@ class RoutesBeforeWorkTest extends HostedRules {
         host.awaitAlarms("hot");
         host.follow(LOWERED);
         assertThat(host.host.readyFor()).isNotEqualTo(host.file.revision());
+        // Any new pause ID requests a pause.
         recordRoutes(OLD, "first");
         await().atMost(SOON).until(() -> host.host.readyFor().equals(host.file.revision()));
     }
@@ -149,6 +153,7 @@ class RoutesBeforeWorkTest extends HostedRules {
             recordRoutes(program);
             put(wires, "hot", 0, Map.of("n", 85));
             host.follow(LOWERED);
+            // A health alert says that the new rule waits for its routes.
             await().atMost(SOON)
                     .until(() -> host.host.troubles(List.of()).all().toString().contains("its routes"));
 
@@ -162,6 +167,7 @@ class RoutesBeforeWorkTest extends HostedRules {
     void staleRoutesRecordFromAnOlderReleaseBlocksNoRule() throws Exception {
         keepRevision(OLD);
         recordRoutes(OLD);
+        // Stores a newer file without updating the routes record, as an older release of AION does after a downgrade.
         keepRevision(LOWERED);
         try (Wires wires = new Wires("hot", "tell");
                 Running host = new Running(wires, TestRedis.get())) {

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
  * or is rolled back. {@code host.follow} applies a services.yml, {@code put} queues a kanban (message) with a timestamp
  * in ms, and {@code take} waits for that many messages in a queue from {@code wires.tap}, which collects a rule's
  * outputs by routing key. {@code keepRevision} stores an earlier services.yml, and {@code awaitAlarms} and
- * {@code awaitTrouble} wait for exactly the given alarms and health alerts.
+ * {@code awaitTrouble} wait for exactly the given alarms and health alerts. The service broker is the part of AION that
+ * changes the queues. NEXT_FULL means that a rule's output is refused, and UPSTREAM that its input is held up.
  */
 @OnRabbitMq
 class RuleChangeTest extends HostedRules {
@@ -53,6 +54,7 @@ class RuleChangeTest extends HostedRules {
             put(wires, "warm", 0, Map.of("badge", "B-17", "temp", 12));
             host.awaitAlarms("warm", RAISED);
 
+            // Rolls back three changes in turn: a rename, a change to a window rule, and a removal.
             host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, "));
             host.awaitAlarms("hot", RAISED);
             host.follow(WARM);
@@ -79,6 +81,7 @@ class RuleChangeTest extends HostedRules {
             host.awaitAlarms("warm", RAISED, RAISED);
             removeWarmRule(wires, host);
 
+            // Erases the person with this badge. The response counts one erased value.
             ErasureCriteria person = new ErasureCriteria(
                     Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
@@ -112,7 +115,7 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void ruleRemovedBeforeTheStartDrainsItsQueueInOrder() throws Exception {
+    void removedRuleDrainsItsQueueBeforeItsReceiverTakesNewerKanban() throws Exception {
         try (Wires wires = new Wires("between", "warm");
                 Running host = new Running(wires, TestRedis.get())) {
             String cleared = wires.tap("warm", "cleared.1");
@@ -122,6 +125,7 @@ class RuleChangeTest extends HostedRules {
                     + "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: warm}]}}\n");
             host.follow(WARM);
 
+            // The 200 readings clear the alarm 100 times only if they arrive in order.
             assertThat(take(wires, cleared, 100)).hasSize(100);
             assertThat(wires.take(Names.DEAD)).isEmpty();
             awaitGone(host, "between");
@@ -140,6 +144,10 @@ class RuleChangeTest extends HostedRules {
         renameWithABacklog(true);
     }
 
+    /**
+     * Renames "warm" to "hot" while it and its sender "between" have backlogs. The 30 readings clear the alarm 15 times
+     * only if they stay in order. Unless {@code senderStays}, the same change removes "between".
+     */
     private void renameWithABacklog(boolean senderStays) throws Exception {
         String between = "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: %s}]}}\n";
         try (Wires wires = new Wires("between", "warm", "hot", "control");
@@ -173,6 +181,7 @@ class RuleChangeTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get());
                 Connection connection = wires.host().connect()) {
             Channel channel = connection.createChannel();
+            // This queue refuses all outputs of "last" until it is deleted.
             channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             channel.queueBind("full", Names.afterExchange("last"), "default.1");
             String passed = wires.tap("last", "default.1");
@@ -225,6 +234,7 @@ class RuleChangeTest extends HostedRules {
 
             // The silence alarm "control" fires after 4 s, long after the window would normally have closed.
             take(wires, control, 1);
+            // Simulates the service broker, which moves the reading from the old queue and deletes that queue.
             put(wires, "total", 1, Map.of("n", 4));
             wires.delete(Names.beforeQueue("sum", 1));
 
@@ -250,6 +260,7 @@ class RuleChangeTest extends HostedRules {
             host.awaitTrouble("total UPSTREAM", "hot UPSTREAM");
             assertThat(host.host.troubles(List.of()).asStuckQueues()).hasSize(2);
 
+            // Once the former queues are gone, the window closes and the alerts end.
             wires.delete(Names.beforeQueue("sum", 1));
             wires.delete(Names.beforeQueue("warm", 1));
             take(wires, rows, 1);
@@ -258,7 +269,7 @@ class RuleChangeTest extends HostedRules {
     }
 
     @Test
-    void aKanbanThatIsOvertakenDuringARenameIsNotLate() throws Exception {
+    void kanbanOvertakenDuringARenameIsNotRejectedAsLate() throws Exception {
         String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
         try (Wires wires = new Wires("sum", "total", "warm", "hot");
                 Running host = new Running(wires, TestRedis.get())) {
@@ -273,6 +284,7 @@ class RuleChangeTest extends HostedRules {
             host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
 
+            // The overtaken reading of 12 raises the alarm, at the latest time that the rule has seen.
             host.awaitAlarms("hot", "Warm 2025-03-02T08:00:03.000Z");
             // The first window has the readings at 0 ms and 1 ms: 1 + 12.
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("temp", Map.of("sum", 13L));
@@ -282,7 +294,7 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void windowWaitsForSendersThatReconnect() throws Exception {
+    void windowStaysOpenAfterALostConnectionSoThatSendersCanCatchUp() throws Exception {
         try (Wires wires = new Wires("sum");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("sum", "default.1");
@@ -297,6 +309,7 @@ class RuleChangeTest extends HostedRules {
                     .api()
                     .delete("/connections/"
                             + URLEncoder.encode(connection, UTF_8).replace("+", "%20"));
+            // The window of 4 s would normally have closed by then.
             await().during(Duration.ofSeconds(8))
                     .atMost(SOON)
                     .until(() -> wires.host().countMessages(rows) == 0);
@@ -321,12 +334,14 @@ class RuleChangeTest extends HostedRules {
     @Test
     @Tag("more")
     void aRepeatedOutputStillTakesASecondRoute() throws Exception {
+        // There are now two routes to "count". A has already taken one of them, and B takes both.
         repeatAfterChange("count", List.of("count", "between"), "A", "B", "B");
     }
 
     /**
-     * The alarm of badge A is counted, but a full queue leaves it unconfirmed. Then the alarm's receivers change from
-     * {@code before} to {@code after}, and badge B follows. {@code counted} lists the badges counted after the change.
+     * The alarm of badge A is counted, but a full queue leaves it unconfirmed, so it is repeated after a restart. Then
+     * the alarm's receivers change from {@code before} to {@code after}, and badge B follows. {@code counted} lists the
+     * badges counted after the change.
      */
     private void repeatAfterChange(String before, List<String> after, String... counted) throws Exception {
         try (Wires wires = new Wires("warm", "between", "count", "full");

@@ -32,7 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests a group of rules (built-in processing steps) that pass kanban (messages) to each other in memory, without any
  * RabbitMQ binding between them. {@code host.follow} applies a services.yml, {@code put} queues a kanban with a
  * timestamp in ms, and {@code wires.put(service, from, to)} queues a range of values of n. {@code wires.tap} collects a
- * rule's outputs, and {@code awaitTrouble} waits for exactly the given health alerts ("service CAUSE").
+ * rule's outputs, and {@code awaitTrouble} waits for exactly the given health alerts ("service CAUSE"). A row is the
+ * output of a time window, and {@code CoverageWatch} reports data that the rules cannot check properly.
  */
 @OnRabbitMq
 class RuleGroupTest extends HostedRules {
@@ -51,7 +52,7 @@ class RuleGroupTest extends HostedRules {
             """;
 
     @Test
-    void aWindowThatMixesMachinesIsAWarningUntilTheFileAllowsIt() throws Exception {
+    void windowThatMixesMachinesCausesAWarningUntilCombineIsSet() throws Exception {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get())) {
             CoverageWatch watch = new CoverageWatch(host.host, host.file, Clock.systemUTC());
@@ -62,6 +63,7 @@ class RuleGroupTest extends HostedRules {
             await().atMost(SOON)
                     .untilAsserted(
                             () -> assertThat(watch.warnings().toString()).contains("the rule mixes 'n' of p1 and p2"));
+            // The warning is not a health alert.
             assertThat(watch.withCoverageProblems(List.of())).isEmpty();
 
             host.follow(SUM.replace("every", "combine: yes, every"));
@@ -72,7 +74,7 @@ class RuleGroupTest extends HostedRules {
 
     /** An alarm is "blind" while it has no valid reading to check. */
     @Test
-    void aBrokenSensorIsAWarningOfItsComputeAndMakesItsConditionBlind() throws Exception {
+    void brokenSensorCausesAWarningAndABlindAlarmUntilAValidReadingArrives() throws Exception {
         try (Wires wires = new Wires("first", "high");
                 Running host = new Running(wires, TestRedis.get())) {
             CoverageWatch watch = new CoverageWatch(host.host, host.file, Clock.systemUTC());
@@ -85,6 +87,7 @@ class RuleGroupTest extends HostedRules {
                       high: {readyMade: {alarm: {when: bar != null and bar > 180}}}
                     """);
 
+            // current() lists the blind alarm rules.
             await().atMost(SOON).until(() -> watch.current().containsKey("high"));
             assertThat(watch.current().values()).allMatch(coverage -> coverage.checkedCount() == 0);
             assertThat(watch.warnings()).containsOnlyKeys("first").asString().contains("bar of p1");
@@ -102,7 +105,8 @@ class RuleGroupTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get());
                 InputStream stored = getClass().getResourceAsStream("window-a26fb969.json")) {
             String rows = wires.tap("sum", "default.1");
-            // An unconfirmed row of 1, and an open window with the 20 of the kanban "counted".
+            // The file is Redis state from the previous release: an unconfirmed row with the sum 1, and an open window
+            // that has the 20 of the kanban "counted".
             Map<?, ?> fields = JsonMapper.shared().readValue(stored, Map.class);
             host.redis.opsForHash().putAll(host.key("sum"), fields);
             wires.put("sum", Kanban.of(Map.of("n", 20)), Trail.first("counted", "first", 1, (THEN + 2_000) * 1_000));
@@ -148,17 +152,19 @@ class RuleGroupTest extends HostedRules {
             String rows = wires.tap("sum", "default.1");
             host.follow(SUM);
             Trail reading = put(wires, "first", 0, Map.of("raw", 1));
+            // The log's receipt for "sum" names its input, the output of "first", although that was passed in memory.
             assertThat(take(wires, receipts, 1).getFirst().body())
                     .contains(KanbanId.derive(reading.id(), "first", 1, 0));
             for (int i = 1; i < 100; i++) {
                 put(wires, "first", i, Map.of("raw", 1));
             }
+            // "sum" rejects this text. The next reading closes the window.
             put(wires, "first", 100, Map.of("raw", "a text"));
             put(wires, "first", 2 * HOUR, Map.of("raw", 0));
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 100L));
             assertThat(take(wires, Names.DEAD, 1).getFirst().headers()).contains("before.sum.001", "number");
-            // The version counts the commits to Redis.
+            // The version counts the commits to Redis, which are far fewer than the 102 kanban.
             assertThat(host.redis.<String, String>opsForHash().get(host.key("sum"), "version"))
                     .asInt()
                     .isLessThan(20);
@@ -176,8 +182,10 @@ class RuleGroupTest extends HostedRules {
             wires.put("first", 0, 800);
             host.follow(NEIGHBOURS.formatted("true", 799));
 
+            // The last of the 800 kanban raises the alarm, although all outputs of "other" are refused.
             take(wires, raised, 1);
             host.awaitTrouble("other NEXT_FULL");
+            // Without the full queue, "other" catches up in order. The set drops the repeats of refused outputs.
             wires.delete(full);
             wires.put("first", 800, 850);
 
@@ -201,6 +209,7 @@ class RuleGroupTest extends HostedRules {
                 Running host = new Running(wires, TestRedis.get())) {
             String raised = wires.tap("high", "raised.1");
             wires.put("first", 0, 300);
+            // The filter is slow because it formats 100,000 dates. The last kanban raises the alarm.
             host.follow(NEIGHBOURS.formatted("$count([1..100000].$fromMillis($)) > 0", 299));
 
             take(wires, raised, 1);
@@ -244,6 +253,7 @@ class RuleGroupTest extends HostedRules {
             // One reading a minute, so each hourly row sums to 60. A round takes two hours.
             for (int minute = 0; minute < rounds * 120 + 2; minute++) {
                 put(wires, "first", minute * 60_000L, Map.of("raw", 1, "m", "プレス \"9\" 😀"));
+                // Redis is killed in the first hour of a round, and RabbitMQ in the second.
                 if (minute % 120 == 30) {
                     redis.kill();
                     redis.restart();
@@ -272,6 +282,8 @@ class RuleGroupTest extends HostedRules {
         try (Wires wires = new Wires("first", "sum");
                 Running host = new Running(wires, TestRedis.get())) {
             host.follow(SUM);
+            // These lack the field raw. After three rejections, "first" is reported, and so is "sum", which gets no
+            // input.
             wires.put("first", 0, 3);
 
             host.awaitTrouble("first GIVES_UP", "sum UPSTREAM");

@@ -45,6 +45,7 @@ class RuleHostTest extends HostedRules {
             for (int second = 0; second < 4; second++) {
                 put(wires, "scale", second * 1_000, Map.of("raw", second));
             }
+            // This kanban is dead-lettered, and affects no window.
             put(wires, "scale", 3_500, Map.of("wrong", 1));
             host.follow("""
                       scale:
@@ -55,6 +56,7 @@ class RuleHostTest extends HostedRules {
                         nextService: {default: [{name: long}]}
                       long: {readyMade: {window: {every: 2s, wait: 1m, fields: {bar.max: [sum]}}}}
                     """);
+            // Later readings close the windows, even the one that waits for a minute.
             put(wires, "scale", 70_000, Map.of("raw", 0));
             put(wires, "scale", 80_000, Map.of("raw", 0));
 
@@ -90,9 +92,11 @@ class RuleHostTest extends HostedRules {
                 host.awaitAlarms("higher", "Too high 2025-03-02T08:00:00.000Z");
 
                 redis.kill();
-                // If this repetition counted, it would clear the alarm.
+                // This kanban repeats the ID of the peak. If it counted, it would clear the alarm instead of the next
+                // one.
                 wires.put("higher", Kanban.of(Map.of("bar", 1)), peak);
                 Trail over = put(wires, "higher", 9_000, Map.of("bar", 100));
+                // NO_STATE means that the rule cannot read or store its state.
                 host.awaitTrouble("higher NO_STATE");
                 redis.restart();
 
@@ -121,6 +125,7 @@ class RuleHostTest extends HostedRules {
                 put(wires, "sum", n, Map.of("n", n));
             }
             host.awaitTrouble("sum NO_STATE");
+            // During the outage, a query fails instead of answering that there is no state.
             assertThatThrownBy(host.host::hasStoredState).isInstanceOf(DataAccessException.class);
             redis.restart();
             put(wires, "sum", Duration.ofHours(2).toMillis(), Map.of("n", 0));
@@ -131,8 +136,9 @@ class RuleHostTest extends HostedRules {
     }
 
     @Test
-    void anotherFailureIsNotBlamedOnRedis() throws Exception {
+    void unexpectedExceptionIsReportedAsFailedAndNotAsARedisOutage() throws Exception {
         AtomicBoolean broken = new AtomicBoolean(true);
+        // This clock throws, but only in the rule's thread.
         InstantSource time = () -> {
             if (broken.get() && Thread.currentThread().getName().startsWith("rules-sum")) {
                 throw new IllegalStateException("no time");
@@ -198,6 +204,7 @@ class RuleHostTest extends HostedRules {
                     "application:set_env(rabbit, max_message_size, 262144), persistent_term:put(max_message_size, 262144)");
             try (Wires wires = new Wires(broker, "all");
                     Running host = new Running(wires, TestRedis.get())) {
+                // The input fits the limit of 256 KiB, but the output has the text twice.
                 put(wires, "all", 0, Map.of("text", "a".repeat(200_000)));
                 host.follow("  all: {readyMade: {window: {every: 1s, fields: {text: [first, last]}}}}\n");
 
@@ -209,6 +216,7 @@ class RuleHostTest extends HostedRules {
         }
     }
 
+    /** AION is down for three days, so the daily schedule misses three runs and sends only the last. */
     @Test
     void aScheduleSendsOnceForTheTimeThatAionWasDown() throws Exception {
         String six = "  six: {readyMade: {schedule: {cron: 0 6 * * *}}}\n";

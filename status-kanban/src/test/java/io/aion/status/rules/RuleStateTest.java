@@ -60,6 +60,7 @@ class RuleStateTest extends HostedRules {
             assertThat(host.host.erase(person)).isEqualTo(new ErasureResponse(1, ""));
             assertThat(storedState(host, "lone")).contains("B-old").doesNotContain("B-erased");
 
+            // The retention of "door" expires for the first second. Only badges are personal data, so "oats" stays.
             ServiceTimeRange old =
                     new ServiceTimeRange("door", Instant.EPOCH, at(1_000).instant());
             host.host.erase(new ErasureCriteria(null, old, old.to(), List.of(), false));
@@ -81,6 +82,7 @@ class RuleStateTest extends HostedRules {
                       daily: {readyMade: {window: {every: 24h, by: door, fields: {note: [list]}}}}
                       open: {readyMade: {alarm: {when: n > 0, by: door}}}
                     """);
+            // Each rule gets a visitor from "desk" by way of "relay", and a recipe from "planner".
             for (String rule : rules) {
                 wires.put(
                         rule,
@@ -116,6 +118,7 @@ class RuleStateTest extends HostedRules {
                     """);
             Instance lookup = new Instance("lookup", 1);
             String held = KanbanId.newFlowId(at(1));
+            // Tells the live status that "lookup" has a kanban which belongs in the first window.
             host.board.recordManualSend(lookup, held, held);
             put(wires, "sums", 0, Map.of("n", 1));
 
@@ -129,7 +132,7 @@ class RuleStateTest extends HostedRules {
 
     @Test
     @Tag("more")
-    void aWindowWaitsForALaggingSeriesOfAWindowInAnotherGroup() throws Exception {
+    void windowWaitsForALaggingMeterOfAnUpstreamWindowConnectedByAQueue() throws Exception {
         try (Wires wires = new Wires("meters", "building");
                 Running host = new Running(wires, TestRedis.get());
                 Connection connection = wires.host().connect()) {
@@ -167,12 +170,14 @@ class RuleStateTest extends HostedRules {
             String flows = wires.tap("minutely", "default.1");
             host.follow(HIGH + "  minutely: {readyMade: {schedule: {cron: '* * * * *'}}}\n");
             put(wires, "high", ahead, Map.of("bar", 100));
+            // This receipt shows that the rule has handled the reading from the future.
             take(wires, judged, 1);
 
             time.set(0);
             // HIGH raises its alarm once bar has been above 180 for 3 s.
             put(wires, "high", 0, Map.of("bar", 200));
             assertThat(ownTime(take(wires, raised, 1).getFirst())).isEqualTo(3_000);
+            // The schedule fires at the next full minute of the corrected clock. ownTime is an output's time in ms.
             time.set(70_000);
             assertThat(ownTime(take(wires, flows, 1).getFirst())).isEqualTo(60_000);
         }

@@ -56,6 +56,7 @@ class RuleStopTest extends HostedRules {
         renameBeforeAFullQueue(Outage.LOG);
     }
 
+    /** Renames the filter while a full queue refuses its output, which "count" has already added. */
     private void renameBeforeAFullQueue(Outage outage) throws Exception {
         try (Wires wires = new Wires("first", "second", "count");
                 TestRedis redis = TestRedis.own();
@@ -63,6 +64,7 @@ class RuleStopTest extends HostedRules {
             String sums = wires.tap("count", "default.1");
             wires.tap("first", Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             wires.edge("first", "count").edge("second", "count");
+            // The pattern differs from the one above only because taps with the same key would share a queue.
             String passed = wires.tap("second", "default.*");
             host.follow(COUNTED.formatted("first: {"));
             Trail reading = put(wires, "first", 0, Map.of("n", 1));
@@ -109,7 +111,7 @@ class RuleStopTest extends HostedRules {
                 beforeTheStop = host.redis.opsForHash().entries(host.key("first"));
             }
             try (Running host = new Running(wires, TestRedis.get())) {
-                // A kill stores nothing, and acknowledges nothing.
+                // Simulates a kill: undoes what the clean stop has stored, and redelivers the reading.
                 host.redis.delete(host.key("first"));
                 host.redis.opsForHash().putAll(host.key("first"), beforeTheStop);
                 wires.put("second", Kanban.of(Map.of("n", 1)), reading);
@@ -130,12 +132,16 @@ class RuleStopTest extends HostedRules {
             String sums = wires.tap("count", "default.1");
             String others = wires.tap("alone", "default.*");
             wires.edge("first", "count");
+            // With "count" as its only receiver, "first" shares its group, and passes kanban in memory.
             host.follow(apart.replace("{name: full}, ", ""));
             Trail reading = put(wires, "first", 0, Map.of("n", 1));
             take(wires, sums, 1);
+            // Wait until Redis has dropped the stored output, because a kill would otherwise repeat that sum.
             await().until(() -> !host.redis.opsForHash().hasKey(host.key("count"), "output:1"));
 
             redis.kill();
+            // The receiver "full" splits the group. An output of the new rule "alone" shows that this file is in
+            // effect.
             host.follow(apart + "  alone: {readyMade: {compute: {where: n > 0}}}\n");
             put(wires, "alone", 0, Map.of("n", 1));
             take(wires, others, 1);
@@ -148,7 +154,7 @@ class RuleStopTest extends HostedRules {
         }
     }
 
-    /** A power cut right after the stop would lose the commit. */
+    /** Otherwise a power cut right after the stop would lose both the kanban and the state that includes it. */
     @Test
     void aKanbanStaysInItsQueueUntilRedisHasSyncedIt() throws Exception {
         String file = "  count: {readyMade: {compute: {keep: {sum: 0}, set: {sum: sum + n}}}}\n";

@@ -53,7 +53,9 @@ class StaticTopicsTest {
         topics.notifyAdded("t");
         assertThat(read(early, 1)).containsExactly(2);
         Subscription late = topics.subscribe("t", StaticStore.START_ID);
-        assertThat(read(late, 3)).as("also what others had before").containsExactly(0, 1, 2);
+        assertThat(read(late, 3))
+                .as("a late subscriber also gets the entries that others have read")
+                .containsExactly(0, 1, 2);
     }
 
     @Test
@@ -191,12 +193,14 @@ class StaticTopicsTest {
                 assertThat(use.keysWithoutExpiry()).isEqualTo(1);
                 assertThat(use.usedBytes()).isPositive();
             });
+            // A limit of 1 byte makes Redis full, and 0 removes the limit.
             microservice.configSet("maxmemory", "1");
             assertThatThrownBy(() -> ownStore.add("t", kanban(1)))
                     .isInstanceOf(StaticsFullException.class)
                     .hasMessageContaining("keys that never expire");
             microservice.configSet("maxmemory", "0");
             ownStore.add("t", kanban(1));
+            // Without Redis, the memory usage is unknown.
             redis.kill();
             assertThat(ownStore.memoryUsage()).isEmpty();
         }
@@ -218,13 +222,13 @@ class StaticTopicsTest {
                             () -> listening.subscribe("t", StaticStore.START_ID).poll(WAIT))
                     .isInstanceOf(StaticsUnavailableException.class);
             assertThat(subscription.poll(Duration.ofMillis(100)))
-                    .as("one that is established waits")
+                    .as("an existing subscription waits instead of failing")
                     .isEmpty();
             redis.restart();
             await().atMost(WAIT).ignoreExceptions().until(() -> ownStore.add("t", kanban(3)) != null);
             assertThat(read(subscription, 1)).containsExactly(3);
             assertThat(ownStore.read("t", StaticStore.START_ID, 10))
-                    .as("what was kept is still there")
+                    .as("the entry from before the kill, and the new one")
                     .hasSize(2);
             listening.close();
         }

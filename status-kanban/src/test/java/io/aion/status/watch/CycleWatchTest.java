@@ -96,11 +96,13 @@ class CycleWatchTest {
                                     CyclePrecedence.CYCLE_SLICE_NANOS, usual, CyclePrecedence.BACKGROUND_SLICE_NANOS));
             watch.tick();
             assertThat(TimeSlices.getSlice(own)).isEqualTo(CyclePrecedence.BACKGROUND_SLICE_NANOS);
+            // A child of this JVM does not inherit its long time slice.
             Process child = start(home, "child");
             long inherited = TimeSlices.getSlice(Long.toString(child.pid()));
             child.destroyForcibly();
             assertThat(inherited).isEqualTo(usual);
 
+            // Without a short cycle, all processes get the usual slice back.
             watch.configure(file("microservices: {short: {cycle: 1s}}"));
             assertThat(pids).map(TimeSlices::getSlice).containsOnly(usual);
             assertThat(TimeSlices.getSlice(own)).isEqualTo(usual);
@@ -129,10 +131,11 @@ class CycleWatchTest {
             precedence.reset();
             assertThat(ProcFs.realTimePriority(rabbitmq)).isZero();
 
+            // A priority that the user has given RabbitMQ stays untouched.
             assertThat(chrt(5, rabbitmq)).isTrue();
             precedence.apply(inCycle);
             precedence.reset();
-            assertThat(ProcFs.realTimePriority(rabbitmq)).as("the user's own").isEqualTo(5);
+            assertThat(ProcFs.realTimePriority(rabbitmq)).as("the priority that the user set").isEqualTo(5);
         } finally {
             precedence.reset();
             service.destroyForcibly();
@@ -166,7 +169,8 @@ class CycleWatchTest {
         System.gc();
         long before = collectedMillis();
         long read = GcPauses.totalMicros(Long.toString(ProcessHandle.current().pid()));
-        // The two figures are measured at slightly different points of a pause.
+        // Compares microseconds with the JVM's milliseconds. A factor of 10 is allowed, because the two are measured at
+        // different points of a pause.
         assertThat(read).isPositive().isBetween(before * 1_000 / 10, (collectedMillis() + 100) * 1_000 * 10);
     }
 

@@ -96,6 +96,7 @@ class DepthWatchTest {
 
     @Test
     void kanbanDeliveredSinceTheLastCountIsNotLost() {
+        // The management API still counts one kanban, although the real queue is empty.
         counts = "[" + queueJson(Names.beforeQueue("b", 1), 1) + "]";
         depths.start();
         await().atMost(SOON)
@@ -107,6 +108,7 @@ class DepthWatchTest {
         finish("k3", "a", "k0");
         awaitCounts();
         assertThat(board.snapshotForViewer().totals().lost()).isZero();
+        // Once the management API counts none either, k3 is lost.
         counts = "[" + queueJson(Names.beforeQueue("b", 1), 0) + "]";
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().lost() == 1);
     }
@@ -140,6 +142,7 @@ class DepthWatchTest {
         counts = "[" + queueJson(queue, 3) + "," + queueJson(Names.intakeQueue(queue), 20) + "]";
         depths.start();
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().waiting() == 73);
+        // The board counts losses only for a receiver that has reported an input.
         finish("k2", "b", "k1");
         // One more kanban is sent than are waiting.
         IntStream.range(0, 74).forEach(n -> finish("n" + n, "a", "k0"));

@@ -113,7 +113,7 @@ class WatchTest {
         await().atMost(SOON).until(() -> board.snapshotForViewer().totals().kanban() == 3);
         BoardState.Line line = board.snapshotForViewer().services().getFirst();
         assertThat(line.in()).isEqualTo(3);
-        assertThat(line.out()).as("a receipt is no output").isEqualTo(1);
+        assertThat(line.out()).as("a receipt is not an output").isEqualTo(1);
     }
 
     @Test
@@ -126,6 +126,7 @@ class WatchTest {
                 .contentType(Progress.CONTENT_TYPE)
                 .build();
         String half = "{\"parent\":\"k1\",\"flow\":\"f\",\"done\":0.5,\"text\":\"tile 4 of 8 for tiger\"}";
+        // An empty report is ignored.
         wires.publish(Names.afterExchange("a.x"), Names.progressKey(1), properties, new byte[0]);
         wires.publish(
                 Names.afterExchange("a.x"), Names.progressKey(1), properties, half.getBytes(StandardCharsets.UTF_8));
@@ -136,8 +137,9 @@ class WatchTest {
         assertThat(progress.id()).isEqualTo("k1");
         assertThat(progress.done()).isEqualTo(0.5);
         assertThat(progress.text()).isEqualTo("tile 4 of 8 for ***");
-        assertThat(line.out()).as("it is no kanban").isZero();
+        assertThat(line.out()).as("a progress report is not an output").isZero();
 
+        // After the receipt for k1, a late progress report is ignored. The output shows that the log has been read.
         AMQP.BasicProperties receipt = new AMQP.BasicProperties.Builder()
                 .contentType(Receipt.CONTENT_TYPE)
                 .build();
@@ -181,6 +183,7 @@ class WatchTest {
         await().during(Duration.ofMillis(300)).until(() -> !log.isReading());
         wires.makeLog("b");
         await().atMost(SOON).until(log::isReading);
+        // A third-party client sends none of AION's headers.
         wires.publish(
                 Names.afterExchange("b"),
                 "default.1",

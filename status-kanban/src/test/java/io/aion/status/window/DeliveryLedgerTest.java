@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
  * Tests how the ledger infers which delivered kanban (messages) a gRPC microservice has handled, from its outputs
  * ("answers") and from timeouts. A "silent" microservice sends no answers, and a "suspect" is a kanban that may be
  * crashing the microservice. Inputs are named k1, k2 and so on, outputs have the contents o, p and q, and times are
- * microseconds.
+ * microseconds. The window limits the unhandled kanban of a stream. A trail holds a kanban's ID, its flow (trace) ID,
+ * its parent, and the start ("entered") and end ("left") of the handling.
  */
 class DeliveryLedgerTest {
 
@@ -116,15 +117,16 @@ class DeliveryLedgerTest {
 
     @Test
     void aFullWindowWaitsForTheTransportAndThenForAnAnswer() {
+        // makeRoom(stream, bytes, now) returns the kanban that it counts as handled in order to make room.
         fillWindow(0);
         assertThat(ledger.hasRoom(STREAM, 1)).isFalse();
-        assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND)).as("not taken").isEmpty();
+        assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND)).as("the transport has not sent k1 yet").isEmpty();
         ledger.recordFlush(STREAM);
-        assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("may still answer").isEmpty();
+        assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("the 2 s for an answer have not passed").isEmpty();
         assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
         deliver("k4", 2 * SECOND);
         assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND)))
-                .as("known to be silent")
+                .as("a microservice known to be silent gets no second wait")
                 .containsExactly("k2");
     }
 
@@ -136,15 +138,15 @@ class DeliveryLedgerTest {
         assertThat(ledger.mayDeliver(STREAM, 41, false, 0)).isFalse();
         ledger.recordFlush(STREAM);
         assertThat(ids(ledger.makeRoom(STREAM, 41, 2 * SECOND)))
-                .as("nobody answers")
+                .as("no answer came within 2 s")
                 .containsExactly("k1");
         assertThat(ledger.mayDeliver(STREAM, 500, false, 2 * SECOND))
-                .as("larger than the window, and nothing else in it")
+                .as("an empty window accepts any size")
                 .isTrue();
         ledger.recordDelivery(STREAM, "k2", 500, trail("k2"), false, 2 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 2 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(2, 90, false, 2 * SECOND))
-                .as("another stream")
+                .as("stream 2 has its own window")
                 .isTrue();
     }
 
@@ -161,7 +163,7 @@ class DeliveryLedgerTest {
     }
 
     @Test
-    void microserviceThatSkippedAnAnswerIsTrustedAgainOnceItHasAnsweredAll() {
+    void microserviceIsNoLongerConsideredSilentOnceItHasAnsweredAllKanban() {
         fillWindow(0);
         ledger.recordFlush(STREAM);
         assertThat(ledger.makeRoom(STREAM, 1, 2 * SECOND)).isNotEmpty();
@@ -175,7 +177,7 @@ class DeliveryLedgerTest {
     @Test
     void kanbanCountsAsHandledThirtySecondsAfterDeliveryOnceFlushed() {
         deliver("k1", 0);
-        assertThat(ledger.expire(40 * SECOND)).as("still in this process").isEmpty();
+        assertThat(ledger.expire(40 * SECOND)).as("not flushed yet").isEmpty();
         ledger.recordFlush(STREAM);
         assertThat(ledger.expire(29 * SECOND)).isEmpty();
         assertThat(ids(ledger.expire(30 * SECOND))).containsExactly("k1");
@@ -199,11 +201,13 @@ class DeliveryLedgerTest {
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
         deliver("k1", 5 * SECOND);
+        // Surviving k1 for 2 s lifts the limit.
         assertThat(ledger.mayDeliver(STREAM, 1, false, 6 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
         deliver("k2", 7 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, false, 7 * SECOND)).isTrue();
 
+        // After another crash, an answer lifts it at once.
         ledger.recordDisconnect(STREAM);
         ledger.recordConnect();
         deliver("k1", 9 * SECOND);
@@ -215,10 +219,12 @@ class DeliveryLedgerTest {
     @Test
     void silentMicroserviceGetsSuspectsAloneAndThenInDoublingGroups() {
         deliverSuspect("k1", 0);
+        // The boolean says whether the next kanban is a suspect.
         assertThat(ledger.mayDeliver(STREAM, 1, true, 20 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 20 * SECOND)).isFalse();
-        assertThat(ledger.expire(29 * SECOND)).as("may be a slow one").isEmpty();
+        assertThat(ledger.expire(29 * SECOND)).as("the first suspect gets the full 30 s").isEmpty();
         assertThat(ids(ledger.expire(30 * SECOND))).containsExactly("k1");
+        // The microservice has survived k1, so it gets two suspects at once, which expire after only 2 s.
         deliverSuspect("k2", 30 * SECOND);
         assertThat(ledger.mayDeliver(STREAM, 1, true, 30 * SECOND)).isTrue();
         deliverSuspect("k3", 30 * SECOND);
@@ -244,6 +250,7 @@ class DeliveryLedgerTest {
         assertThat(ledger.recordConfirm(late, 2)).isEmpty();
     }
 
+    /** A microservice at the end of a pipeline has no output, and may ask to terminate once it has done its work. */
     @Test
     void terminateWithoutAnAnswerHandlesTheFirstKanban() {
         ledger.recordConnect();

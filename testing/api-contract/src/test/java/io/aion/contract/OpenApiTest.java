@@ -59,7 +59,7 @@ class OpenApiTest {
                         .openStream()) {
             document = (ObjectNode) JsonMapper.shared().readTree(in);
             assertThat(context.getBean(RecordSchemas.class).clashes())
-                    .as("rename one of each")
+                    .as("records with the same name, of which one must be renamed")
                     .isEmpty();
         }
         document.setAll((ObjectNode) JsonMapper.shared().readTree(HEAD));
@@ -67,7 +67,7 @@ class OpenApiTest {
                 .put("type", "http")
                 .put("scheme", "bearer");
         document.withObject("/paths").remove("/api/**"); // the gateway, which forwards the other calls
-        // OpenAPI has no wildcard.
+        // OpenAPI has no wildcard, so "**" becomes the path parameter "call".
         JsonNode onWorker = document.withObject("/paths").remove("/api/workers/{name}/api/**");
         onWorker.forEach(call -> call.withArray("parameters")
                 .addObject()
@@ -77,7 +77,7 @@ class OpenApiTest {
                 .putObject("schema")
                 .put("type", "string"));
         document.withObject("/paths").set("/api/workers/{name}/api/{call}", onWorker);
-        // A caller may leave out fields, although AION writes all of them.
+        // A schema that only requests use has no required fields, because a caller may leave them out.
         List<JsonNode> refsOutsideRequests =
                 new ArrayList<>(document.path("components").findValues("$ref"));
         document.findValues("responses").forEach(responses -> refsOutsideRequests.addAll(responses.findValues("$ref")));

@@ -34,7 +34,7 @@ class TestBrokerTest {
         assertThat(host.countMessages("counted")).isEqualTo(3);
     }
 
-    /** Otherwise the class would run on only one version of RabbitMQ, and also in {@code mvn test}. */
+    /** The annotation's tag repeats a class on each RabbitMQ version, and excludes it from a plain {@code mvn test}. */
     @Test
     void testClassWithoutTheServerAnnotationIsRefused(TestVirtualHost host) {
         assertThat(host.broker()).isSameAs(TestBroker.get());
@@ -120,6 +120,7 @@ class TestBrokerTest {
         first.close();
         try (TestBroker next = TestBroker.own()) {
             assertThat(next).isSameAs(first);
+            // The previous user's virtual host is gone.
             assertThatThrownBy(host::connect).hasMessageContaining(host.name());
             next.change("vm_memory_monitor:set_vm_memory_high_watermark(0.3)");
         }

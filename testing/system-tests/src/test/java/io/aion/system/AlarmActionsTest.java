@@ -74,6 +74,7 @@ class AlarmActionsTest {
             send(ctl, 2, "temp", 9);
             awaitReceived("raised 1", "raised 2");
 
+            // Refused: no fridge named although two have alarms, an unknown fridge, and too long a time.
             assertThat(ctl.run("alarm", "seen", "warm").err()).contains("specify the value");
             assertThat(ctl.run("alarm", "seen", "warm", "3").err()).contains("no such alarm");
             assertThat(ctl.run("alarm", "shelve", "warm", "1", "--for", "31d", "--reason", "Repair")
@@ -98,6 +99,7 @@ class AlarmActionsTest {
                             .isString())
                     .isTrue();
             assertThat(ctl.run("describe", "limit").exits(0).out()).contains("1  {\"most\":4,\"label\":null}");
+            // Fridge 1 is still too warm, so unshelving raises its alarm again. Forgetting fridge 2 clears its alarm.
             ctl.run("alarm", "unshelve", "warm", "1").exits(0);
             awaitReceived("raised 1");
             ctl.run("forget", "warm", "2").exits(0);

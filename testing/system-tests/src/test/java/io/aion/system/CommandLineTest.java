@@ -22,7 +22,8 @@ import tools.jackson.databind.JsonNode;
  * Tests aionctl and the validation of services.yml on a running device, while kanban flow. Invalid files are reported
  * with their lines and change nothing, valid files cause no false errors, and every command works as documented. Each
  * call starts a process, so only every sixth sample file goes through aionctl, unless {@code -Daion.long=true} is set.
- * aionctl exits with 1 for a difference, 2 for a usage error, 3 for an invalid file, and 5 for a refused request.
+ * Each sample file lists its expected errors and warnings ("faults"). aionctl exits with 1 for a difference, 2 for a
+ * usage error, 3 for an invalid file, and 5 for a refused request.
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -114,11 +115,13 @@ class CommandLineTest {
             SampleFile sample = samples.get(i);
             JsonNode answer = device.change("PUT", "/api/file?dryRun=true", sample.content());
             assertExpectedFaults(answer.path("faults"), sample);
+            // Applying any sample would change or remove the running service "source".
             assertThat(answer.path("changes").toString()).as(sample.name()).contains("source");
             if (LONG || i % 6 == 0) {
                 assertDryRunReportsOnlyExpectedFaults(sample);
             }
         }
+        // diff finds a difference for a sample, and none for the file in effect.
         aionctl.run("diff", "-f", samples.getFirst().path().toString()).exits(1);
         aionctl.run("diff", "-f", device.servicesFile().toString()).exits(0);
         assertUnchanged();
@@ -142,6 +145,7 @@ class CommandLineTest {
         assertThat(services).hasSize(6);
         assertThat(aionctl.run("get", "services").exits(0).out()).contains("source", "middle", "sink", "running");
         assertThat(aionctl.run("get", "services", "-o", "yaml").exits(0).out()).contains("name: middle");
+        // Reads two lines of a watch, and then closes the pipe.
         assertThat(aionctl.head(2, "get", "services", "-w", "--every", "500ms", "--for", "60s", "-o", "json")
                         .exits(0)
                         .out()
@@ -182,7 +186,7 @@ class CommandLineTest {
                         .json()
                         .path("kanban")
                         .isEmpty());
-        // The copy for the log and the output of relay arrive in either order.
+        // A trace has one hop for each sender, and "(by hand)" is aionctl. The two reach the log in either order.
         await("the trace has both hops").atMost(Progress.LIMIT).untilAsserted(() -> {
             JsonNode hops = device.get("/api/trace/" + flow).path("hops");
             assertThat(hops).anyMatch(hop -> hop.path("service").asString().equals("(by hand)"));

@@ -89,6 +89,7 @@ class ErasureSearchTest {
                                     "/api/services/gate/1/kanban",
                                     "{\"metadata\":{\"bar\":120,\"badge\":\"" + ID + "\"}}")
                             != null);
+            // First waits until the ID has reached every place.
             for (String path : List.of(
                     "/api/kanban?service=brief",
                     "/api/kanban?service=hot",
@@ -106,6 +107,7 @@ class ErasureSearchTest {
             await().atMost(LIMIT)
                     .until(() -> device.ask("/api/kanban?service=hot").body().contains("cleared"));
 
+            // The erasure also removes the dead kanban of erp, which clears the health alert.
             device.aionctl().run("erase", "person", ID, "--yes").exits(0);
 
             await().atMost(LIMIT)

@@ -101,6 +101,7 @@ class ErasureTest {
             Path finishedFile = sendPicture(device, sender, PERSON_WITH_QUOTES, "done");
             Path queuedFile = sendPicture(device, sender, PERSON_WITH_QUOTES, "default");
             Path otherPersonsFile = sendPicture(device, sender, OTHER, "done");
+            // Stores a value about each person under the topic "last".
             device.change(
                     "POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"Jane \\\"$JJ\\\" *O'Neil\"}}}");
             device.change("POST", "/api/static/last", "{\"metadata\":{\"person\":{\"id\":\"4711\"}}}");
@@ -115,9 +116,11 @@ class ErasureTest {
             String output = aionctl.run("erase", "person", PERSON_WITH_QUOTES, "--yes")
                     .exits(0)
                     .out();
+            // The output warns about copies that cannot be erased, and does not repeat the name.
             assertThat(output)
                     .contains("RabbitMQ's log stream still has copies")
                     .doesNotContain("Jane");
+            // Kills AION before the erasure is complete.
             device.allInOne().kill();
             device.allInOne().start();
             device.awaitReady();
@@ -131,6 +134,7 @@ class ErasureTest {
             assertThat(otherPersonsFile).exists();
             assertThat(loggedKanban(device)).contains(OTHER).doesNotContain("Jane");
             assertThat(device.text("/api/static/last")).contains(OTHER).doesNotContain("Jane");
+            // AION's records of the erasure do not name the person either.
             assertThat(aionctl.run("get", "erasures").exits(0).out())
                     .contains("a person")
                     .doesNotContain("Jane");

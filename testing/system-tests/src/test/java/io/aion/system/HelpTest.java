@@ -54,6 +54,7 @@ class HelpTest {
             Files.writeString(
                     Files.createDirectories(device.home().resolve("secrets")).resolve("heartbeat"),
                     "http://127.0.0.1:" + monitor.getAddress().getPort() + "/ping\n");
+            // Causes two alerts: a failed backup, and the crashing service "press".
             Path notices = Files.createDirectories(device.home().resolve("notices"));
             Files.writeString(notices.resolve("backup-failed"), "no room");
             device.apply(SERVICES + "  press: {startup: yes, always: yes, command: [sh, -c, 'exit 3']}\n");
@@ -64,6 +65,7 @@ class HelpTest {
                     .contains("this device: press", "no room", "disk writes:");
             assertThat(beats).hasValue(0);
 
+            // A restart must not repeat them. A third alert shows that notifications work again.
             device.allInOne().kill();
             device.allInOne().start();
             device.awaitReady();
@@ -71,6 +73,7 @@ class HelpTest {
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(notifications(device)).contains("raised hall redis"));
+            // Fixes the first two causes. The notice about Redis remains, but does not pause the heartbeat.
             Files.delete(notices.resolve("backup-failed"));
             device.apply(SERVICES);
 
@@ -84,6 +87,7 @@ class HelpTest {
                                     "cleared hall ",
                                     "cleared hall press"));
             assertThat(beats).hasPositiveValue();
+            // Notifications do not appear in the audit log as manual sends.
             assertThat(device.aionctl()
                             .run("get", "audit", "--action", "send")
                             .exits(0)
@@ -113,6 +117,7 @@ class HelpTest {
             // This fails, and is recorded as a refused change.
             aionctl.run("restart", "nobody");
             aionctl.run("erase", "person", "Tanaka", "--yes");
+            // An edit of the file on disk is recorded too.
             Files.writeString(device.servicesFile(), "debug: yes\n" + yaml);
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(LIMIT)
@@ -132,11 +137,12 @@ class HelpTest {
                             "change aionctl 127.0.0.1",
                             "erase aionctl 127.0.0.1",
                             "apply file");
+            // aionctl records its user. The CSV export has the refusal, but not the erased name.
             assertThat(entries.path(1).path("person").asString()).isNotEmpty();
             assertThat(aionctl.run("get", "audit", "--csv").exits(0).out())
                     .contains("at,action,person", "\"refused: status 404\"")
                     .doesNotContain("Tanaka");
-            // ask sends no token.
+            // device.ask sends no token, which the audit log requires.
             assertThat(device.ask("/api/audit").status()).isEqualTo(403);
         }
     }

@@ -82,6 +82,7 @@ class NamedQueuesTest {
                         .contains("is not connected to its queue deaf-queue"));
         assertThat(device.get("/api/services/deaf").at("/instances/0/waiting").asInt())
                 .isEqualTo(1);
+        // AION infers the next service from the queue names.
         assertThat(device.get("/api/services/identify")
                         .at("/nextByQueue/register-queue/0")
                         .asString())
@@ -155,7 +156,9 @@ class NamedQueuesTest {
         assertThat(edge.path("writers").toString()).isEqualTo("[\"identify\"]");
         assertThat(edge.path("readers").toString()).isEqualTo("[\"register\"]");
         assertThat(edge.path("state").asString()).isEqualTo("ok");
+        // "identify" names log-queue as an output, but no service reads it.
         assertThat(queue(device, "log-queue").path("state").asString()).isEqualTo("unread");
+        // Neither the listings nor AION's own output reveal the password.
         String table = aionctl.run("get", "queues").exits(0).out();
         assertThat(table).contains("register-queue", "identify", "unread").doesNotContain("pass-of-the-file");
         assertThat(aionctl.run("get", "queues", "-o", "json").exits(0).out()).doesNotContain("pass-of-the-file");

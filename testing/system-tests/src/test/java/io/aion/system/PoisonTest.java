@@ -95,6 +95,7 @@ class PoisonTest {
             new Sending(channel, "hung").publish("hangs", JSON, kanbanWithAction("hang"));
             Sending kept = new Sending(channel, "kept");
             kept.publishValid();
+            // The arguments are the ID, the content type, the body, and a part of the expected reason.
             kept.publishPoison("bad-json", JSON, "{\"metadata\": {\"n\": 1".getBytes(StandardCharsets.UTF_8), "JSON");
             kept.publishPoison(
                     "deep",
@@ -182,6 +183,7 @@ class PoisonTest {
     }
 
     private void checkResend(Device device, Aionctl aionctl) throws IOException {
+        // The ID to resend, by service. The file "mended" fixes that service's handler.
         Map<String, String> resendable = Map.of("kept", "throws", "fragile", "kills-fragile", "lazy", "kills-lazy");
         for (Map.Entry<String, String> entry : resendable.entrySet()) {
             Files.createFile(device.data().resolve(entry.getKey() + "_1/mended"));

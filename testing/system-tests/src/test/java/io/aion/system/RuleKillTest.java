@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Kills status-kanban ({@code device.gateway()}) with SIGKILL while its rules (built-in processing steps) process
  * pressure readings. The windows' rows and the alarms must equal those of the same rules run in memory, each once and
- * in order. {@code -Daion.kills} sets the number of kills.
+ * in order. {@code -Daion.kills} sets the number of kills. A row is the output of a time window.
  */
 @OnRabbitMq
 @Tag("more")

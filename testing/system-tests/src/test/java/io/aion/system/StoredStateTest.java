@@ -104,9 +104,11 @@ class StoredStateTest {
                             .isTrue();
                 });
             }
+            // AION has not rewritten services.yml, and RabbitMQ has refused none of the queues.
             assertThat(Files.readAllBytes(device.servicesFile())).isEqualTo(file);
             assertThat(device.get("/api/topology").path("refused")).isEmpty();
 
+            // The queued kanban arrive in order, and a resent dead letter follows those of "camera".
             String deadLetterId =
                     answers.path("/api/dead?queue=dead").path(0).path("id").asString();
             device.change("POST", "/api/dead/" + deadLetterId + "/resend", "");
@@ -137,6 +139,7 @@ class StoredStateTest {
             sink.receive(work ->
                     results.add(JsonMapper.shared().valueToTree(work.kanban().metadata())));
             device.change("POST", "/api/services/gauge/1/kanban", "{\"metadata\": {}}");
+            // Each result is an alarm state or "window", with its pressure. 181 and 200 come from the stored readings.
             await("the alarm and the window")
                     .atMost(Progress.LIMIT)
                     .untilAsserted(() -> assertThat(results)

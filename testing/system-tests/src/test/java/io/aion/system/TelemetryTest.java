@@ -98,6 +98,7 @@ class TelemetryTest {
         assertThat(documented).hasSizeGreaterThan(20);
         await("the meters have been brought up to date").atMost(TIMEOUT).untilAsserted(() -> {
             Scrape scrape = new Scrape(device.ask("/actuator/prometheus").body());
+            // Every documented metric is exported.
             assertThat(documented).allSatisfy(name -> assertThat(scrape.text()).contains("\n" + name));
             assertThat(scrape.value("aion_kanban_in_total{number=\"1\",service=\"middle\"}"))
                     .isEqualTo(1);
@@ -111,6 +112,7 @@ class TelemetryTest {
             assertThat(scrape.value("aion_cycle_goal{number=\"1\",service=\"sink\"}"))
                     .isEqualTo(0.99);
             assertThat(scrape.value("aion_kanban_dead")).isEqualTo(1);
+            // All services are running except "writer", which has exited. limits.csv has two limits.
             assertThat(scrape.value("aion_instances{state=\"running\"}")).isEqualTo(4);
             assertThat(scrape.value("aion_alarm_limits{service=\"limits\"}")).isEqualTo(2);
             assertThat(scrape.value("aion_replicator_written_total")).isGreaterThanOrEqualTo(2);
@@ -143,6 +145,7 @@ class TelemetryTest {
     @Test
     @Order(1)
     void logLinesAreStructuredAndNameKanbanAndFlow() {
+        // Resending logs a line. This kanban started its flow, so both IDs are the same.
         device.change("POST", "/api/dead/" + deadLetterId + "/resend", "");
         await("the line about it")
                 .atMost(TIMEOUT)

@@ -55,6 +55,7 @@ class TestFilesTest {
                 .run("test", folder.toString(), "--wait", "5s")
                 .exits(1);
 
+        // The report includes the program's output, which shows that AION_TRIAL is set.
         assertThat(result.out())
                 .contains(
                         "deaf-001 did not read its queue within 5s",
@@ -65,6 +66,7 @@ class TestFilesTest {
 
     @Test
     void programHasFreshStateInEachTestAndItsTimersFollowSimulatedTime(@TempDir Path folder) throws IOException {
+        // The program counts its inputs. After 10 minutes without one, it sends the count, or fails if that exceeds 3.
         Files.writeString(folder.resolve("Sum.java"), """
                 void main() throws Exception {
                     var client = io.aion.client.MicroserviceClient.connect();
@@ -87,6 +89,7 @@ class TestFilesTest {
                   sum: {command: [java, -cp, '%s', $(AION_SERVICES_DIR)/Sum.java], nextService: {default: [{name: end}]}}
                   end: {always: yes}
                 """.formatted(System.getProperty("java.class.path")));
+        // Simulated time starts at 2026-01-01T00:00Z. Each case's name says when the timer fires, or that it fails.
         Files.writeString(folder.resolve("services.test.yml"), """
                 called by a later kanban, and not yet again:
                   given: [{to: sum}, {wait: 11m}, {to: sum}, {wait: 9m}]
@@ -107,6 +110,7 @@ class TestFilesTest {
 
     @Test
     void aKilledCommandLeavesNoProcessAndNoFile(@TempDir Path folder) throws Exception {
+        // The program writes its PID to a file. AION turns $$$$ into the shell's $$.
         Files.writeString(folder.resolve("services.yml"), """
                 microservices:
                   deaf: {command: [sh, -c, 'echo $$$$ > $(AION_SERVICES_DIR)/pid; exec sleep 600'], nextService: {default: [{name: end}]}}

@@ -61,10 +61,12 @@ class TrialStateTest {
             send(device, "\"grams\": 500, \"good\": 110");
             awaitLogged(device, "counted", 3);
 
+            // Only the last reading is in the range. It clears the alarm, and gives one window.
             assertThat(dryRun(device, FILE, since).exits(0).out())
                     .containsPattern("heavy +finished 1, and would produce the same outputs")
                     .containsPattern("counted +finished 1, and would produce the same outputs")
                     .doesNotContain("not compared");
+            // With a delay of a day, the alarm would not have been raised.
             assertThat(dryRun(device, FILE.replace("grams > most", "grams > most, for: 1d"), "--since=1h")
                             .exits(1)
                             .out())
@@ -77,6 +79,7 @@ class TrialStateTest {
             assertThat(row.at("/good/increase").asInt()).isEqualTo(7);
             assertThat(row).isEqualTo(awaitLogged(device, "counted", 3).at("/0/metadata"));
 
+            // An erasure also removes a person from the snapshots.
             assertThat(snapshots(device)).contains("B-4711");
             device.aionctl().run("erase", "person", "B-4711", "--yes");
             await().atMost(Progress.LIMIT)

@@ -38,7 +38,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Tests {@code aionctl try} (a dry run), {@code replay} and recordings on a whole device's log of kanban (messages).
  * The sources send kanban with past timestamps, 20 minutes apart, so no window or alarm falls due in real time while a
- * test runs. aionctl exits with 1 if a dry run differs from the log, and with 5 if it refuses a command.
+ * test runs. aionctl exits with 1 if a dry run differs from the log, and with 5 if it refuses a command. In a report,
+ * "finished 60" means that a service sent 60 outputs. The log lists replayed kanban under the sender "(by hand)".
  */
 @OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -109,6 +110,7 @@ class TrialTest {
                 .containsPattern("to-bar +finished 60, and would produce the same outputs");
         int windows = logged("hourly").size();
 
+        // Two dry runs: a lower limit, which step 30 exceeds, and the unchanged file with the program "checker".
         Aionctl.Result lower = dryRun(file.replace("bar > 180", "bar > 160")).exits(1);
         Aionctl.Result program = dryRun(file, "--run", "checker").exits(0);
 
@@ -124,11 +126,13 @@ class TrialTest {
                         "finished 59, and would produce the same outputs",
                         "1 more kanban were skipped",
                         "ms for each kanban");
+        // Neither has added anything to the log.
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("checker")).hasSize(STEPS);
         checkRecordingsHaveEveryKanban();
 
         apply(file.replace("raw / 100", "raw / 50"));
+        // A replay is refused without confirmation (-y), and if its target would forward the kanban.
         assertThat(aionctl.run("replay", "--since", "6h", "--to", "history")
                         .exits(5)
                         .err())
@@ -156,6 +160,7 @@ class TrialTest {
         checkReplayToATargetThatForwards(file);
     }
 
+    /** A replay to a service that forwards its input is allowed only if its receiver is named too. */
     private void checkReplayToATargetThatForwards(String file) {
         apply(file.replace("checker: {", "checker: {nextService: {default: [{name: foreman}]}, ")
                 .replace("[{name: foreman}]}\n", "[]}\n"));
@@ -172,6 +177,7 @@ class TrialTest {
         assertThat(output.strip()).matches("1[78] kanban sent to checker");
     }
 
+    /** A recording is a part of the log, saved as JSON lines or CSV. Step 10 is its 11th kanban. */
     private void checkRecordingsHaveEveryKanban() throws IOException {
         Path day = folder.resolve("day.jsonl");
         Path table = folder.resolve("day.csv");
@@ -212,6 +218,7 @@ class TrialTest {
                                     "line",
                                     step % 2)));
                 }
+                // Most rules must have outputs, or the comparison would prove little.
                 int rules = file.toString().split("readyMade").length - 1;
                 assertThat(awaitIdenticalDryRun("--all")
                                 .out()

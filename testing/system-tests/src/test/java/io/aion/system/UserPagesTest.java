@@ -22,7 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Tests the API for users' own web pages, which services.yml lists under {@code pages}, on a whole device. A page sends
  * kanban (messages), and subscribes with {@code want} to services, flows (a kanban and its results) and topics of
- * stored values. "front" and "back" echo each kanban, and single quotes in JSON stand for double quotes.
+ * stored values. "front" and "back" echo each kanban, and single quotes in JSON stand for double quotes. {@code sends},
+ * {@code follows} and {@code writes} list what a page may use, and AION adds the real sender to each kanban as
+ * {@code aionPage}.
  */
 @OnRabbitMq
 @Tag("more")
@@ -73,11 +75,12 @@ class UserPagesTest {
             JsonNode kanban = answer.path("kanban");
             assertThat(kanban.path("service").asString()).isEqualTo("back");
             assertThat(kanban.path("metadata")).isEqualTo(json("{'name':'Kim','aionPage':{'name':'desk','user':''}}"));
+            // File names are made safe and unique.
             assertThat(kanban.path("files").findValuesAsString("name")).containsExactly("_._a.txt", "2-_._a.txt");
             String url = kanban.at("/files/1/url").asString();
             assertThat(browser.call("GET", url, "").body()).isEqualTo("de");
             assertThat(browser.call("GET", url.replace("2-_", "_"), "").statusCode())
-                    .as("a changed link")
+                    .as("a link that was edited to name the other file")
                     .isEqualTo(404);
 
             // The key "silent" makes the service drop the kanban.
@@ -85,6 +88,7 @@ class UserPagesTest {
                             .has("kanban"))
                     .isFalse();
 
+            // Another page may neither follow "front" nor see this answer.
             stranger.want("{'flows':['%s'],'services':['front']}"
                     .formatted(answer.path("flow").asString()));
             assertThat(stranger.awaitProblem("forbidden").at("/state/detail").asString())
@@ -96,6 +100,7 @@ class UserPagesTest {
     @Test
     void auditLogRecordsWhatAPageSendsWithValuesOnlyForMachineWrites() throws Exception {
         try (PageBrowser browser = new PageBrowser(deskPort)) {
+            // "press" writes to a machine through Modbus.
             browser.call("POST", "/aion/send/press", "{'metadata':{'speed':1234}}");
             String flow = sendAndAwaitAnswer(browser, "{'metadata':{'name':'Kim'}}")
                     .path("flow")
@@ -123,6 +128,7 @@ class UserPagesTest {
             sendAndAwaitAnswer(sender, "{'metadata':{'n':3}}");
         }
         try (PageBrowser browser = new PageBrowser(deskPort)) {
+            // Resumes after kanban 1. This page may not follow "back".
             browser.want("{'services':['front','back'],'position':%d}".formatted(position));
             browser.awaitProblem("forbidden");
             browser.newest("kanban", message -> n(message) == 3);
@@ -169,6 +175,7 @@ class UserPagesTest {
 
     @Test
     void unpairedSurrogateReachesThePageButAForgedSenderDoesNot() throws Exception {
+        // The two escapes are the halves of an emoji. They are allowed in a value, but not in a field name.
         String metadata = "{'name':'Kim \\ud83d','rest':'\\ude00','aionPage':{'name':'office','user':'otto'}}";
         JsonNode withRealSender = json(metadata.replace("office", "desk").replace("otto", ""));
         try (PageBrowser browser = new PageBrowser(deskPort)) {
@@ -179,6 +186,7 @@ class UserPagesTest {
                             .statusCode())
                     .as("half an emoji in the name of a field")
                     .isEqualTo(400);
+            // The same holds for a stored value, and for the latest kanban of a service.
             browser.call("POST", "/aion/static/guests", metadata);
             browser.want("{'topics':['guests'],'services':['front'],'latest':['front']}");
             browser.newest(
@@ -191,7 +199,7 @@ class UserPagesTest {
     }
 
     @Test
-    void aPageStaysWithinItsLimits() throws Exception {
+    void pageGets413ForAFullTopicAnd429AboveItsMaxRate() throws Exception {
         try (PageBrowser browser = new PageBrowser(deskPort);
                 PageBrowser slow = new PageBrowser(otherPort)) {
             // A topic holds 1 MiB, which is 17 such entries.

@@ -56,6 +56,8 @@ class WorkerTrialTest {
             awaitState(master, "current");
             sendReadings(press);
 
+            // With a limit of 160, the reading of 170 bar would raise an alarm. Both aionctl and the HTTP API report
+            // that.
             String lower = FILE.replace("180", "160");
             String file = Files.writeString(folder.resolve("new.yml"), lower).toString();
             assertThat(master.aionctl()
@@ -66,13 +68,14 @@ class WorkerTrialTest {
             assertThat(master.call("POST", "/api/file/trial?device=press-1", lower.getBytes(StandardCharsets.UTF_8)))
                     .contains("{\"result\":{\"differs\":true", "1 more cleared, 1 more raised");
 
-            // Without its filter, the rule fails on the five readings that have no value.
+            // Without its filter, the rule fails on the five readings that have no value, so the rollout is undone.
             master.apply(FILE.replace("where: raw != null, ", ""));
             assertThat(awaitRollout(master, "rolled back")).contains("to-bar fails on 5 kanban instead of 0");
             awaitState(master, "current");
             assertThat(press.text("/api/file")).contains("raw != null");
 
-            // A limit of 160 would raise an alarm for the reading of 170 bar, and one of 190 changes nothing.
+            // A rollout whose dry run differs (limit 160) waits for live kanban. One without a difference (190)
+            // finishes.
             master.apply(lower);
             assertThat(awaitRollout(master, "the outputs differ"))
                     .contains("waiting for enough kanban", "1 more raised");

@@ -57,6 +57,7 @@ class WorkersTest {
         try (Device master = device("master", FreePorts.next());
                 Device press1 = device("press-1", FreePorts.next());
                 Device press2 = device("press-2", portOfPress2)) {
+            // A device becomes a worker only once it allows management: press-1 when it joins, and press-2 afterwards.
             press1.aionctl()
                     .run("device", "join", joinCode(master), "--manage", TIMEOUT_OPTION)
                     .exits(0);
@@ -90,6 +91,7 @@ class WorkersTest {
         soon().untilAsserted(() -> assertThat(apply(master, file).exits(3).err())
                 .contains("'press-2' has no secret 'plc'")
                 .doesNotContain("'press-1' has no secret"));
+        // Each device still has only its initial file.
         assertThat(List.of(master, press1, press2))
                 .allMatch(device -> revisions(device).size() == 1);
         writeSecret(press2);
@@ -97,7 +99,8 @@ class WorkersTest {
     }
 
     /**
-     * The order's "give-up" makes only the service check dead-letter it. The sink marks a first delivery as "first".
+     * Sends one order, which must reach the sink once from each press. The sink marks a first delivery as "first". The
+     * service "check" dead-letters its copy, because the order says "give-up".
      */
     private static void eachPressAnswersAnOrder(Device master) {
         awaitStates(master, "press-1 current, press-2 current");
@@ -115,6 +118,7 @@ class WorkersTest {
                         >= 2);
     }
 
+    /** The master shows the failure of "check" on press-1 in the health report, the trace and the logs. */
     private static void theMasterShowsAllDevices(Device master) {
         soon().untilAsserted(() -> {
             JsonNode health = master.get("/api/workers").at("/0/health");
@@ -132,6 +136,7 @@ class WorkersTest {
         soon().untilAsserted(() -> {
             Aionctl.Result trace = master.aionctl().run("trace", flow, TIMEOUT_OPTION);
             assertThat(trace.out()).as(trace.err()).contains("Failed in check on press-1");
+            // Reduces each line of the trace to its device and service.
             assertThat(trace.out().lines().map(line -> line.replaceFirst("^(\\S+) +(\\S+) .*", "$1 $2")))
                     .containsSubsequence("master orders", "press-1 press", "press-2 pack", "master sink")
                     .containsOnlyOnce("press-1 press", "press-2 press")
@@ -177,8 +182,9 @@ class WorkersTest {
         assertThat(before.path(0).path("author").path("via").asString()).isEqualTo("master");
     }
 
-    /** No kanban ever reaches gauge, so its change waits for an operator. */
+    /** A held worker gets no changes until it is released. */
     private void aHeldWorkerKeepsItsPart(Device master, Device press2, String file) throws IOException {
+        // No kanban ever reaches gauge, so the previous change waits until an operator promotes it.
         soon().until(() -> master.get("/api/rollout")
                 .path("summary")
                 .asString()

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Kills a simulated group of rules (built-in processing steps), or cuts its power, between any two of its side effects.
  * Its outputs must equal those of the same rules run in memory. The sender "s" produces readings with a machine m and a
- * value v.
+ * value v. A row is the output of a time window.
  */
 @Tag("more")
 class KillPropertyTest {
@@ -75,6 +75,7 @@ class KillPropertyTest {
 
                 List<RuleOutput> scaled = inMemory("scale", outputs(readings, "s"));
                 List<RuleOutput> rows = inMemory("rows", scaled);
+                // Maps each rule at the end of a pipeline to its inputs.
                 Map.of("copy", rows, "peak", rows, "high", scaled, "silent", scaled)
                         .forEach((rule, inputs) -> assertThat(outputs(host.sent, rule))
                                 .as(rule)

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Model-based test that sends numbered readings through rules (built-in processing steps): computations, two chained
  * time windows and an alarm. A seed picks the repeats, kills, backlogs and changes of services.yml, and
- * {@code MeterModel} checks the outputs. {@code -Daion.seeds=10000} runs more seeds.
+ * {@code MeterModel} checks the outputs. A row is the output of a window, and the rules run together as one group.
+ * {@code -Daion.seeds=10000} runs more seeds.
  */
 class RuleModelTest {
 
@@ -58,7 +59,7 @@ class RuleModelTest {
         Seeds.forEach(3_000, random -> new Run(random).check());
     }
 
-    /** With this seed, the window length of a silent series changes back and forth. */
+    /** With this seed, the window length changes back and forth while a meter sends nothing. */
     @Test
     void changeOfTheWindowLengthOpensNoWindowInThePast() {
         new Run(new Random(-9169551456201961536L)).check();
@@ -89,8 +90,8 @@ class RuleModelTest {
         Run(Random random) {
             this.random = random;
             gapless = random.nextBoolean();
-            // Meter b lags by up to 8 s, but only with empty windows. Without them, no rule can know that a reading is
-            // still on its way.
+            // Meter b lags by up to 8 s, but only if empty windows produce rows. Otherwise no rule can know that a
+            // reading is still on its way.
             meters = List.of(new MeterModel("a", 0), new MeterModel("b", gapless ? random.nextInt(8_000) : 0));
         }
 
@@ -102,11 +103,13 @@ class RuleModelTest {
                 read(pick(meters), false);
                 disturb();
             }
+            // Each meter sends a last reading, and enough time passes for all windows to close.
             pace = Pace.LIVE;
             advance(1_000);
             meters.forEach(meter -> read(meter, true));
             advance(90_000);
 
+            // Each row of "long" lists the rows of "short" that it contains.
             List<?> rows = sentBy("long")
                     .<Object>flatMap(one -> ((List<?>) MeterModel.at(one, "row", "list")).stream())
                     .toList();
