@@ -6,10 +6,10 @@ import io.aion.broker.dead.ResendException;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.ProblemException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -44,12 +44,13 @@ public final class DeadController {
     public List<ParkedKanban> list(
             @RequestParam(defaultValue = "dead") String queue, @RequestParam(defaultValue = "") String flow)
             throws IOException {
-        List<ParkedKanban> parked = new ArrayList<>();
-        for (String name : queue.split(",", 2)) {
-            parked.addAll(deadLetters.list(requireParkingQueue(name)));
-        }
-        parked.removeIf(kanban -> !flow.isEmpty() && !kanban.trail().flow().equals(flow));
-        return parked;
+        List<ParkedKanban> parked = deadLetters.list(
+                Stream.of(queue.split(",", 2)).map(this::requireParkingQueue).toArray(String[]::new));
+        return flow.isEmpty()
+                ? parked
+                : parked.stream()
+                        .filter(kanban -> kanban.trail().flow().equals(flow))
+                        .toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -77,22 +78,35 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     /**
-     * Returns the oldest kanban of the named queue in each virtual host, within the limits of
+     * Returns the oldest kanban of the named queues in each virtual host, within the limits of
      * {@link DeadLetterSettings}. Newer kanban appear once the listed ones are removed.
+     *
+     * <p>The list decodes a kanban at each access. Do not copy it, because decoded kanban can take many times the
+     * memory that the limits allow.
      *
      * @throws IOException if AION's own virtual host can't be read; other unreadable virtual hosts are logged and
      *     skipped
      */
-    public synchronized List<ParkedKanban> list(String queue) throws IOException {
-        List<ParkedKanban> parked = new ArrayList<>();
-        for (ParkedQueue source : refreshQueues()) {
-            if (source.name().equals(queue)) {
-                fetch(source)
-                        .forEach(heldMessage -> parked.add(
-                                ParkedReader.read(source.virtualHost(), queue, heldMessage, masker, services, clock)));
+    public synchronized List<ParkedKanban> list(String... queueNames) throws IOException {
+        List<LocatedMessage> messages = new ArrayList<>();
+        for (String name : queueNames) {
+            for (ParkedQueue source : refreshQueues()) {
+                if (source.name().equals(name)) {
+                    fetch(source).forEach(heldMessage -> messages.add(new LocatedMessage(source, heldMessage)));
+                }
             }
         }
-        return parked;
+        return new AbstractList<>() {
+            @Override
+            public ParkedKanban get(int index) {
+                return decode(messages.get(index));
+            }
+
+            @Override
+            public int size() {
+                return messages.size();
+            }
+        };
     }
 
     /** Returns whether more kanban may be parked than {@link #list} shows. */
@@ -102,8 +116,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Finds a parked kanban in any of the queues. */
     public synchronized Optional<ParkedKanban> get(String id) throws IOException {
-        return find(id).map(located -> ParkedReader.read(
-                located.queue().virtualHost(), located.queue().name(), located.heldMessage(), masker, services, clock));
+        return find(id).map(this::decode);
     }
 
     /**
@@ -186,6 +199,11 @@ public final class DeadLetters implements AutoCloseable {
     }
 
     private record LocatedMessage(ParkedQueue queue, HeldQueue.HeldMessage heldMessage) {}
+
+    private ParkedKanban decode(LocatedMessage located) {
+        return ParkedReader.read(
+                located.queue().virtualHost(), located.queue().name(), located.heldMessage(), masker, services, clock);
+    }
 
     private Optional<LocatedMessage> find(String id) throws IOException {
         for (ParkedQueue source : refreshQueues()) {
