@@ -293,6 +293,28 @@ class RuleChangeTest extends HostedRules {
     }
 
     @Test
+    void kanbanOvertakenDuringARenameIsStillAcceptedAfterTheNextEdit() throws Exception {
+        String linked =
+                "  pass: {readyMade: {compute: {where: 'true'}}, nextService: {default: [{name: warm}]}}\n" + WARM;
+        try (Wires wires = new Wires("pass", "relay", "warm");
+                Running host = new Running(wires, TestRedis.get())) {
+            keepRevision(linked);
+            host.follow(linked.replace("pass: {", "relay: {renamedFrom: pass, "));
+            String receipts = wires.tap("warm", Names.receiptKey(1));
+            put(wires, "warm", 3_000, Map.of("badge", "B", "temp", 2));
+            take(wires, receipts, 1);
+
+            // This edit restarts the alarm, which no longer lies behind the renamed rule.
+            host.follow("  relay: {renamedFrom: pass, readyMade: {compute: {where: 'true'}}}\n" + WARM);
+            await().atMost(SOON).until(() -> host.host.revision().equals(host.file.revision()));
+            put(wires, "warm", 1, Map.of("badge", "B", "temp", 12));
+
+            host.awaitAlarms("warm", "Warm 2025-03-02T08:00:03.000Z");
+            assertThat(wires.take(Names.DEAD)).isEmpty();
+        }
+    }
+
+    @Test
     @Tag("more")
     void windowStaysOpenAfterALostConnectionSoThatSendersCanCatchUp() throws Exception {
         try (Wires wires = new Wires("sum");

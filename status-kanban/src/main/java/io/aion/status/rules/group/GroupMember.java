@@ -103,7 +103,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
      * When the rule's input last went through a detour. This is wall-clock time, because it is compared with the times
      * of kanban that may arrive much later.
      */
-    private long lastDetourAt = Long.MIN_VALUE;
+    private long lastDetourAt;
 
     /**
      * Creates a member.
@@ -122,6 +122,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
         this.inbox = inbox;
         this.log = log;
         this.context = context;
+        lastDetourAt = context.upstream().lastDetourAt(definition.instance());
         context.resentOutputs().add(definition.instance(), journal.waitingOutputIds());
         outbox = new RuleOutbox(definition, context);
         health = new RuleHealth(definition);
@@ -390,7 +391,7 @@ final class GroupMember implements LinkedRule.RuleRuntime, AutoCloseable {
 
     @Override
     public void close() {
-        context.upstream().remove(this);
+        context.upstream().remove(this, lastDetourAt);
         journal.discardChanges();
         outbox.close();
         payloads.close();

@@ -28,6 +28,12 @@ public final class UpstreamTracker {
      */
     private final Map<Instance, OutstandingWindows> windowsByRule = new ConcurrentHashMap<>();
 
+    /**
+     * When the input of each stopped rule last went through a detour, in epoch milliseconds. The kanban that were
+     * overtaken then may arrive only after a further edit has restarted the rule.
+     */
+    private final Map<Instance, Long> lastDetourAtByRule = new ConcurrentHashMap<>();
+
     private final QueueProber queueProber;
     private final ToLongFunction<Instance> oldestUnfinishedFlowStart;
     private final Supplier<Map<String, String>> detours;
@@ -54,8 +60,14 @@ public final class UpstreamTracker {
         runningMembers.put(member.definition.instance(), member);
     }
 
-    void remove(GroupMember member) {
+    void remove(GroupMember member, long lastDetourAt) {
+        lastDetourAtByRule.put(member.definition.instance(), lastDetourAt);
         runningMembers.remove(member.definition.instance(), member);
+    }
+
+    /** Returns when the rule's previous run last saw a detour, or {@link Long#MIN_VALUE} if it never did. */
+    long lastDetourAt(Instance rule) {
+        return lastDetourAtByRule.getOrDefault(rule, Long.MIN_VALUE);
     }
 
     /**
