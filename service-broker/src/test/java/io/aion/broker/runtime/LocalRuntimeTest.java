@@ -31,7 +31,7 @@ class LocalRuntimeTest extends RealProcesses {
 
     @Test
     void passesTheEnvironmentAndRecordsTheExit() throws IOException {
-        start("echo number $MS_NUMBER in $(pwd); test -z \"$AION_TEST_RABBITMQ\"; exit 7", Map.of("MS_NUMBER", "1"));
+        start("echo number $MS_NUMBER in $(pwd); test -z \"$AION_TEST_RABBITMQ\" && exit 7", Map.of("MS_NUMBER", "1"));
         Exit exit = awaitEnd();
         assertThat(exit.code()).hasValue(7);
         assertThat(exit.stopRequested()).isFalse();
