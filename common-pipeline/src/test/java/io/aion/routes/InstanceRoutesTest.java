@@ -103,7 +103,9 @@ class InstanceRoutesTest {
         assertThat(routes.endsFlow("loop", "again")).isFalse();
         assertThat(routes.endsFlow("last", "")).isTrue();
         assertThat(routes.endsFlow("last", "default")).isTrue();
-        assertThat(routes.endsFlow("last", "nonsense")).as("an unknown key takes the empty default route").isTrue();
+        assertThat(routes.endsFlow("last", "nonsense"))
+                .as("an unknown key takes the empty default route")
+                .isTrue();
         assertThat(routes.endsFlow("last", "alert")).isFalse();
     }
 

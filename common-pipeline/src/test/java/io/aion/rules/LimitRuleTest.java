@@ -80,7 +80,9 @@ class LimitRuleTest {
 
         bench.act(5_500, Kind.SEEN, Map.of("tag", "heat")).live(6_000, "{heat: 0.2}");
         assertThat(bench.takeKeys()).containsExactly("raised 3000", "seen 5500", "cleared 6000");
-        assertThat(bench.state.entries()).as("state entries: only the machine's latest timestamp remains").hasSize(1);
+        assertThat(bench.state.entries())
+                .as("state entries: only the machine's latest timestamp remains")
+                .hasSize(1);
     }
 
     @Test

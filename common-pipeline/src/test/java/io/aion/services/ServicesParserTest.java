@@ -131,10 +131,14 @@ class ServicesParserTest {
     /** Asserts that the parser reports exactly the faults that the sample announces. */
     private static void assertExpectedFaults(Sample sample, ParsedServices parsed) {
         for (Fault fault : parsed.faults()) {
-            assertThat(sample.expected()).as("the sample must announce this fault: %s", fault).anyMatch(expected -> expected.announces(fault));
+            assertThat(sample.expected())
+                    .as("the sample must announce this fault: %s", fault)
+                    .anyMatch(expected -> expected.announces(fault));
         }
         for (Expected expected : sample.expected()) {
-            assertThat(parsed.faults()).as("the parser must report this fault: %s", expected).anyMatch(expected::announces);
+            assertThat(parsed.faults())
+                    .as("the parser must report this fault: %s", expected)
+                    .anyMatch(expected::announces);
         }
         assertThat(parsed.faults()).hasSameSizeAs(sample.expected());
     }

@@ -82,7 +82,9 @@ class SharedLogTest {
         first.awaitAll();
         second.running.release();
         awaitSharing();
-        assertThat(second.opened).as("the blocked follower has opened its own consumer to catch up").isGreaterThan(opened);
+        assertThat(second.opened)
+                .as("the blocked follower has opened its own consumer to catch up")
+                .isGreaterThan(opened);
     }
 
     @Test
@@ -94,7 +96,9 @@ class SharedLogTest {
         soon().until(() -> second.follower.state() instanceof LogState.Waiting);
         second.failing = false;
         awaitSharing();
-        assertThat(first.opened).as("the healthy follower has not reopened the stream").isEqualTo(opened);
+        assertThat(first.opened)
+                .as("the healthy follower has not reopened the stream")
+                .isEqualTo(opened);
     }
 
     @Test

@@ -67,7 +67,9 @@ class DurabilityTest {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(written).as("documents written, more than one batch per kill").isGreaterThan(KILLS * BATCH);
+        assertThat(written)
+                .as("documents written, more than one batch per kill")
+                .isGreaterThan(KILLS * BATCH);
     }
 
     /**

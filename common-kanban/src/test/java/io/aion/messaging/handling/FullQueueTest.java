@@ -225,7 +225,9 @@ class FullQueueTest {
             // A quorum queue delivers a kanban shortly after it has confirmed it.
             soon().untilAsserted(() -> {
                 take(taken);
-                assertThat(new LinkedHashSet<>(taken)).as("distinct kanban in the limited queue").hasSize(KANBAN_COUNT);
+                assertThat(new LinkedHashSet<>(taken))
+                        .as("distinct kanban in the limited queue")
+                        .hasSize(KANBAN_COUNT);
             });
             List<Long> copies = BrokerScene.numbers(scene.drain(unlimitedQueue));
             assertThat(copies).as("kanban in the unlimited queue").containsAll(BrokerScene.upTo(KANBAN_COUNT));

@@ -126,7 +126,9 @@ class RetentionEnforcerTest {
         assertThat(former.update(after, start)).containsOnlyKeys("new", "old");
         // "old" is forgotten one retention period (1 h) after its removal. "new" is still listed, so it never is.
         former.forgetIfExpired("old", start.plusSeconds(3_599));
-        assertThat(former.update(after, start)).as("the log may still hold its kanban").containsOnlyKeys("new", "old");
+        assertThat(former.update(after, start))
+                .as("the log may still hold its kanban")
+                .containsOnlyKeys("new", "old");
         former.forgetIfExpired("old", start.plusSeconds(3_600));
         former.forgetIfExpired("new", start.plusSeconds(9_999));
         assertThat(former.update(after, start)).containsOnlyKeys("new");

@@ -84,7 +84,9 @@ class ClockTest {
             clock.offset = Duration.ofDays(30);
             Path now = picture("now.mp4", clock.instant().minusSeconds(100));
             assertThat(sweep(sweeper).files()).isEqualTo(1);
-            assertThat(before).as("a video dated in the future counts as the oldest").doesNotExist();
+            assertThat(before)
+                    .as("a video dated in the future counts as the oldest")
+                    .doesNotExist();
             assertThat(now).exists();
             assertThat(since).exists();
             assertThat(recent).exists();

@@ -48,7 +48,9 @@ class RolloutStepsTest {
 
     @Test
     void changeReachesOneWorkerThenATenthThenAllButARollbackIsImmediate() throws Exception {
-        assertThat(fleet.rollout().state()).as("the initial deployment needs no rollout").isEqualTo("none");
+        assertThat(fleet.rollout().state())
+                .as("the initial deployment needs no rollout")
+                .isEqualTo("none");
         // The unreachable worker is skipped, and catches up when it returns.
         fleet.away.add("press-01");
         fleet.apply(text("better"));

@@ -77,7 +77,9 @@ class RolloutTrialTest {
     void differentOutputsWaitForKanbanOrAnOperator() throws Exception {
         CompletableFuture<TrialResult> trial = applyChangeAndAwaitDryRun("good");
         fleet.run(400);
-        assertThat(fleet.rollout().untried()).as("untried although the dry run is still in progress").isFalse();
+        assertThat(fleet.rollout().untried())
+                .as("untried although the dry run is still in progress")
+                .isFalse();
         trial.complete(dryRunResult(true, 864_000, 0, 0));
 
         assertStillWaiting("the outputs differ (zfilter finished 4, would finish 14)");

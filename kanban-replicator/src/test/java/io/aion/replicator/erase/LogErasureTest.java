@@ -128,7 +128,9 @@ class LogErasureTest {
             writeSampleLog(store);
             LogErasure erasure = new LogErasure(store, CLOCK_AT_CUTOFF);
             List<Ref> toErase = findAll(erasure, person(ID_WITH_SPECIAL_CHARACTERS));
-            assertThat(ids(toErase)).as("b and its descendants, but not its parent a").containsExactly("b", "c", "h");
+            assertThat(ids(toErase))
+                    .as("b and its descendants, but not its parent a")
+                    .containsExactly("b", "c", "h");
             assertThat(ids(findAll(erasure, person("4711")))).containsExactly("g");
             // JSON syntax in an ID is harmless.
             assertThat(findAll(erasure, person("x\"}"))).isEmpty();

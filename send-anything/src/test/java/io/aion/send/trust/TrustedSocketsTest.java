@@ -228,7 +228,9 @@ class TrustedSocketsTest {
             try (Socket half = new Socket("127.0.0.1", impatient.port)) {
                 // The start of a TLS ClientHello, which is never completed.
                 half.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1});
-                assertThat(half.getInputStream().read()).as("closed after the 2 s handshake timeout").isNegative();
+                assertThat(half.getInputStream().read())
+                        .as("closed after the 2 s handshake timeout")
+                        .isNegative();
             }
             // Clients that do not speak TLS are refused.
             for (byte[] plain : List.of("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII), new byte[5])) {

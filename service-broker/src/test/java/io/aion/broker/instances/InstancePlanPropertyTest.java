@@ -309,7 +309,9 @@ class InstancePlanPropertyTest {
             }
             if (wanted == null) {
                 Backlog backlog = observed.backlogs().getOrDefault(stop.id().withoutCopy(), new Backlog.Unknown());
-                assertThat(backlog.readyCount()).as("stopped only with an empty queue: %s", stop).isZero();
+                assertThat(backlog.readyCount())
+                        .as("stopped only with an empty queue: %s", stop)
+                        .isZero();
                 return;
             }
             boolean definitionChanged = wanted.launch() instanceof Launchable.Ready(String fingerprint, boolean _)

@@ -169,7 +169,9 @@ class InstancePlanTest extends PlannedInstance {
         plan();
         assertThat(state()).isEqualTo("starting");
         assertThat(reason()).isEqualTo("its image is being pulled");
-        assertThat(outcome.wakeUpAt()).as("no polling, because Kubernetes reports the change").isEmpty();
+        assertThat(outcome.wakeUpAt())
+                .as("no polling, because Kubernetes reports the change")
+                .isEmpty();
         runs.set(0, keptPod(runs.getFirst(), Optional.empty()));
         plan();
         assertThat(state()).isEqualTo("running");

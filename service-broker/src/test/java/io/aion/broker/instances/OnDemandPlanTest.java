@@ -179,7 +179,9 @@ class OnDemandPlanTest extends PlannedInstance {
         assertThat(plan().actions()).hasSize(2);
         live(ID, 2);
         live(new InstanceId("alert", 1, 2), 2);
-        assertThat(plan().actions()).as("two copies have already started for the two kanban").isEmpty();
+        assertThat(plan().actions())
+                .as("two copies have already started for the two kanban")
+                .isEmpty();
         backlog = backlog(9, 2);
         assertThat(plan().actions())
                 .extracting(action -> ((Action.Start) action).id().copy())

@@ -154,7 +154,9 @@ class UnhealthyPlanTest extends PlannedInstance {
     void stuckInstanceReportsItsKanbanAfterTheTimeout() {
         startStuckInstance();
         advanceSeconds(59);
-        assertThat(reason()).as("the 60 s limit counts from the process's start").isEmpty();
+        assertThat(reason())
+                .as("the 60 s limit counts from the process's start")
+                .isEmpty();
 
         advanceSeconds(121);
         assertThat(reason())

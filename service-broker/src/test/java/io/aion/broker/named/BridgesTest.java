@@ -139,9 +139,7 @@ class BridgesTest {
         counter.nextOrdinal("y");
         counter.nextOrdinal("z");
         counter.commit();
-        assertThat(counter.nextOrdinal("x"))
-                .as("y and z have evicted x")
-                .isZero();
+        assertThat(counter.nextOrdinal("x")).as("y and z have evicted x").isZero();
     }
 
     private static Bridges bridges(String name, int number) {

@@ -58,8 +58,8 @@ class TakeOverTest {
         }
         Path output = home.resolve("run/ticker-001/output.log");
         long size = Files.size(output);
-        await().untilAsserted(
-                        () -> assertThat(Files.size(output)).as("still printing").isGreaterThan(size));
+        await().untilAsserted(() ->
+                assertThat(Files.size(output)).as("still printing").isGreaterThan(size));
 
         Fixture next = new Fixture(home, new NoQueues(), Fixture.NEVER);
         try (next) {

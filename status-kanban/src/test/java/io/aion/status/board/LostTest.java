@@ -190,7 +190,9 @@ class LostTest extends BoardFixture {
         assertThat(lost(START + 16 * SECOND)).isEqualTo(1);
         board.markDepthsUnknown();
         String pendingId = send("a", START + 20 * SECOND);
-        assertThat(lost(START + 60 * SECOND)).as("the count is frozen while the depths are unknown").isEqualTo(1);
+        assertThat(lost(START + 60 * SECOND))
+                .as("the count is frozen while the depths are unknown")
+                .isEqualTo(1);
         long back = START + 70 * SECOND;
         depths(0, back);
         assertThat(lost(back + SECOND))

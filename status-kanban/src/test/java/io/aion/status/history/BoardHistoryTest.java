@@ -48,8 +48,12 @@ class BoardHistoryTest {
         assertThat(day.watched()).hasSize(288).containsOnlyOnce(true);
         assertThat(day.watched().get(NOW - 12)).isTrue();
         ServiceDay reader = day.services().getFirst();
-        assertThat(reader.handled().get(NOW - 12)).as("30 + 10 kanban in two runs of 10 s").isEqualTo(2.0);
-        assertThat(reader.waiting().get(NOW - 12)).as("7 kanban at each of two instances").isEqualTo(14);
+        assertThat(reader.handled().get(NOW - 12))
+                .as("30 + 10 kanban in two runs of 10 s")
+                .isEqualTo(2.0);
+        assertThat(reader.waiting().get(NOW - 12))
+                .as("7 kanban at each of two instances")
+                .isEqualTo(14);
     }
 
     @Test
@@ -62,7 +66,9 @@ class BoardHistoryTest {
         assertThat(redis.opsForHash().size("aion:history:" + namespace)).isEqualTo(1);
         assertThat(readLastDay(tomorrow).services().getFirst().handled().get(NOW))
                 .isEqualTo(1.0);
-        assertThat(readLastDay(NOON).services()).as("tomorrow's data is hidden if the clock is set back").isEmpty();
+        assertThat(readLastDay(NOON).services())
+                .as("tomorrow's data is hidden if the clock is set back")
+                .isEmpty();
     }
 
     @Test

@@ -135,7 +135,9 @@ class CycleWatchTest {
             assertThat(chrt(5, rabbitmq)).isTrue();
             precedence.apply(inCycle);
             precedence.reset();
-            assertThat(ProcFs.realTimePriority(rabbitmq)).as("the priority that the user set").isEqualTo(5);
+            assertThat(ProcFs.realTimePriority(rabbitmq))
+                    .as("the priority that the user set")
+                    .isEqualTo(5);
         } finally {
             precedence.reset();
             service.destroyForcibly();

@@ -120,9 +120,13 @@ class DeliveryLedgerTest {
         // makeRoom(stream, bytes, now) returns the kanban that it counts as handled in order to make room.
         fillWindow(0);
         assertThat(ledger.hasRoom(STREAM, 1)).isFalse();
-        assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND)).as("the transport has not sent k1 yet").isEmpty();
+        assertThat(ledger.makeRoom(STREAM, 1, 10 * SECOND))
+                .as("the transport has not sent k1 yet")
+                .isEmpty();
         ledger.recordFlush(STREAM);
-        assertThat(ledger.makeRoom(STREAM, 1, SECOND)).as("the 2 s for an answer have not passed").isEmpty();
+        assertThat(ledger.makeRoom(STREAM, 1, SECOND))
+                .as("the 2 s for an answer have not passed")
+                .isEmpty();
         assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND))).containsExactly("k1");
         deliver("k4", 2 * SECOND);
         assertThat(ids(ledger.makeRoom(STREAM, 1, 2 * SECOND)))
@@ -222,7 +226,9 @@ class DeliveryLedgerTest {
         // The boolean says whether the next kanban is a suspect.
         assertThat(ledger.mayDeliver(STREAM, 1, true, 20 * SECOND)).isFalse();
         assertThat(ledger.mayDeliver(STREAM, 1, false, 20 * SECOND)).isFalse();
-        assertThat(ledger.expire(29 * SECOND)).as("the first suspect gets the full 30 s").isEmpty();
+        assertThat(ledger.expire(29 * SECOND))
+                .as("the first suspect gets the full 30 s")
+                .isEmpty();
         assertThat(ids(ledger.expire(30 * SECOND))).containsExactly("k1");
         // The microservice has survived k1, so it gets two suspects at once, which expire after only 2 s.
         deliverSuspect("k2", 30 * SECOND);

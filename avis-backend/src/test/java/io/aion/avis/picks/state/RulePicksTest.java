@@ -168,7 +168,9 @@ class RulePicksTest extends PicksFixture {
         away = false;
         rules(rules.replace("]", ", {name: other, pattern: x}]"));
         pass(6 * MINUTE);
-        assertThat(all()).as("an outage or a new rule does not report the same silence again").isEmpty();
+        assertThat(all())
+                .as("an outage or a new rule does not report the same silence again")
+                .isEmpty();
         rules(rules.replace("5m", "1h"));
         // The outage does not count, so the silence lasts 6 + 6 + 40 = 52 minutes, and then 62.
         pass(40 * MINUTE);

@@ -28,7 +28,9 @@ class PodCompilerTest {
 
     @Test
     void commandIsPassedToTheContainer() {
-        assertThat(container("always: yes").getCommand()).as("the image's default").isEmpty();
+        assertThat(container("always: yes").getCommand())
+                .as("the image's default")
+                .isEmpty();
         assertThat(container("command: [python3, '$(AION_HOME)/main.py']").getCommand())
                 .as("Kubernetes expands the variable")
                 .containsExactly("python3", "$(AION_HOME)/main.py");
