@@ -26,6 +26,7 @@ LANDMARKS = [-0.3, 0.2, 1.3, 0.2, 0.5, 1, -0.2, 1.6, 1.2, 1.6]  # in cells, from
 
 def save(file, side, nodes, constants, outputs):
     """Writes an ONNX model with a square input of `side` pixels. `outputs` maps names to shapes."""
+
     def tensor(name, shape):
         return make_tensor_value_info(name, onnx.TensorProto.FLOAT, shape)
 
