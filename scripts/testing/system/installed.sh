@@ -180,8 +180,9 @@ a_restart_on_a_full_disk_loses_no_kanban() {
   typed 'cd /var/lib/aion; fallocate -l $(($(df -k --output=avail . | tail -n 1) - 200000))K video
     while head -c 5MB /dev/zero >>video; do sleep 0.1; done'
   prints 'aionctl get health' 'AION has stopped RabbitMQ'
-  typed 'systemctl restart aion'
-  typed 'test -e /var/lib/aion/servers/run/no-space; rm /var/lib/aion/video'
+  # The restart releases the package's reserve, so RabbitMQ runs again before the disk is freed.
+  typed 'systemctl restart aion; test ! -e /var/lib/aion/servers/run/no-space'
+  typed 'rm /var/lib/aion/video'
   prints 'aionctl get services -o json' '"waiting" : 2'
   keeps_its_state
   typed 'systemctl stop aion; cd /var/lib; umount aion; mv -T large aion; systemctl start aion'
