@@ -63,6 +63,8 @@ class Run:
         self.over.set()
         for thread in threads:
             thread.join()
+        # After a failed `overload`, the verdict would otherwise wait an hour for the slow receiver.
+        self.operations.overloaded.clear()
 
     def lane(self, steps: list[Step], began: float) -> None:
         for step in steps:
