@@ -6,14 +6,24 @@ import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads limits files and machine lists from disk. */
 public final class LimitsReader {
+
+    /**
+     * A connector's cached machine names.
+     *
+     * @param version the connector's settings and the content of its list
+     */
+    public record ParsedMachines(List<Object> version, List<String> names) {}
 
     private LimitsReader() {}
 
@@ -21,11 +31,25 @@ public final class LimitsReader {
      * Returns the machine names from a connector's {@code machines} file, or an empty list if it has no readable one.
      */
     public static List<String> readMachineNames(Path folder, Microservice service) {
+        return readMachineNames(folder, service, new HashMap<>());
+    }
+
+    /** Like {@link #readMachineNames(Path, Microservice)}, but parses no content that {@code cache} already has. */
+    public static List<String> readMachineNames(Path folder, Microservice service, Map<String, ParsedMachines> cache) {
         if (!(service.readyMade().orElse(null) instanceof ReadyMade connector
                 && connector.settings().get("machines") instanceof String name)) {
             return List.of();
         }
-        return MachineList.of(name, readBytes(folder, name), connector).names();
+        byte[] content = readBytes(folder, name);
+        List<Object> version = List.of(connector, ByteBuffer.wrap(content));
+        return cache.compute(
+                        service.name(),
+                        (_, cached) -> cached != null && cached.version().equals(version)
+                                ? cached
+                                : new ParsedMachines(
+                                        version,
+                                        MachineList.of(name, content, connector).names()))
+                .names();
     }
 
     /**

@@ -56,6 +56,7 @@ public final class CoverageWatch {
     private record CachedRanges(List<Object> version, TagRanges ranges) {}
 
     private final Map<String, CachedRanges> rangesByRule = new HashMap<>();
+    private final Map<String, LimitsReader.ParsedMachines> machinesByReader = new HashMap<>();
     private final RuleHost ruleHost;
     private final ServicesView services;
     private final Clock clock;
@@ -83,6 +84,9 @@ public final class CoverageWatch {
             blindFieldsByRule(true)
                     .forEach((rule, spots) -> coverageByRule.put(rule, new Coverage(spots.size(), spots, Set.of())));
             rangesByRule.keySet().retainAll(coverageByRule.keySet());
+            machinesByReader
+                    .keySet()
+                    .retainAll(services.current().microservices().keySet());
             uncheckedSinceMillis.keySet().retainAll(coverageByRule.keySet());
             warningSinceMillis.keySet().retainAll(coverageByRule.keySet());
         }
@@ -196,7 +200,9 @@ public final class CoverageWatch {
         List<LastReading> readings =
                 readInstances(rule, Rule::lastReadings).flatMap(List::stream).toList();
         List<String> expectedMachines = new SourceGraph(services.current())
-                .expectedMachines(rule, reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader));
+                .expectedMachines(
+                        rule,
+                        reader -> LimitsReader.readMachineNames(ruleHost.servicesDir(), reader, machinesByReader));
         return Coverage.of(ruleHost.limits(rule.name()), readings, expectedMachines, tagRanges(rule), computedAtMillis);
     }
 
