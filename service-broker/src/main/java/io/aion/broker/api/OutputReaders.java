@@ -3,7 +3,6 @@ package io.aion.broker.api;
 import io.aion.broker.api.OutputController.Output;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.reconciler.InstanceReconciler;
-import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.OutputReader;
 import io.aion.broker.runtime.OutputReader.OutputChunk;
@@ -81,10 +80,8 @@ final class OutputReaders implements AutoCloseable {
     }
 
     private void refreshInstances() {
-        Set<InstanceId> currentIds = new HashSet<>();
-        for (InstanceView view : instances.instances()) {
-            InstanceId id = new InstanceId(view.name(), view.number(), view.copy());
-            currentIds.add(id);
+        Set<InstanceId> currentIds = new HashSet<>(instances.ids());
+        for (InstanceId id : currentIds) {
             openIfDue(
                     id,
                     cursors.computeIfAbsent(id, key -> new LogCursor(startPositions.getOrDefault(key.toString(), ""))));

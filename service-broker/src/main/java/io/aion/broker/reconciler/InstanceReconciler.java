@@ -190,6 +190,11 @@ public final class InstanceReconciler implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the IDs of the same instances as {@link #instances}. */
+    public List<InstanceId> ids() {
+        return facts.stream().map(InstanceFacts::id).toList();
+    }
+
     /** Returns the same instances as {@link #instances}, with the facts that explain their state. */
     public List<InstanceFacts> facts() {
         UnaryOperator<Instant> toWallClock = clock.wallTimeConverter();
