@@ -44,13 +44,9 @@ public final class DeadController {
     public List<ParkedKanban> list(
             @RequestParam(defaultValue = "dead") String queue, @RequestParam(defaultValue = "") String flow)
             throws IOException {
-        List<ParkedKanban> parked = deadLetters.list(
+        return deadLetters.listOfFlow(
+                flow,
                 Stream.of(queue.split(",", 2)).map(this::requireParkingQueue).toArray(String[]::new));
-        return flow.isEmpty()
-                ? parked
-                : parked.stream()
-                        .filter(kanban -> kanban.trail().flow().equals(flow))
-                        .toList();
     }
 
     /**

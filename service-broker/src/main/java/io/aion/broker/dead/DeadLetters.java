@@ -87,7 +87,12 @@ public final class DeadLetters implements AutoCloseable {
      * @throws IOException if AION's own virtual host can't be read; other unreadable virtual hosts are logged and
      *     skipped
      */
-    public synchronized List<ParkedKanban> list(String... queueNames) throws IOException {
+    public List<ParkedKanban> list(String... queueNames) throws IOException {
+        return listOfFlow("", queueNames);
+    }
+
+    /** Like {@link #list}, but returns only the kanban of one flow, unless {@code flow} is empty. */
+    public synchronized List<ParkedKanban> listOfFlow(String flow, String... queueNames) throws IOException {
         List<LocatedMessage> messages = new ArrayList<>();
         for (String name : queueNames) {
             for (ParkedQueue source : refreshQueues()) {
@@ -96,6 +101,8 @@ public final class DeadLetters implements AutoCloseable {
                 }
             }
         }
+        messages.removeIf(
+                message -> !flow.isEmpty() && !decode(message).trail().flow().equals(flow));
         return new AbstractList<>() {
             @Override
             public ParkedKanban get(int index) {

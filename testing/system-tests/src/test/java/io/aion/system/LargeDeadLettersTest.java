@@ -14,6 +14,7 @@ import io.aion.testing.OnRabbitMq;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class LargeDeadLettersTest {
     void listsEveryDeadLetterOfALongList() throws Exception {
         // 80 kB as JSON, but about 2 MB as Java objects.
         Kanban kanban = Kanban.of(Map.of("parts", Collections.nCopies(10_000, Map.of("n", 1))));
+        String flow = KanbanId.newFlowId(Clock.systemUTC());
         try (Device device = Device.onShared(folder)) {
             device.apply("microservices: {press: {always: yes}}\n");
             await().atMost(Progress.LIMIT)
@@ -41,7 +43,9 @@ class LargeDeadLettersTest {
             try (KanbanSender sender =
                     KanbanSender.open(new BrokerAddress(device.amqp()), SenderSettings.DEFAULT, Clock.systemUTC())) {
                 for (int i = 0; i < COUNT; i++) {
-                    Trail trail = Trail.first(KanbanId.newFlowId(Clock.systemUTC()), "press", 1, 0);
+                    // Only the first kanban belongs to another flow.
+                    String id = KanbanId.newFlowId(Clock.systemUTC());
+                    Trail trail = new Trail(id, i == 0 ? id : flow, List.of(), "press", 1, 0, 0, 0, "");
                     sender.send(PublishTarget.forDeadLetters("before.press.001"), kanban, trail)
                             .join();
                 }
@@ -51,6 +55,7 @@ class LargeDeadLettersTest {
                     .allSatisfy(letter -> assertThat(
                                     letter.at("/kanban/metadata/parts").size())
                             .isEqualTo(10_000));
+            assertThat(device.get("/api/dead?flow=" + flow).values()).hasSize(COUNT - 1);
         }
     }
 }
