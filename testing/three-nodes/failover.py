@@ -110,8 +110,10 @@ def main(project: Path, folder: Path) -> None:
     in_background(http.server.ThreadingHTTPServer(("127.0.0.1", OUTLET), Outlet).serve_forever)
     in_background(send_readings)
     await_true("readings flow", lambda: len(alarm_times) > 10 and is_current())
-    # An exclusive queue, such as that of the rules' probe, holds no kanban and can't be replicated.
-    classic = [queue["name"] for queue in manage("/queues/plant") if queue["type"] == "classic" and not queue["exclusive"]]
+    queues = manage("/queues/plant")
+    # The rules' probe has the only exclusive queue. It holds no kanban, and RabbitMQ can't replicate it.
+    probe = next((queue for queue in queues if queue["exclusive"] and queue["name"].startswith("amq.gen-")), None)
+    classic = [queue["name"] for queue in queues if queue["type"] == "classic" and queue is not probe]
 
     pauses = []
     for node in NODES:
