@@ -142,8 +142,9 @@ public record MovedEdges(
     }
 
     /**
-     * Returns whether a rejected kanban could arrive twice after this insertion between the two files. It can't if the
-     * only route that changes leads to the full queue, which has not taken that kanban.
+     * Returns whether a kanban that a full queue has rejected could reach a receiver twice, if its sender retries it
+     * after the edit from {@code before} to {@code after}. The sender's other receivers already have that kanban. So
+     * the retry is safe if the edit removes only the sender's edge to the full queue.
      */
     public boolean mayDuplicate(Rejection rejection, ServicesFile before, ServicesFile after) {
         return senders.contains(rejection.sender())

@@ -29,8 +29,8 @@ public final class UpstreamTracker {
     private final Map<Instance, OutstandingWindows> windowsByRule = new ConcurrentHashMap<>();
 
     /**
-     * When the input of each stopped rule last went through a detour, in epoch milliseconds. The kanban that were
-     * overtaken then may arrive only after a further edit has restarted the rule.
+     * When the input of each stopped rule last went through a detour, in epoch milliseconds. A detour delays kanban,
+     * which may still be on their way when the next edit restarts the rule. The rule needs this time to accept them.
      */
     private final Map<Instance, Long> lastDetourAtByRule = new ConcurrentHashMap<>();
 
