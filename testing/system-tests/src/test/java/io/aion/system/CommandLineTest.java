@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.testing.OnRabbitMq;
+import io.aion.topology.Names;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +58,27 @@ class CommandLineTest {
                         () -> Snapshot.processes(device),
                         processes -> processes.size() == 6
                                 && processes.values().stream().allMatch(one -> one.startsWith("running")));
+        awaitConsumersInStatistics();
         before = Snapshot.of(device);
+    }
+
+    /**
+     * RabbitMQ's statistics lag by seconds. While they show the backlog from before a receiver started, a file without
+     * that receiver gets a warning about stranded kanban.
+     */
+    private void awaitConsumersInStatistics() {
+        for (String service : List.of("middle", "sink")) {
+            String path = "/queues/" + device.host().name() + "/" + Names.beforeQueue(service, 1);
+            await("RabbitMQ reports the consumer of " + service)
+                    .atMost(Progress.LIMIT)
+                    .until(() -> device.host().api().get(path).path("consumers").asInt(0) > 0);
+        }
+        byte[] otherServices = "microservices: {sensor: {startup: yes}}".getBytes(StandardCharsets.UTF_8);
+        await("the service broker has read those statistics")
+                .atMost(Progress.LIMIT)
+                .until(() -> device.change("PUT", "/api/file?dryRun=true", otherServices)
+                        .path("faults")
+                        .isEmpty());
     }
 
     /** Checks that the tests lost and duplicated no kanban. */
