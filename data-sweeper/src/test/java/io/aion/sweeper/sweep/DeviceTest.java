@@ -55,13 +55,16 @@ class DeviceTest {
     Path folder;
 
     private int devices;
+    private int deletedFiles;
 
     @Test
     void sweepNeverDeletesFilesInUseOrOutsideData() {
-        Seeds.forEach(15, random -> check(random, Files.createDirectory(folder.resolve("d" + devices++))));
+        int runs = Seeds.forEach(15, random -> check(random, Files.createDirectory(folder.resolve("d" + devices++))));
+        // A sweeper that deletes nothing would pass all other checks. A single seed may have nothing to delete.
+        assertThat(deletedFiles).as("deleted files").isGreaterThanOrEqualTo(runs - 1);
     }
 
-    private static void check(Random random, Path top) throws Exception {
+    private void check(Random random, Path top) throws Exception {
         Path home = Files.createDirectories(top.resolve("home"));
         Path outside = Files.createDirectories(top.resolve("outside/day"));
         Files.createDirectories(home.resolve("config"));
@@ -89,6 +92,7 @@ class DeviceTest {
                     .collect(Collectors.toSet());
             assertThat(deleted).matches(all -> all.stream().noneMatch(world.needed()::contains), "needed by no kanban");
             assertThat(deleted).matches(all -> all.stream().noneMatch(open::containsKey), "open in no process");
+            deletedFiles += deleted.size();
         }
         assertThat(outside.resolve("1")).exists();
         assertThat(outside.resolveSibling("precious")).exists();

@@ -105,12 +105,10 @@ class FullDiskTest {
         try (Sweeper sweeper = sweeper()) {
             SweepPlan plan = sweeper.plan().get(50, TimeUnit.SECONDS);
             assertThat(plan.disks().getFirst().usedPercent()).isEqualTo(100);
-            // Gives the automatic sweep 20 s to free the space, and then requests one more sweep.
             sweeper.start();
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (new DiskMeter(home).usage().usedBytesPercent() > 70.5 && System.nanoTime() < end) {
-                Thread.onSpinWait();
-            }
+            await().atMost(Duration.ofSeconds(50))
+                    .until(() -> new DiskMeter(home).usage().usedBytesPercent() <= 70.5);
+            // Returns after the automatic sweep has ended.
             sweeper.sweep().get(50, TimeUnit.SECONDS);
         }
         DiskUsage usage = new DiskMeter(home).usage();

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -291,6 +292,10 @@ class SweeperTest {
             }
             Files.createFile(camera.resolve("f" + i / 1_000).resolve("n" + i));
         }
+        List<String> newest = IntStream.range(0, 10).mapToObj(i -> "newest" + i).toList();
+        for (String name : newest) {
+            Files.setLastModifiedTime(file(name), FileTime.from(Instant.now().plusSeconds(3_600)));
+        }
         restartAfter(MONTH);
         AtomicInteger vanished = new AtomicInteger();
         Thread other = Thread.ofPlatform().start(() -> {
@@ -302,9 +307,9 @@ class SweeperTest {
         sweep();
         other.join();
         // Each file that vanishes between two passes can let another file stay.
-        assertThat(remainingFiles().size()).isBetween(0, vanished.get() + 10);
+        assertThat(remainingFiles().size()).isBetween(10, vanished.get() + 10);
         sweep();
-        assertThat(remainingFiles().size()).isLessThanOrEqualTo(10);
+        assertThat(remainingFiles()).isEqualTo(newest);
     }
 
     /** This is more than a device usually has in one folder, but some programs never create a second folder. */
