@@ -34,8 +34,9 @@ public final class DiskMeter {
     public DiskUsage usageWithoutInodes() {
         File disk = folder.toFile();
         long available = disk.getUsableSpace();
-        // The total excludes the blocks that are reserved for root.
-        return new DiskUsage(disk.getTotalSpace() - disk.getFreeSpace() + available, available, 0, 0);
+        // A write between the two readings can make the difference negative.
+        long reservedForRoot = Math.max(0, disk.getFreeSpace() - available);
+        return new DiskUsage(disk.getTotalSpace() - reservedForRoot, available, 0, 0);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,24 @@ class FullDiskTest {
         } catch (IOException e) {
             assertThat(home.toFile().getUsableSpace()).isLessThan(4096);
         }
+    }
+
+    @Test
+    void diskNeverLooksLargerThanItIsWhileFilesAreWritten() throws Exception {
+        FutureTask<Path> writer = new FutureTask<>(() -> {
+            for (int i = 0; i < 500; i++) {
+                Files.delete(write("Data/camera_1/own", 1_000_000, 0));
+            }
+            return home;
+        });
+        Thread.ofPlatform().start(writer);
+        long largestBytes = 0;
+        while (!writer.isDone()) {
+            largestBytes = Math.max(
+                    largestBytes, new DiskMeter(home).usageWithoutInodes().totalBytes());
+        }
+        writer.get();
+        assertThat(largestBytes).isBetween(1L, home.toFile().getTotalSpace());
     }
 
     @Test
