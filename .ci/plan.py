@@ -4,6 +4,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+MAIN_LANE = "main"
+
 
 @dataclass(frozen=True)
 class Suite:
@@ -15,6 +17,7 @@ class Suite:
     always: bool = False
     paths: Sequence[str] = ()
     needs: Sequence[str] = ()
+    lane: str = MAIN_LANE
 
     def is_affected_by(self, changed_files: Collection[str]) -> bool:
         """Returns whether any changed file matches the suite's paths."""
@@ -70,6 +73,18 @@ def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[
         runs = limits.fits(suite, sum(choice.suite.seconds for choice in choices.values() if choice.runs))
         choices.setdefault(suite.name, Choice(suite, runs, reason if runs else f"no time in this run, although {reason}"))
     return [*choices.values(), *(Choice(suite, False, "its paths have not changed") for suite in suites if suite.name not in choices)]
+
+
+def stages(suites: Sequence[Suite]) -> list[dict[str, list[Suite]]]:
+    """Groups suites into stages, which run one after the other. A stage maps each of its lanes, which run side by side, to their suites.
+
+    The `always` suites run first and alone, because they keep two cores busy, and download what the other lanes need for their builds.
+    """
+    first: dict[str, list[Suite]] = {}
+    second: dict[str, list[Suite]] = {}
+    for suite in suites:
+        (first if suite.always else second).setdefault(suite.lane, []).append(suite)
+    return [first, second]
 
 
 def rotation_number(commit_times: Collection[int], span_seconds: int) -> int:

@@ -23,25 +23,28 @@ class Result:
 
 
 class CommitResults:
-    """The results of one commit, in a JSON file."""
+    """The results of one commit. Each suite has its own JSON file, so that several lanes can store results at once."""
 
-    def __init__(self, file: Path) -> None:
-        """Reads the file, if it exists."""
-        self.file = file
-        stored = json.loads(file.read_text("utf-8")) if file.exists() else {}
-        self.by_suite = {name: Result(**fields) for name, fields in stored.items()}
+    def __init__(self, folder: Path) -> None:
+        """Uses the folder, which need not exist yet."""
+        self.folder = folder
 
-    def passed(self) -> dict[str, Result]:
-        """Returns the results of the suites whose latest run has passed."""
-        return {name: result for name, result in self.by_suite.items() if result.outcome == PASSED}
+    def get(self, name: str, since: float = 0) -> Result | None:
+        """Returns the result of the suite's latest run, or None if no run has ended after `since`, in seconds since the epoch."""
+        file = self.folder / f"{name}.json"
+        return Result(**json.loads(file.read_text("utf-8"))) if file.exists() and file.stat().st_mtime >= since else None
+
+    def has_passed(self, name: str) -> bool:
+        """Returns whether the suite's latest run has passed."""
+        result = self.get(name)
+        return result is not None and result.outcome == PASSED
 
     def add(self, name: str, result: Result) -> Result:
         """Stores a result, and returns it with the number of earlier failures."""
-        if previous := self.by_suite.get(name):
+        if previous := self.get(name):
             result = replace(result, earlier_failures=previous.earlier_failures + (previous.outcome == FAILED))
-        self.by_suite[name] = result
-        self.file.parent.mkdir(parents=True, exist_ok=True)
-        draft = self.file.with_suffix(".new")
-        draft.write_text(json.dumps({suite: asdict(kept) for suite, kept in self.by_suite.items()}, indent=1), "utf-8")
-        draft.replace(self.file)
+        self.folder.mkdir(parents=True, exist_ok=True)
+        draft = self.folder / f"{name}.new"
+        draft.write_text(json.dumps(asdict(result)), "utf-8")
+        draft.replace(draft.with_suffix(".json"))
         return result

@@ -6,9 +6,10 @@ import subprocess
 import tempfile
 import tomllib
 import unittest
+import zlib
 from pathlib import Path
 
-from plan import Suite, TimeLimits, plan, rotation_number
+from plan import Suite, TimeLimits, plan, rotation_number, stages
 
 HERE = Path(__file__).resolve().parent
 # All times are in seconds. The suites that a run chooses must fit into the budget.
@@ -50,6 +51,11 @@ class Plan(unittest.TestCase):
         self.assertEqual(planned_suites(times=TimeLimits(1, 1, 1)), ["unit"])
         # After 80 of the 100 s, only the `always` suite and the 20 s suite may start.
         self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
+
+    def test_always_suites_run_before_the_lanes(self):
+        unit, go, page, _ = SUITES
+        cluster = Suite("cluster", "", 10, lane="cluster")
+        self.assertEqual(stages([go, cluster, unit, page]), [{"main": [unit]}, {"main": [go, page], "cluster": [cluster]}])
 
 
 class Table(unittest.TestCase):
@@ -104,6 +110,10 @@ class Run(unittest.TestCase):
             times = {{budget = 500, whole_run = 600, slack = 2}}
             suites.page = {{seconds = 1, paths = ["page"], {page}}}
             suites.go = {{seconds = 1, paths = ["go"], {go}}}""")
+        (project / "scripts").mkdir()
+        (project / "scripts/build").write_text("#!/bin/sh\ntest ! -e .run/ci/broken-build\n")
+        (project / "scripts/build").chmod(0o755)
+        self.addCleanup(shutil.rmtree, f"/var/tmp/aion-lanes-{zlib.crc32(bytes(project.resolve()))}", ignore_errors=True)
         (project / ".gitignore").write_text(".run/\n")
         for day, file in enumerate(["go", "page"], 1):
             (project / file).touch()
@@ -154,7 +164,8 @@ class Run(unittest.TestCase):
             self.assertRegex(output, "FAILED page this machine can't run it.* passed go")
 
     def test_the_gate_continues_after_an_interruption(self):
-        interrupts_once = 'command = "mkdir .run/interrupted && kill $PPID && sleep 1000; true"'
+        # The suite's parent is its lane, whose parent is .ci/run.
+        interrupts_once = 'command = "mkdir .run/interrupted && kill $(ps -o ppid= $PPID) && sleep 1000; true"'
         code, output = self.run_ci(interrupts_once, 'command = "mkdir -p .run && echo ran >>.run/page"', "--all")
         self.assertEqual(code, 143, output)  # 128 + SIGTERM
         code, output = self.run_again("--all")
@@ -182,3 +193,32 @@ class Run(unittest.TestCase):
         code, output = self.run_ci('command = "echo changed >go"', 'command = "true"', "--all")
         self.assertEqual(code, 1, output)
         self.assertIn("FAILED go the clone no longer equals the commit", output)
+
+    def test_lanes_run_side_by_side_in_separate_clones(self):
+        # Each suite waits until the other one has started, and mkdir fails if they share a clone.
+        meets = 'command = "mkdir .run/mine && touch .run/ci/{} && until [ -e .run/ci/{} ]; do sleep 0.1; done"'
+        code, output = self.run_ci(meets.format("go", "page") + ', lane = "other"', meets.format("page", "go"), "--all")
+        self.assertEqual(code, 0, output)
+
+    def test_a_lane_tests_the_current_commit_and_its_failure_is_repeated(self):
+        self.assertEqual(self.run_ci('command = "cat go; test ! -s go", lane = "other"', 'command = "true"', "--all")[0], 0)
+        (self.project / "go").write_text("changed")
+        commit = "git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qam test"
+        subprocess.run(commit, shell=True, check=True, cwd=self.project)
+        code, output = self.run_again("--all")
+        self.assertEqual(code, 1, output)
+        self.assertRegex(output, "the last output of go: changed .* FAILED go ended with 1")
+
+    def test_an_earlier_result_does_not_hide_a_lane_that_stopped_early(self):
+        self.assertEqual(self.run_ci('command = "true", lane = "other"', 'command = "true"', "go", "page")[0], 0)
+        (self.project / ".run/ci/broken-build").touch()
+        code, output = self.run_again("go", "page")
+        self.assertEqual(code, 1, output)
+        self.assertIn("FAILED go its lane stopped early", output)
+
+    def test_an_interruption_stops_the_suites_of_all_lanes(self):
+        waits = """command = "trap 'touch .run/ci/stopped' TERM; sleep 1000 & touch .run/ci/started; wait", lane = "other" """
+        interrupts = 'command = "until [ -e .run/ci/started ]; do sleep 0.1; done; kill $(ps -o ppid= $PPID); sleep 1000"'
+        code, output = self.run_ci(waits, interrupts, "--all")
+        self.assertEqual(code, 143, output)  # 128 + SIGTERM
+        self.assertTrue((self.project / ".run/ci/stopped").exists())

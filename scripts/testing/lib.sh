@@ -10,11 +10,11 @@ same() { [ "$1" = "$2" ] || bad "expected '$2', got '$1'"; }
 refused() { if output=$("$@" 2>&1); then bad "expected a failure of: $*"; fi; }
 
 # free_base: a number for --ports whose ports nobody listens on. It is reserved in `work`, because the test beside this one may have
-# chosen a number and not listen yet.
+# chosen a number and not listen yet. Suites with fixed ports use lower numbers.
 free_base() {
   local base
   while :; do
-    base=$((12000 + RANDOM % 80 * 100))
+    base=$((16200 + RANDOM % 38 * 100))
     ! { none_open $((base + 10)) $((base + 24)) $((base + 70)) $((base + 80)) $((base + 90)) && mkdir "$work/ports-$base" 2>/dev/null; } || break
   done
   echo "$base"

@@ -123,7 +123,7 @@ documented() {
 free_base() {
   local base
   while :; do
-    base=$((12000 + RANDOM % 80 * 100))
+    base=$((16200 + RANDOM % 38 * 100))
     ! none_open $((base + 10)) $((base + 70)) $((base + 80)) $((base + 90)) || break
   done
   echo "$base"
