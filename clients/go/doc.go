@@ -22,4 +22,4 @@
 package kanban
 
 // Version of this client, as RabbitMQ's management shows it.
-const Version = "0.1.0"
+const Version = "0.2.0"
