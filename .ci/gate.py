@@ -7,10 +7,10 @@ from pathlib import Path
 
 from execution import PROJECT, git, log, run, run_suite
 from plan import MAIN_LANE, Suite, TimeLimits, stages
-from results import FAILED, PASSED, CommitResults, Result
+from results import FAILED, CommitResults, Result
 
 # Outside the project, because .ci/as-user changes the owner of everything in the project's folder.
-LANE_CLONES = Path(f"/var/tmp/aion-lanes-{zlib.crc32(bytes(PROJECT))}")  # noqa: S108
+LANE_CLONES = Path(f"/var/tmp/aion-lanes-{zlib.crc32(bytes(PROJECT))}")
 SHARED_FOLDER = ".run/ci"  # has the tools that .ci/install installs, the logs and the results
 
 

@@ -96,6 +96,15 @@ def server(command, ready, stop=signal.SIGKILL, **options):
 
 
 @contextlib.contextmanager
+def redis_server(folder):
+    """Runs an empty Redis in the folder during the `with` block, and yields its port."""
+    port = free_port()
+    command = [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
+    with server(command, lambda: is_listening(port), cwd=folder):
+        yield port
+
+
+@contextlib.contextmanager
 def simulator(name):
     """Runs the connector's machine simulator and yields its port."""
     port = free_port()

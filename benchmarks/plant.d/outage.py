@@ -8,6 +8,7 @@ RabbitMQ and AION before and after the padding. Finally it restarts PostgreSQL a
 import asyncio
 import contextlib
 import gzip
+import os
 import shutil
 import signal
 import subprocess
@@ -67,7 +68,26 @@ class OutageRun:
 
     def measure_recoveries(self) -> str:
         """Kills RabbitMQ and then AION's all-in-one process, and returns both recovery times as a table cell."""
-        return "; ".join(f"{self.seconds_to_alarm(kill):.0f} s" for kill in (self.aion.kill_rabbitmq, self.aion.kill_all_in_one))
+        return "; ".join(f"{self.seconds_to_alarm(kill):.0f} s" for kill in (self.kill_rabbitmq, self.kill_all_in_one))
+
+    def kill_rabbitmq(self) -> None:
+        """Kills RabbitMQ, whose process is the Erlang VM `beam`, and starts it again."""
+        self._kill("beam")
+        self.aion.start_servers()
+
+    def kill_all_in_one(self) -> None:
+        """Kills AION's all-in-one process, and starts it again."""
+        self._kill("all-in-one")
+        self.aion.stop(signal.SIGKILL)
+        self.aion.start()
+
+    def _kill(self, name: str) -> None:
+        os.kill(int((self.aion.state / f"run/{name}.pid").read_text().split()[0]), signal.SIGKILL)
+
+    def replace_in_services(self, old: str, new: str) -> None:
+        file, aionctl = self.aion.services, self.aion.clone / "scripts/aionctl"
+        file.write_text(file.read_text().replace(old, new))
+        subprocess.run(["env", f"STATE={self.aion.state}", aionctl, "apply", "-f", file], stdout=sys.stderr, check=True)
 
     def seconds_to_alarm(self, kill: Callable[[], None]) -> float:
         start = time.monotonic()
@@ -133,7 +153,7 @@ def main(run: OutageRun, readings: int, pg_ctl: list[str]) -> None:
     plant = run.plant
     run.wait_until_stored(1)
     run.query("ALTER TABLE aion ADD arrival BIGSERIAL")
-    run.aion.replace_in_services(NORMAL_POLLING, FAST_POLLING)
+    run.replace_in_services(NORMAL_POLLING, FAST_POLLING)
     run.wait_until_stored(sum(plant.reading_counts) + 15_000)  # warms up the JIT compilers
     threading.Thread(target=consume_aion_alarms, args=(plant, run.disk.parent), daemon=True).start()
     footprints, readings_at_start, start = [run.measure_footprint()], sum(plant.reading_counts), time.monotonic()
@@ -157,7 +177,7 @@ def main(run: OutageRun, readings: int, pg_ctl: list[str]) -> None:
     print(f"| from a kill of RabbitMQ, and of all-in-one, to a fresh alarm | {run.measure_recoveries()} |")
     real_readings = sum(plant.reading_counts)
     run.wait_until_packed(real_readings)
-    run.aion.replace_in_services(FAST_POLLING, NORMAL_POLLING)
+    run.replace_in_services(FAST_POLLING, NORMAL_POLLING)
 
     footprints += run.pad_spill(THREE_DAYS_OF_READINGS - readings)
     packs = run.count_messages(SPILL_QUEUE)
@@ -180,5 +200,5 @@ def format_growth(footprints: list[Footprint]) -> str:
 
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # exit cleanly, so that AION is stopped too
-    with contextlib.closing(AionRun(Path(sys.argv[1], "aion"), int(sys.argv[2]))) as aion:
+    with AionRun(Path(sys.argv[1], "aion/services.yml"), Path(sys.argv[1], "aion/state"), int(sys.argv[2])) as aion:
         main(OutageRun(aion, Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])), int(sys.argv[4]), sys.argv[5:])

@@ -174,5 +174,5 @@ def main(work: Path, first_port: int, plc_count: int, node_red: Path, seconds: i
 if __name__ == "__main__":
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # exit cleanly, so that AION and Node-RED are stopped too
     resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))  # each PLC needs two file descriptors
-    with contextlib.closing(AionRun(Path(sys.argv[1], "aion"), int(sys.argv[2]))):
+    with AionRun(Path(sys.argv[1], "aion/services.yml"), Path(sys.argv[1], "aion/state"), int(sys.argv[2])):
         main(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3]), Path(sys.argv[4]), int(sys.argv[5]))

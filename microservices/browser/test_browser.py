@@ -21,7 +21,7 @@ import numpy as np
 import pytest
 import redis
 from aion import ids
-from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
+from conftest import WAIT_SECONDS, free_port, redis_server, until
 from websockets.asyncio import client
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
@@ -84,9 +84,7 @@ def put_frame(device, picture, **metadata):
 
 @pytest.fixture
 def cache(monkeypatch, tmp_path):
-    port = free_port()
-    command = [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
-    with server(command, lambda: is_listening(port), cwd=tmp_path), redis.Redis("127.0.0.1", port) as client:
+    with redis_server(tmp_path) as port, redis.Redis("127.0.0.1", port) as client:
         monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
         monkeypatch.setenv("REDIS_PORT", str(port))
         yield client

@@ -22,7 +22,7 @@ import onnxruntime
 import pytest
 import redis
 from aion import ids
-from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
+from conftest import WAIT_SECONDS, redis_server, until
 from detectors import OnnxDetector
 from expectations import Expectations
 from PIL import Image
@@ -109,9 +109,8 @@ def test_live_view_shows_the_lines_and_zones_of_a_tracking_rule_and_an_unknown_l
     shapes = {"door": "0.5,0.3 0.9,0.3", "press": "0,0.7 0.4,0.7 0.4,1"}
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": "persn", "anyCase": True}], "tracks": [shapes]}))
     monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
-    monkeypatch.setenv("REDIS_PORT", str(port := free_port()))
-    command = [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""]
-    with server(command, lambda: is_listening(port), cwd=tmp_path):
+    with redis_server(tmp_path) as port:
+        monkeypatch.setenv("REDIS_PORT", str(port))
         cache = redis.Redis("127.0.0.1", port)
         device.start("model", {"file": yolo})
         device.await_outage_report("'persn'")

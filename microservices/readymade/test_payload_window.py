@@ -11,7 +11,7 @@ import aion
 import pytest
 from aion import payloads
 from aion.store import Store
-from conftest import free_port, is_listening, require_program, server
+from conftest import redis_server
 
 from readymade.payload_window import MAX_SPARES, PayloadWindow
 
@@ -60,10 +60,7 @@ def here(request, tmp_path):
     if request.param == "file":
         yield aion.Environment("", "gate", home=tmp_path, payload_in_cache=0)
         return
-    port = free_port()
-    with server(
-        [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
-    ):
+    with redis_server(tmp_path) as port:
         yield aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port)
 
 

@@ -17,7 +17,7 @@ import pytest
 from aion import ids
 from aion.log import about
 from aion.sender import Trail
-from conftest import WAIT_SECONDS, free_port, is_listening, require_program, server, until
+from conftest import WAIT_SECONDS, free_port, redis_server, until
 
 from readymade import periodic_frames
 from readymade.periodic_frames import FrameRate, FrameSkipper
@@ -79,10 +79,7 @@ def fault(here, per_second, every_nth, reading=True):
 
 
 def test_slowed_camera_is_a_fault_unless_its_only_reader_is_a_busy_connector(tmp_path, monkeypatch):
-    port = free_port()
-    with server(
-        [require_program("redis-server", "redis-server"), "--bind", "127.0.0.1", "--port", str(port), "--save", ""], lambda: is_listening(port)
-    ):
+    with redis_server(tmp_path) as port:
         here, id = aion.Environment("", "gate", home=tmp_path, redis_host="127.0.0.1", redis_port=port), ids.first_id(0)
         # 3 frames per second for 10 s, of which every tenth is sent.
         assert "a later service is too slow, so only 3 of 30 frames" in fault(here, 3, 10)

@@ -6,12 +6,12 @@ import itertools
 import json
 import os
 import signal
-import subprocess
 import sys
 import time
 import urllib.parse
 from pathlib import Path
 
+from aion_run import AionRun
 from servers import AMQP, BALANCER, MANAGEMENT, MONGODB, NODES, SENTINEL, Servers, await_true, call, in_background, manage
 
 INLET, OUTLET, AION_PORTS = 18001, 18002, 18100
@@ -53,8 +53,8 @@ def send_readings() -> None:
         time.sleep(0.5)
 
 
-def start_aion(project: Path, folder: Path) -> None:
-    """Starts AION with the team's user, the load balancer, Sentinel and the replica set."""
+def aion_on_the_nodes(folder: Path) -> AionRun:
+    """Returns an AION that uses the team's user, the load balancer, Sentinel and the replica set."""
     (folder / "state/home").mkdir(parents=True)
     (folder / "state/home/ready-made").symlink_to(os.environ["AION_READY_MADE_HOME"])
     sentinels = ",".join(f"127.0.0.1:{SENTINEL + node}" for node in NODES)
@@ -65,10 +65,8 @@ def start_aion(project: Path, folder: Path) -> None:
         "AION_REDIS_URL": f"redis-sentinel://{sentinels}/1#plant",
         "AION_MONGODB_URL": f"mongodb://{members}/aion?replicaSet=plant",
     }
-    command = [f"{project}/scripts/run", "--provider", "environment", "--ports", str(AION_PORTS), "--state", f"{folder}/state"]
-    command += ["--services", str(Path(__file__).with_name("services.yml")), "--", "sleep", "infinity"]
-    with (folder / "aion.log").open("w") as log:
-        subprocess.Popen(command, env=os.environ | addresses, stdout=log, stderr=log)
+    services = Path(__file__).with_name("services.yml")
+    return AionRun(services, folder / "state", AION_PORTS, provider="environment", variables=addresses, log=folder / "aion.log")
 
 
 def is_current() -> bool:
@@ -102,11 +100,12 @@ def fail_node(servers: Servers, node: int, number: signal.Signals) -> float:
     return pause
 
 
-def main(project: Path, folder: Path) -> None:
+def main(folder: Path) -> None:
     """Runs the test, and exits with a message if it fails."""
     servers = Servers(folder)
     print("RabbitMQ", manage("/overview")["rabbitmq_version"])
-    start_aion(project, folder)
+    aion = aion_on_the_nodes(folder)
+    aion.start()
     in_background(http.server.ThreadingHTTPServer(("127.0.0.1", OUTLET), Outlet).serve_forever)
     in_background(send_readings)
     await_true("readings flow", lambda: len(alarm_times) > 10 and is_current())
@@ -139,4 +138,4 @@ def main(project: Path, folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]), Path(sys.argv[2]))
+    main(Path(sys.argv[1]))

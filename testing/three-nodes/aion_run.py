@@ -1,0 +1,1 @@
+../aion_run.py
