@@ -145,7 +145,7 @@ def test_oauth_token_is_reused_until_the_server_refuses_it(device, site, certifi
 def test_invalid_url_exits_with_an_error_that_does_not_reveal_it(device):
     device.start("webhook", {"url": "sesame"})
     assert device.process.wait(WAIT_SECONDS) == 1
-    assert "'url' is not a URL" in device.log and "sesame" not in device.log
+    assert "the setting 'url'" in device.log and "sesame" not in device.log
 
 
 def listening(device, context=None, **settings):
