@@ -3,6 +3,7 @@
 import multiprocessing
 import time
 import zlib
+from dataclasses import replace
 from pathlib import Path
 
 from execution import PROJECT, git, log, run, run_suite
@@ -80,7 +81,7 @@ def run_named(suites: list[Suite], limits: TimeLimits, *, resume: bool) -> dict[
         log(f"already passed on this commit: {', '.join(suite.name for suite in suites if suite not in pending)}")
     start = time.time()
     for lanes in stages(pending):
-        run_stage(lanes, limits, commit, kept)
+        run_stage(lanes, replace(limits, lanes=len(lanes)), commit, kept)
     # A lane that has crashed stores no results. An earlier result must not stand in for them.
     stored = {suite.name: kept.get(suite.name, since=start if suite in pending else 0) for suite in suites}
     return {name: result or Result(FAILED, "its lane stopped early; the reason stands above") for name, result in stored.items()}

@@ -35,10 +35,11 @@ class TimeLimits:
     budget: int
     whole_run: int
     slack: int
+    lanes: int = 1  # not in the table: the number of lanes that share the cores
 
     def timeout_for(self, suite: Suite, elapsed: float) -> float:
         """Returns how long a suite may run before it is considered hung."""
-        return min(3 * suite.seconds + self.slack, self.whole_run - elapsed)
+        return self.lanes * min(3 * suite.seconds + self.slack, self.whole_run - elapsed)
 
     def fits(self, suite: Suite, elapsed: float) -> bool:
         """Returns whether the suite may still start after `elapsed` seconds of planned or actual run time."""

@@ -52,6 +52,10 @@ class Plan(unittest.TestCase):
         # After 80 of the 100 s, only the `always` suite and the 20 s suite may start.
         self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
 
+    def test_time_limit_grows_with_the_number_of_lanes(self):
+        # Three times the 40 s of `unit`, plus 5 s of slack.
+        self.assertEqual([TimeLimits(100, 250, 5, lanes).timeout_for(SUITES[0], 0) for lanes in (1, 3)], [125, 375])
+
     def test_always_suites_run_before_the_lanes(self):
         unit, go, page, _ = SUITES
         cluster = Suite("cluster", "", 10, lane="cluster")
