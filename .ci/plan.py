@@ -18,6 +18,7 @@ class Suite:
     paths: Sequence[str] = ()
     needs: Sequence[str] = ()
     lane: str = MAIN_LANE
+    alone: bool = False
 
     def is_affected_by(self, changed_files: Collection[str]) -> bool:
         """Returns whether any changed file matches the suite's paths."""
@@ -79,12 +80,12 @@ def plan(suites: Sequence[Suite], limits: TimeLimits, changed_files: Collection[
 def stages(suites: Sequence[Suite]) -> list[dict[str, list[Suite]]]:
     """Groups suites into stages, which run one after the other. A stage maps each of its lanes, which run side by side, to their suites.
 
-    The `always` suites run first and alone, because they keep two cores busy, and download what the other lanes need for their builds.
+    The first stage has the `alone` and `always` suites. The latter keep two cores busy, and download what the lanes need for their builds.
     """
     first: dict[str, list[Suite]] = {}
     second: dict[str, list[Suite]] = {}
     for suite in suites:
-        (first if suite.always else second).setdefault(suite.lane, []).append(suite)
+        (first if suite.always or suite.alone else second).setdefault(suite.lane, []).append(suite)
     return [first, second]
 
 

@@ -56,10 +56,10 @@ class Plan(unittest.TestCase):
         # Three times the 40 s of `unit`, plus 5 s of slack.
         self.assertEqual([TimeLimits(100, 250, 5, lanes).timeout_for(SUITES[0], 0) for lanes in (1, 3)], [125, 375])
 
-    def test_always_suites_run_before_the_lanes(self):
+    def test_always_and_alone_suites_run_before_the_lanes(self):
         unit, go, page, _ = SUITES
-        cluster = Suite("cluster", "", 10, lane="cluster")
-        self.assertEqual(stages([go, cluster, unit, page]), [{"main": [unit]}, {"main": [go, page], "cluster": [cluster]}])
+        cluster, browser = Suite("cluster", "", 10, lane="cluster"), Suite("browser", "", 10, alone=True)
+        self.assertEqual(stages([go, cluster, unit, page, browser]), [{"main": [unit, browser]}, {"main": [go, page], "cluster": [cluster]}])
 
 
 class Table(unittest.TestCase):
