@@ -9,7 +9,8 @@ import pika
 from fields import plain
 from values import Differs, short
 
-PATIENCE = 60  # seconds for what has to come: a process may have to be started for it, beside many others
+# Seconds to wait for a message. A step may need two starts of a JVM, each up to 25 s on busy cores, and the pause that AION makes between them.
+PATIENCE = 120
 HOUR = 3_600_000_000
 UNUSED = 60_000  # milliseconds after which RabbitMQ deletes what a case has listened with
 TIMES = ("aion-sent", "aion-entered", "aion-left", "aion-dead-time")
