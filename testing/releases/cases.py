@@ -278,7 +278,8 @@ def published(tree: Path) -> Iterator[tuple[str, Files]]:
         for number, block in enumerate(re.findall(r"(?ms)^```\w*\n(.*?)^```", page.read_text("utf-8")), 1):
             name = f"{page.relative_to(tree)}#{number}"
             if re.search(r"(?m)^microservices:", block):
-                yield name, {"services.yml": block, "services.test.yml": sweep(block), "limits.csv": "Tag,High\nheat,80\n"}
+                lists = dict.fromkeys(["limits.csv", *re.findall(r"limits: (\S+\.csv)", block)], "Tag,High\nheat,80\n")
+                yield name, {"services.yml": block, "services.test.yml": sweep(block), **lists}
             elif re.match(r"(?i)(\w+,)*tag,", block):
                 yield name, pipeline([LIMITS], [program({})], block) | {"services.test.yml": sweep(block)}
 
