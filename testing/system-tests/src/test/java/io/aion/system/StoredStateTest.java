@@ -53,7 +53,7 @@ class StoredStateTest {
 
     private static final Path STORED = Programs.root().resolve("testing/system-tests/stored");
 
-    private static final String LAST_RELEASE = "c10dc427.tar.gz";
+    private static final String LAST_RELEASE = "ca6e8d33.tar.gz";
 
     /** The stored kanban will eventually be older than the log's default retention. */
     private static final String KEEP_ALL = "--aion.kanban-replicator.retention.max-age=36500d";
