@@ -65,7 +65,7 @@
       -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${tests.at-once}
       -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.at-once}
     </tests.options>
-    <revision>0.2.0</revision>
+    <revision>0.2.1-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time in every archive: the same sources make the same bytes. -->
