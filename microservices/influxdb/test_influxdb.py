@@ -111,7 +111,7 @@ def test_machines_keep_separate_tags_after_passing_through_a_rule(device, influx
     for n, origin in enumerate(origins):
         device.put({"n": n} | machine(None, 1, **origin))
     device.start("influxdb", influx.settings)
-    device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}}})  # as a compute rule sends it
+    device.put({"n": 5, "machine": {"derivedFaults": {"oil": "it is NaN"}, "failed": ["oil"]}})  # as a compute rule sends it
     device.await_handled(device.put({"n": 4, "machine": {"source": "press", "faults": {"oil": "it is NaN"}}}))  # as a window rule sends it
     found = {point["n"]: [value for name, value in point.items() if name.startswith("machine")] for point in influx.points()}
     # For each `n`, the values of the tags that identify the machine: the unit, if there is one, and the source.

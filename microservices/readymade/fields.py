@@ -31,7 +31,8 @@ def split_reading(work: aion.Work) -> tuple[Mapping[str, Any], Mapping[str, Any]
     if "time" in machine:
         return values, values.pop("machine")
     # Otherwise `machine` stays among the values. Drop the members that rules add: the reader, and the reasons why values are bad.
-    return values | {"machine": {name: member for name, member in machine.items() if name not in ("source", "faults", "derivedFaults")}}, {}
+    added = ("source", "faults", "derivedFaults", "failed")
+    return values | {"machine": {name: member for name, member in machine.items() if name not in added}}, {}
 
 
 def parse_time(name: str, value: object) -> datetime:

@@ -1,8 +1,10 @@
 package io.aion.rules;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,10 +24,11 @@ final class BadValues {
     /**
      * A bad value that an expression has read.
      *
+     * @param path the path under which the value is marked
      * @param isOnlyTested whether the expression only tested it for null, so that the result does not depend on it
      * @param isUnreadable whether it is a null among readable values, as opposed to a doubtful value or an absent machine
      */
-    record Read(Object reason, boolean isOnlyTested, boolean isUnreadable) {}
+    record Read(String path, Object reason, boolean isOnlyTested, boolean isUnreadable) {}
 
     private BadValues() {}
 
@@ -45,10 +48,15 @@ final class BadValues {
     /** Returns the reason why a field or a part of it is bad, or null if the field is good. The reason may be empty. */
     static @Nullable Object reasonOf(Map<String, @Nullable Object> metadata, String field) {
         return all(metadata).entrySet().stream()
-                .filter(bad -> (bad.getKey() + ".").startsWith(field + ".") || field.startsWith(bad.getKey() + "."))
+                .filter(bad -> overlap(bad.getKey(), field))
                 .findFirst()
                 .map(Map.Entry::getValue)
                 .orElse(null);
+    }
+
+    /** Returns whether two paths are equal, or one leads into the other. */
+    static boolean overlap(String path, String other) {
+        return (path + ".").startsWith(other + ".") || other.startsWith(path + ".");
     }
 
     /** Returns whether the path leads into an array or a structure that is null, because it can't be read as a whole. */
@@ -75,20 +83,31 @@ final class BadValues {
     /**
      * Returns metadata for an {@link Expression} that tells the listener when a bad value is read.
      *
+     * @param failed the reasons of the {@link FailedFields}, which are bad even if a rule has dropped {@code machine}
      * @param isInNullTest returns whether the expression is just testing a value for null
      */
     static Map<String, @Nullable Object> watch(
-            Map<String, @Nullable Object> metadata, BooleanSupplier isInNullTest, Consumer<Read> listener) {
-        Map<String, @Nullable Object> reasons = all(metadata);
-        Map<String, @Nullable Object> watched = reasons.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
+            Map<String, @Nullable Object> metadata,
+            Map<String, Object> failed,
+            BooleanSupplier isInNullTest,
+            Consumer<Read> listener) {
+        Map<String, @Nullable Object> bad = all(metadata);
+        if (bad.isEmpty() && failed.isEmpty()) {
+            return metadata;
+        }
+        // An object comes after its members, because no member can be put into a watched object.
+        Map<String, @Nullable Object> reasons = new TreeMap<>(Comparator.reverseOrder());
+        reasons.putAll(failed);
+        reasons.putAll(bad);
+        Map<String, @Nullable Object> watched = new LinkedHashMap<>(metadata);
         reasons.forEach((path, reason) -> {
             if (reason != null && Metadata.has(metadata, path)) {
                 Metadata.put(watched, path, (Supplier<@Nullable Object>) () -> {
                     // Nobody knows whether the value of an absent machine is null.
-                    boolean isAbsent = reason.equals("") && hasUnmarkedNulls(metadata);
+                    boolean isAbsent = reason.equals("") && hasUnmarkedNulls(metadata) && !failed.containsKey(path);
                     Object value = Metadata.get(metadata, path);
-                    listener.accept(
-                            new Read(reason, !isAbsent && isInNullTest.getAsBoolean(), !isAbsent && hasNull(value)));
+                    listener.accept(new Read(
+                            path, reason, !isAbsent && isInNullTest.getAsBoolean(), !isAbsent && hasNull(value)));
                     return value;
                 });
             }
@@ -107,7 +126,7 @@ final class BadValues {
     }
 
     /** In an array or a structure, only the broken part is null. */
-    private static boolean hasNull(@Nullable Object value) {
+    static boolean hasNull(@Nullable Object value) {
         return value == null
                 || Stream.concat(Metadata.asList(value).stream(), Metadata.asObject(value).values().stream())
                         .anyMatch(BadValues::hasNull);

@@ -29,6 +29,8 @@ final class ComputeRule implements Rule {
     /** Copying this many fields is charged to the budget as one expression step. */
     private static final int FIELDS_PER_STEP = 16;
 
+    private static final String HELD_BACK_REASON = "a kept number is held back, because another kept field has failed";
+
     /** The path of the list to split, or empty. */
     private final String splitPath;
 
@@ -38,14 +40,17 @@ final class ComputeRule implements Rule {
     private final FieldEdits edits;
     private final Optional<Expression> keyExpression;
     private final BlindFields blindFields;
+    private final FieldDependencies dependencies = new FieldDependencies();
 
     ComputeRule(RuleSettings settings) {
         splitPath = settings.text("split");
         where = settings.parseExpression("where");
-        edits = new FieldEdits(settings);
+        where.ifPresent(dependencies::add);
+        edits = new FieldEdits(settings, dependencies);
         keyExpression = settings.parseExpression("key");
+        keyExpression.ifPresent(dependencies::add);
         zone = settings.context.zone();
-        keeper = new FieldKeeper(settings);
+        keeper = new FieldKeeper(settings, dependencies);
         blindFields = new BlindFields(settings.context.sources());
     }
 
@@ -71,28 +76,49 @@ final class ComputeRule implements Rule {
         if (action.isPresent()) {
             return keeper.forget(state, action.get());
         }
+        KeptChanges changes = new KeptChanges(keeper, state);
+        try {
+            List<RuleOutput> outputs = transform(input, changes);
+            // Record which machine the kept values came from, for the health alert about mixed machines.
+            changes.recordOrigin(input);
+            return changes.toStep(outputs, input, now);
+        } catch (FailedFieldException e) {
+            // The kanban counts in no total, but a stop command or a trip in it must not be forgotten.
+            changes.restoreNumbers(input);
+            throw new RuleRefusalException(String.valueOf(e.getMessage()), changes.toStep(List.of(), input, now));
+        }
+    }
+
+    private List<RuleOutput> transform(RuleInput input, KeptChanges changes) {
         ExpressionScope scope = new ExpressionScope(input.time(), input.sender(), zone, input.budget());
-        FieldKeeper.Changes changes = keeper.new Changes(state);
         List<RuleOutput> outputs = new ArrayList<>(1);
-        Set<String> failedFields = new HashSet<>();
+        Set<String> blind = new HashSet<>();
         long allowanceBytes = Metadata.estimateSize(input.metadata());
         for (Map<String, @Nullable Object> part : splitIntoParts(input.metadata(), input.budget())) {
             Map<String, Object> group = keeper.series.groupIn(part);
-            Map<String, @Nullable Object> metadata = changes.mergeReading(group, part, input.sender());
-            if (where.isEmpty() || where.get().isTrue(metadata, scope)) {
-                metadata = edits.setFields(metadata, scope, failedFields);
+            FailedFields failed = new FailedFields(part);
+            Map<String, @Nullable Object> metadata = changes.mergeReading(group, part, input.sender(), failed);
+            if (where.isEmpty() || where.get().isTrue(metadata, failed, scope)) {
+                Set<String> brokenFields = new HashSet<>();
+                metadata = edits.setFields(metadata, scope, failed, brokenFields);
                 allowanceBytes = charge(input.budget(), Metadata.estimateSize(metadata), allowanceBytes);
-                outputs.add(RuleOutput.of(input.kanban(), evaluateKey(metadata, scope), metadata, input.time()));
                 // Also remember the values that the expressions have given to kept fields.
-                changes.storeResults(group, outputs.getLast().metadata(), !failedFields.isEmpty());
+                Set<String> heldBack = changes.storeResults(group, metadata, failed, brokenFields);
+                if (!heldBack.isEmpty()) {
+                    for (String field : dependencies.withDependents(heldBack)) {
+                        BadValues.record(metadata, field, HELD_BACK_REASON);
+                    }
+                }
+                failed.paths().stream().filter(edits::sets).forEach(blind::add);
+                blind.addAll(heldBack);
+                String key = evaluateKey(metadata, failed, scope);
+                outputs.add(RuleOutput.of(input.kanban(), key, edits.finish(metadata, failed), input.time()));
             }
         }
-        if (!outputs.isEmpty() && !(failedFields.isEmpty() && blindFields.isEmpty())) {
-            blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), input, failedFields, _ -> true);
+        if (!outputs.isEmpty() && !(blind.isEmpty() && blindFields.isEmpty())) {
+            blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), input, blind, _ -> true);
         }
-        // Record which machine the kept values came from, for the health alert about mixed machines.
-        changes.recordOrigin(input);
-        return changes.toStep(outputs.stream().map(edits::dropFields).toList(), input, now);
+        return outputs;
     }
 
     @Override
@@ -159,11 +185,11 @@ final class ComputeRule implements Rule {
                 .iterator();
     }
 
-    private String evaluateKey(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+    private String evaluateKey(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
         if (keyExpression.isEmpty()) {
             return Kanban.DEFAULT_KEY;
         }
-        Object value = keyExpression.get().evaluateToJson(metadata, scope);
+        Object value = keyExpression.get().evaluateToJson(metadata, failed, scope);
         if (value == null || value instanceof Map || value instanceof List) {
             throw new RuleRefusalException("the expression in 'key' returns " + Metadata.describeType(value)
                     + ", but a connection key must be a string");

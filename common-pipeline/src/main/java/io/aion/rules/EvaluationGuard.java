@@ -6,6 +6,7 @@ import com.dashjoin.jsonata.Jsonata.Frame;
 import com.dashjoin.jsonata.Parser.Symbol;
 import com.dashjoin.jsonata.Utils;
 import io.aion.rules.jsonata.ExpressionLinter;
+import io.aion.rules.jsonata.FailureLogic;
 import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.SyntaxTree;
 import io.aion.rules.jsonata.UncomputableException;
@@ -76,12 +77,27 @@ final class EvaluationGuard {
         this.fieldNames = fieldNames;
     }
 
-    /** Returns the frame with the bindings and callbacks for the evaluation. */
-    Frame newFrame(String sender) {
+    /**
+     * Returns the frame with the bindings and callbacks for the evaluation.
+     *
+     * @param failureLogic the logic with which the expression was rewritten, if any
+     */
+    Frame newFrame(String sender, @Nullable FailureLogic failureLogic) {
         Frame frame = new Frame(null);
         frame.bind("sender", sender);
-        frame.setEvaluateEntryCallback((node, _, _) -> enter(node));
-        frame.setEvaluateExitCallback((node, _, _, result) -> leave(node, result));
+        frame.setEvaluateEntryCallback((node, input, _) -> {
+            enter(node);
+            if (failureLogic != null) {
+                failureLogic.checkInput(node, input);
+            }
+        });
+        frame.setEvaluateExitCallback((node, _, _, result) -> {
+            if (failureLogic != null) {
+                closeAbortedNodes(node);
+                failureLogic.checkResult(node, result);
+            }
+            leave(node, result);
+        });
         return frame;
     }
 
@@ -137,6 +153,16 @@ final class EvaluationGuard {
         }
         if (openNodes.size() > MAX_DEPTH) {
             fail("the expression is nested more than " + MAX_DEPTH + " levels deep");
+        }
+    }
+
+    /** Forgets the inner nodes that a caught failure has left open. */
+    private void closeAbortedNodes(Symbol node) {
+        while (!node.equals(openNodes.getFirst())) {
+            openNodes.pop();
+        }
+        while (retainedBytesOnEntry.size() > openNodes.size()) {
+            retainedBytesOnEntry.pop();
         }
     }
 

@@ -2,9 +2,12 @@ package io.aion.rules;
 
 import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Jsonata.Frame;
 import com.dashjoin.jsonata.Parser.Symbol;
 import io.aion.rules.jsonata.CallContext;
 import io.aion.rules.jsonata.ExpressionLinter;
+import io.aion.rules.jsonata.Failure;
+import io.aion.rules.jsonata.FailureLogic;
 import io.aion.rules.jsonata.FieldsRead;
 import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.NullTests;
@@ -15,8 +18,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,11 @@ final class Expression {
     private final Set<Symbol> optionalNodes;
 
     private final Set<Symbol> nullTests;
+
+    private record Rewritten(Jsonata jsonata, Set<Symbol> optionalNodes, FailureLogic logic) {}
+
+    /** Created at the first failure, which most expressions never meet. */
+    private @Nullable Rewritten rewritten;
 
     /**
      * Parses an expression.
@@ -69,6 +77,14 @@ final class Expression {
         return FieldsRead.analyze(text).all();
     }
 
+    /** Returns the paths that the expression may read. A path ends before its first index or filter. */
+    Set<String> paths() {
+        return SyntaxTree.nodes(jsonata).stream()
+                .map(SyntaxTree::leadingPath)
+                .filter(path -> !path.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the paths without whose values the result is not trustworthy. A path ends before its first index. */
     Set<String> neededPaths() {
         Set<String> tested = nullTests.stream().map(SyntaxTree::fieldPath).collect(Collectors.toSet());
@@ -79,17 +95,22 @@ final class Expression {
                 .collect(Collectors.toSet());
     }
 
-    /** Evaluates the expression as a condition, using JSONata's {@code $boolean}. An undefined result is false. */
-    boolean isTrue(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        return isTrue(jsonata, metadata, scope, new ArrayList<>(0));
+    /**
+     * Evaluates the expression as a condition, using JSONata's {@code $boolean}. An undefined result is false.
+     *
+     * @throws FailedFieldException if the result depends on a failed field
+     * @throws RuleRefusalException for any other error
+     */
+    boolean isTrue(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
+        return Jsonata.boolize(decide(metadata, failed, scope));
     }
 
-    /** Also collects the reasons of the bad values on which the result depends. */
+    /** Evaluates an alarm's condition, and collects the reasons of the bad values on which the result depends. */
     private boolean isTrue(
             Jsonata expression, Map<String, @Nullable Object> metadata, ExpressionScope scope, List<Object> reasons) {
         List<BadValues.Read> reads = new ArrayList<>(0);
         try {
-            Object result = evaluate(expression, metadata, scope, reads, () -> false);
+            Object result = evaluate(expression, metadata, Map.of(), scope, reads);
             return result != null && Jsonata.boolize(result);
         } finally {
             reads.stream().filter(read -> !read.isOnlyTested()).forEach(read -> reasons.add(read.reason()));
@@ -148,27 +169,79 @@ final class Expression {
         }
     }
 
-    /** Evaluates the expression to a JSON value. */
+    /** Evaluates the expression to a JSON value, with the errors of {@link #isTrue}. */
     @Nullable
-    Object evaluateToJson(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
-        return requireJson(evaluate(jsonata, metadata, scope, new ArrayList<>(0), () -> false));
+    Object evaluateToJson(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
+        return requireJson(decide(metadata, failed, scope));
     }
 
     /**
      * The value of a field.
      *
      * @param badReads the bad values that the expression has read
-     * @param hasFailed whether the value is null because an unreadable value left the expression without a result
+     * @param hasFailed whether the value, or a member of it, is null because it could not be computed
+     * @param hasBroken whether an operation could not work with a null, even if the result does not depend on it
      */
-    record Result(@Nullable Object value, List<BadValues.Read> badReads, boolean hasFailed) {}
+    record Result(@Nullable Object value, List<BadValues.Read> badReads, boolean hasFailed, boolean hasBroken) {}
 
-    /** Works like {@link #evaluateToJson}, but does not reject the kanban for an unreadable value. */
-    Result evaluateField(Map<String, @Nullable Object> metadata, ExpressionScope scope) {
+    /** Works like {@link #evaluateToJson}, but does not reject the kanban for an unreadable value or a failed field. */
+    Result evaluateField(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
+        Evaluation evaluation = evaluate(metadata, failed, scope);
+        List<BadValues.Read> reads = evaluation.reads();
+        if (evaluation.result() == null && reads.stream().anyMatch(BadValues.Read::isUnreadable)) {
+            return new Result(null, reads, true, true);
+        }
+        boolean hasFailed = !reads.isEmpty() && Failure.in(evaluation.result()).isPresent();
+        return new Result(requireJson(evaluation.result()), reads, hasFailed, evaluation.error() != null);
+    }
+
+    private @Nullable Object decide(
+            Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
+        Evaluation evaluation = evaluate(metadata, failed, scope);
+        if (evaluation.reads().isEmpty() || Failure.in(evaluation.result()).isEmpty()) {
+            return evaluation.result();
+        }
+        for (BadValues.Read read : evaluation.reads()) {
+            if (failed.isReadBy(read)) {
+                throw new FailedFieldException(read.path(), settingName);
+            }
+        }
+        throw Objects.requireNonNull(evaluation.error());
+    }
+
+    /** @param error the error that JSONata's own logic has met on an unreadable value, if any */
+    private record Evaluation(
+            @Nullable Object result,
+            List<BadValues.Read> reads,
+            @Nullable RuleRefusalException error) {}
+
+    /** Evaluates with JSONata's own logic. If that meets a failure, evaluates again with {@link FailureLogic}. */
+    private Evaluation evaluate(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
         List<BadValues.Read> reads = new ArrayList<>(0);
-        BooleanSupplier hasReadNull = () -> reads.stream().anyMatch(BadValues.Read::isUnreadable);
-        Object result = evaluate(jsonata, metadata, scope, reads, hasReadNull);
-        boolean hasFailed = result == null && hasReadNull.getAsBoolean();
-        return new Result(hasFailed ? null : requireJson(result), reads, hasFailed);
+        RuleRefusalException error = null;
+        try {
+            Object result = evaluate(jsonata, metadata, failed.reasons(), scope, reads);
+            if (reads.isEmpty() || reads.stream().noneMatch(failed::isReadBy)) {
+                return new Evaluation(result, reads, null);
+            }
+        } catch (RuleRefusalException e) {
+            if (reads.stream().noneMatch(BadValues.Read::isUnreadable)) {
+                throw e;
+            }
+            error = e;
+        }
+        if (rewritten == null) {
+            Jsonata copy = parse(text);
+            Set<Symbol> optional = JsonataCorrections.apply(copy);
+            rewritten = new Rewritten(copy, optional, new FailureLogic(copy, optional, settingName.equals("where")));
+        }
+        EvaluationGuard guard = new EvaluationGuard(rewritten.optionalNodes(), metadata.keySet(), scope.budget());
+        try {
+            Frame frame = guard.newFrame(scope.sender(), rewritten.logic());
+            return new Evaluation(run(rewritten.jsonata(), failed.expose(metadata), frame, scope), reads, error);
+        } catch (RuntimeException | StackOverflowError e) {
+            return new Evaluation(Failure.OPERATION, reads, error);
+        }
     }
 
     private @Nullable Object requireJson(@Nullable Object result) {
@@ -179,25 +252,27 @@ final class Expression {
         return toJson(result, new int[1]);
     }
 
-    /** Adds the bad values that it reads to the list. Returns null for JSONata's undefined, and for a failure that is allowed. */
+    /** Adds the bad values that it reads to the list. Returns null for JSONata's undefined. */
     private @Nullable Object evaluate(
             Jsonata expression,
             Map<String, @Nullable Object> metadata,
+            Map<String, Object> failed,
             ExpressionScope scope,
-            List<BadValues.Read> reads,
-            BooleanSupplier mayFail) {
+            List<BadValues.Read> reads) {
         EvaluationGuard guard = new EvaluationGuard(optionalNodes, metadata.keySet(), scope.budget());
-        Map<String, @Nullable Object> watched = BadValues.watch(metadata, () -> guard.isInside(nullTests), reads::add);
+        Map<String, @Nullable Object> watched =
+                BadValues.watch(metadata, failed, () -> guard.isInside(nullTests), reads::add);
         try {
-            return new CallContext(scope.time(), scope.zone())
-                    .run(() -> expression.evaluate(
-                            JsonataCorrections.toLibraryValue(watched), guard.newFrame(scope.sender())));
+            return run(expression, watched, guard.newFrame(scope.sender(), null), scope);
         } catch (RuntimeException | StackOverflowError e) {
-            if (mayFail.getAsBoolean()) {
-                return null;
-            }
             throw new RuleRefusalException(guard.explainFailure(e) + " (in '" + settingName + "')");
         }
+    }
+
+    private static @Nullable Object run(
+            Jsonata expression, Map<String, @Nullable Object> metadata, Frame frame, ExpressionScope scope) {
+        return new CallContext(scope.time(), scope.zone())
+                .run(() -> expression.evaluate(JsonataCorrections.toLibraryValue(metadata), frame));
     }
 
     /**
@@ -213,6 +288,7 @@ final class Expression {
         }
         return switch (value) {
             case null -> null;
+            case Failure _ -> null;
             case Double number
             when !Double.isFinite(number) ->
                 throw new RuleRefusalException("'" + settingName + "' returns a number that is not finite");

@@ -1,6 +1,7 @@
 package io.aion.rules;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,7 @@ public final class MachineId {
         boolean lacksSource =
                 !info.isEmpty() && !info.containsKey("name") && !Metadata.has(input.metadata(), SOURCE_FIELD);
         // A window adds machine.faults to some results only. A source on those would make them a second machine.
-        boolean isWindowResult = info.size() == 1
-                && info.containsKey("faults")
+        boolean isWindowResult = Set.of("faults", FailedFields.MEMBER).containsAll(info.keySet())
                 && input.metadata().get("window") instanceof Map;
         return lacksSource && !isWindowResult && !input.sender().isEmpty() && isReading(input.metadata())
                 ? input.with(SOURCE_FIELD, input.sender())

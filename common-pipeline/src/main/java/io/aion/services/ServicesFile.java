@@ -1,13 +1,16 @@
 package io.aion.services;
 
+import io.aion.catalog.Trait;
 import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleContext;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,9 +165,23 @@ public record ServicesFile(
         return new RuleContext(
                 timeZone,
                 triggersQuery,
+                mayFeedCompute(service, new HashSet<>()),
                 limits,
                 ArrivalOrderAnalysis.analyze(this, service),
                 new SourceGraph(this).sourcesOf(service));
+    }
+
+    /** A receiver on another device counts, because its settings are unknown here. */
+    private boolean mayFeedCompute(Microservice service, Set<String> visited) {
+        return service.nextService().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(next -> microservice(next.name())
+                        .filter(_ -> next.device().isEmpty())
+                        .map(receiver -> OriginSettings.isKind(receiver, "compute")
+                                || (!receiver.has(Trait.SOURCE)
+                                        && visited.add(receiver.name())
+                                        && mayFeedCompute(receiver, visited)))
+                        .orElse(true));
     }
 
     /**

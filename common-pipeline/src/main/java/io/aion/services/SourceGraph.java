@@ -64,14 +64,16 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
-     * Returns a warning for each rule through which a broken sensor or an unreachable machine hides or clears an alarm.
+     * Returns a warning for each rule through which a broken sensor or an unreachable machine hides or clears an alarm,
+     * or affects a command to a machine.
      *
      * @param tagsOfLimits returns the tags in an alarm's list of limits
      */
     public List<Fault> badValueWarnings(Function<Microservice, Collection<String>> tagsOfLimits) {
         BadValueWarnings warnings = new BadValueWarnings(this, tagsOfLimits);
-        return file.microservices().values().stream()
-                .flatMap(rule -> warnings.first(rule).stream())
+        return Stream.concat(
+                        file.microservices().values().stream().flatMap(rule -> warnings.first(rule).stream()),
+                        new SafeValueWarnings(this, tagsOfLimits).list().stream())
                 .toList();
     }
 

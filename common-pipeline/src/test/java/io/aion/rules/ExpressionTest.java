@@ -160,7 +160,9 @@ class ExpressionTest {
 
         // ZERO is 17:00 in Tokyo.
         assertThat(times.evaluateToJson(
-                        Map.of(), new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
+                        Map.of(),
+                        new FailedFields(Map.of()),
+                        new ExpressionScope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new WorkBudget())))
                 .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
     }
 
@@ -212,12 +214,17 @@ class ExpressionTest {
     private static @Nullable Object value(String text) {
         return new Expression("x", text)
                 .evaluateToJson(
-                        KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
+                        KANBAN.metadata(),
+                        new FailedFields(Map.of()),
+                        new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
     private static boolean holds(String text) {
         return new Expression("x", text)
-                .isTrue(KANBAN.metadata(), new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
+                .isTrue(
+                        KANBAN.metadata(),
+                        new FailedFields(Map.of()),
+                        new ExpressionScope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new WorkBudget()));
     }
 
     /** Asserts that the evaluation fails with a message that contains the reason. */

@@ -2,10 +2,8 @@ package io.aion.rules.jsonata;
 
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Jsonata.JFunction;
-import com.dashjoin.jsonata.Parser;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,8 +61,7 @@ public final class JsonataCorrections {
             if (SyntaxTree.calledName(node).equals("exists")) {
                 optionalNodes.addAll(SyntaxTree.subtree(node));
             }
-            // The parser expands `a ?: b` to `a ? a : b`, where both copies of a have the same position.
-            if (!Collections.disjoint(positions(node, "condition"), positions(node, "then"))) {
+            if (SyntaxTree.isDefault(node)) {
                 optionalNodes.addAll(SyntaxTree.subtree(SyntaxTree.children(node, "condition", "then")));
             }
             // From a wildcard on, the steps of a path need not match every element.
@@ -94,16 +91,8 @@ public final class JsonataCorrections {
             List<Symbol> operands = SyntaxTree.children(node, "lhs", "rhs");
             StrictComparison comparison =
                     new StrictComparison(SyntaxTree.value(node), operands.getFirst(), operands.getLast(), isOptional);
-            // Any literal node will do, because its value is replaced with the function.
-            Symbol literal = new Parser().parse("true");
-            SyntaxTree.writeField(
-                    literal,
-                    "value",
-                    new JFunction(
-                            (input, values) -> comparison.evaluate(input, values.getFirst(), values.getLast()), null));
-            SyntaxTree.writeField(node, "procedure", literal);
-            SyntaxTree.writeField(node, "arguments", operands);
-            SyntaxTree.writeField(node, "type", "function");
+            SyntaxTree.makeCall(
+                    node, operands, (input, values) -> comparison.evaluate(input, values.getFirst(), values.getLast()));
         }
     }
 
@@ -120,14 +109,6 @@ public final class JsonataCorrections {
             case Supplier<?> watched -> toLibraryValue(watched.get());
             default -> value;
         };
-    }
-
-    /** Returns the positions in the expression's text of all nodes in one branch of a node. */
-    private static List<Integer> positions(Symbol node, String branch) {
-        return SyntaxTree.subtree(SyntaxTree.readField(node, branch)).stream()
-                .map(SyntaxTree::position)
-                .filter(position -> position > 0)
-                .toList();
     }
 
     private static Map.Entry<String, JFunction> replacement(Class<?> owner, String name, String signature) {

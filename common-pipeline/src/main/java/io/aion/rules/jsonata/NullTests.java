@@ -77,11 +77,21 @@ public final class NullTests {
 
     /** Returns the {@code a} of {@code a = null}, {@code null != a}, {@code $exists(a)} or {@code $type(a)}. */
     private static Stream<Symbol> testedPath(Symbol node) {
-        List<Symbol> operands = children(node, "lhs", "rhs", "arguments");
-        boolean isTest = Set.of("exists", "type").contains(SyntaxTree.calledName(node))
+        return children(node, "lhs", "rhs", "arguments").stream()
+                .filter(operand -> isTest(node) && !fieldPath(operand).isEmpty());
+    }
+
+    static boolean isTest(Symbol node) {
+        return Set.of("exists", "type").contains(SyntaxTree.calledName(node))
                 || (Set.of("=", "!=").contains(SyntaxTree.operator(node))
-                        && operands.stream().anyMatch(NullTests::isNull));
-        return operands.stream().filter(operand -> isTest && !fieldPath(operand).isEmpty());
+                        && children(node, "lhs", "rhs").stream().anyMatch(NullTests::isNull));
+    }
+
+    /** Returns whether the node is {@code a ?: b}. The parser expands {@code a ?? b} with {@code $exists}. */
+    static boolean isElvis(Symbol node) {
+        return SyntaxTree.isDefault(node)
+                && children(node, "condition").stream()
+                        .noneMatch(test -> SyntaxTree.calledName(test).equals("exists"));
     }
 
     static boolean isNull(Symbol node) {

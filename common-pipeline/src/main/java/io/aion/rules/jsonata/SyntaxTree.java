@@ -1,6 +1,7 @@
 package io.aion.rules.jsonata;
 
 import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Parser;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -107,6 +108,22 @@ public final class SyntaxTree {
         return String.join(".", names);
     }
 
+    /** Returns the names with which a path begins, such as {@code a.b} for {@code $.a.b[0].c}, or an empty string. */
+    public static String leadingPath(Symbol node) {
+        List<String> names = new ArrayList<>();
+        for (Symbol step : children(node, "steps")) {
+            if (type(step).equals("name")) {
+                names.add(value(step));
+            }
+            boolean isRoot = type(step).equals("variable") && Set.of("", "$").contains(value(step));
+            if (!(isRoot || type(step).equals("name"))
+                    || !children(step, "stages").isEmpty()) {
+                break;
+            }
+        }
+        return String.join(".", names);
+    }
+
     /** Returns the operator of a binary node, or an empty string for a node without a right operand. */
     public static String operator(Symbol node) {
         return readField(node, "rhs") == null ? "" : value(node);
@@ -123,6 +140,30 @@ public final class SyntaxTree {
             }
         }
         return children;
+    }
+
+    /** Returns whether the node is {@code a ?: b} or {@code a ?? b}, which the parser expands to conditions. */
+    static boolean isDefault(Symbol node) {
+        // Both copies of a have the same position.
+        return !Collections.disjoint(positions(node, "condition"), positions(node, "then"));
+    }
+
+    /** Returns the positions in the expression's text of all nodes in one branch of a node. */
+    private static List<Integer> positions(Symbol node, String branch) {
+        return subtree(readField(node, branch)).stream()
+                .map(SyntaxTree::position)
+                .filter(position -> position > 0)
+                .toList();
+    }
+
+    /** Turns a node into the call of a Java function. */
+    static void makeCall(Symbol node, List<Symbol> arguments, Jsonata.JFunctionCallable function) {
+        // Any literal node will do, because its value is replaced with the function.
+        Symbol literal = new Parser().parse("true");
+        writeField(literal, "value", new Jsonata.JFunction(function, null));
+        writeField(node, "procedure", literal);
+        writeField(node, "arguments", arguments);
+        writeField(node, "type", "function");
     }
 
     static void writeField(Symbol node, String name, Object value) {

@@ -1,0 +1,232 @@
+package io.aion.rules;
+
+import static io.aion.rules.FieldKeeper.FAILED_PREFIX;
+import static io.aion.rules.FieldKeeper.FAULT_PREFIX;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes that one kanban causes in the state of a {@link FieldKeeper}. With {@code split}, each element sees
+ * the changes of the earlier ones.
+ */
+final class KeptChanges {
+
+    /** The entry key for a map that records, for each field, the sender and machine that last supplied the field. */
+    private static final String SUPPLIERS_KEY = "read";
+
+    private final FieldKeeper keeper;
+    private final RuleState state;
+    /** The kept fields of each series that the kanban affects, by entry name. */
+    private final Map<String, Map<String, @Nullable Object>> valuesByEntry = new HashMap<>();
+
+    private final Map<String, Map<String, @Nullable Object>> suppliersByEntry = new HashMap<>();
+
+    KeptChanges(FieldKeeper keeper, RuleState state) {
+        this.keeper = keeper;
+        this.state = state;
+    }
+
+    /**
+     * Works like {@link #merge}, but also tracks which machine supplies each field. If a full reading of that
+     * machine lacks the field, the field becomes null, so that no outdated value remains.
+     */
+    Map<String, @Nullable Object> mergeReading(
+            Map<String, Object> group, Map<String, @Nullable Object> metadata, String sender, FailedFields failed) {
+        if (keeper.initialValues.isEmpty() || !MachineId.isReading(metadata)) {
+            return merge(group, metadata, failed);
+        }
+        Map<String, @Nullable Object> suppliers = suppliersByEntry.computeIfAbsent(
+                keeper.entryName(group),
+                name -> new HashMap<>(Metadata.asObject(state.value(name).get(SUPPLIERS_KEY))));
+        String supplier = sender + " " + MachineId.sourceOf(metadata, "") + " " + MachineId.of(metadata, "");
+        // Trust a reading to be full only if its sender reports at a known interval. That excludes user programs,
+        // which may add a field to only some readings.
+        boolean isFull = PartialReadings.isFull(metadata)
+                && keeper.sources.maxGapMillisBySender().containsKey(sender);
+        // Include the changes that were too small for the connector to report as ordinary fields.
+        Map<String, @Nullable Object> allValues = PartialReadings.withMinorChanges(metadata);
+        Map<String, @Nullable Object> copy = new LinkedHashMap<>(metadata);
+        for (String field : keeper.initialValues.keySet()) {
+            if (Metadata.has(allValues, field)) {
+                suppliers.put(field, supplier);
+                String tag = allValues.containsKey(field) ? field : PartialReadings.rootField(field);
+                copy.put(tag, allValues.get(tag));
+            } else if (isFull && suppliers.remove(field, supplier)) {
+                Metadata.put(copy, field, null);
+            }
+        }
+        return merge(group, copy, failed);
+    }
+
+    /**
+     * Stores the kept fields that the metadata contains, and returns the metadata with the missing ones added.
+     *
+     * @param failed the failed fields of the metadata, to which this adds those that are kept
+     */
+    private Map<String, @Nullable Object> merge(
+            Map<String, Object> group, Map<String, @Nullable Object> metadata, FailedFields failed) {
+        Map<String, @Nullable Object> keptValues = keptValuesOf(group);
+        Map<String, @Nullable Object> merged =
+                keeper.initialValues.isEmpty() ? metadata : new LinkedHashMap<>(metadata);
+        for (String field : keeper.initialValues.keySet()) {
+            if (Metadata.has(metadata, field)) {
+                store(keptValues, field, metadata, BadValues.reasonOf(metadata, field), failed);
+            } else {
+                Metadata.put(merged, field, keptValues.get(field));
+                Object reason = keptValues.get(FAULT_PREFIX + field);
+                if (reason != null) {
+                    BadValues.record(merged, field, reason);
+                }
+                if (keptValues.containsKey(FAILED_PREFIX + field)) {
+                    failed.add(field, reason);
+                }
+            }
+        }
+        return merged;
+    }
+
+    /**
+     * Stores the kept fields of an output. A result that an unreadable value has spoilt is skipped, because a total
+     * could never recover from it. The numbers that belong with it are held back, so that a mean stays right.
+     *
+     * @param brokenFields see {@link FieldEdits#setFields}
+     * @return the numbers that are held back
+     */
+    Set<String> storeResults(
+            Map<String, Object> group,
+            Map<String, @Nullable Object> output,
+            FailedFields failed,
+            Set<String> brokenFields) {
+        List<String> skipped = new ArrayList<>(0);
+        List<String> numbers = new ArrayList<>();
+        for (String field : keeper.initialValues.keySet()) {
+            if (keeper.isComputed(field) && Metadata.has(output, field)) {
+                Object value = Metadata.get(output, field);
+                boolean isSpoilt = value == null
+                        ? failed.contains(field)
+                                || (!brokenFields.isEmpty() && BadValues.reasonOf(output, field) != null)
+                        : brokenFields.contains(field) && failed.contains(field);
+                if (isSpoilt || value instanceof Number) {
+                    (isSpoilt ? skipped : numbers).add(field);
+                }
+            }
+        }
+        Set<String> heldBack = skipped.isEmpty() ? Set.of() : keeper.dependencies.readTogetherWith(skipped, numbers);
+        for (String field : keeper.initialValues.keySet()) {
+            if (Metadata.has(output, field) && !skipped.contains(field) && !heldBack.contains(field)) {
+                // A total that 'set' computes from its own last value would stay bad forever.
+                Object reason = keeper.computedFields.contains(field) ? null : BadValues.reasonOf(output, field);
+                store(keptValuesOf(group), field, output, reason, failed);
+            }
+        }
+        return heldBack;
+    }
+
+    /** Undoes the changes to the numbers that {@code set} computes, unless the input itself has them. */
+    void restoreNumbers(RuleInput input) {
+        valuesByEntry.forEach((name, keptValues) -> {
+            Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
+            keptValues.replaceAll((field, value) ->
+                    value instanceof Number && keeper.isComputed(field) && !Metadata.has(input.metadata(), field)
+                            ? previous.get(field)
+                            : value);
+        });
+    }
+
+    private static void store(
+            Map<String, @Nullable Object> keptValues,
+            String field,
+            Map<String, @Nullable Object> metadata,
+            @Nullable Object reason,
+            FailedFields failed) {
+        Object value = Metadata.get(metadata, field);
+        keptValues.put(field, value);
+        keptValues.compute(FAULT_PREFIX + field, (_, _) -> reason);
+        keptValues.compute(
+                FAILED_PREFIX + field, (_, _) -> failed.contains(field) && BadValues.hasNull(value) ? true : null);
+    }
+
+    private Map<String, @Nullable Object> keptValuesOf(Map<String, Object> group) {
+        return valuesByEntry.computeIfAbsent(keeper.entryName(group), name -> keeper.currentValues(state.value(name)));
+    }
+
+    /**
+     * Tells the {@link MixingDetector} which fields the input has set or changed. The detector warns if the values
+     * of two machines get mixed. This applies only to a rule without {@code by}. A field that an expression has
+     * reset to its initial value is not reported.
+     */
+    void recordOrigin(RuleInput input) {
+        if (!keeper.initialValues.isEmpty()
+                && valuesByEntry.get(keeper.series.entryPrefix()) instanceof Map<String, @Nullable Object> keptValues) {
+            Map<String, @Nullable Object> previousValues =
+                    keeper.currentValues(state.value(keeper.series.entryPrefix()));
+            List<String> changedFields = keeper.initialValues.keySet().stream()
+                    .filter(field -> Metadata.has(input.metadata(), field)
+                            || !(Objects.equals(keptValues.get(field), previousValues.get(field))
+                                    || Objects.equals(keptValues.get(field), keeper.initialValues.get(field))))
+                    .toList();
+            keeper.mixingDetector.record("", changedFields, input);
+        }
+    }
+
+    /** Returns the sender and time of the last change of each field. */
+    private Map<String, @Nullable Object> changes(
+            Map<String, @Nullable Object> previousEntry, Map<String, @Nullable Object> keptValues, RuleInput input) {
+        Map<String, @Nullable Object> changes =
+                new HashMap<>(Metadata.asObject(previousEntry.get(RuleState.SENDERS_KEY)));
+        keeper.currentValues(previousEntry).forEach((field, value) -> {
+            if (!Objects.equals(value, keptValues.get(field))) {
+                changes.put(field, Map.of("sender", input.sender(), "at", input.time()));
+            }
+        });
+        return changes;
+    }
+
+    // Returns the outputs together with the entries that changed. An entry is removed if all its fields have their
+    // initial values.
+    Step toStep(List<RuleOutput> outputs, RuleInput input, long now) {
+        Map<String, StateEntry> written = new HashMap<>();
+        Set<String> removed = new HashSet<>();
+        valuesByEntry.forEach((name, keptValues) -> {
+            Map<String, @Nullable Object> previousEntry = state.value(name);
+            Map<String, @Nullable Object> updated = keptValues.equals(keeper.currentValues(previousEntry))
+                    ? previousEntry
+                    : FieldKeeper.retainFields(
+                            Map.of(
+                                    FieldKeeper.FIELDS_KEY,
+                                    keptValues,
+                                    FieldKeeper.CHANGED_AT_KEY,
+                                    input.time(),
+                                    RuleState.SENDERS_KEY,
+                                    changes(previousEntry, keptValues, input)),
+                            (field, value) -> !Objects.equals(value, keeper.initialValues.get(field)));
+            Map<String, @Nullable Object> entry = FieldKeeper.withExpiry(updated, keeper.expiry.renewedValue(now));
+            // Keep the field suppliers only in an entry that has fields. They stay as stored unless a reading
+            // updated them.
+            entry.compute(
+                    SUPPLIERS_KEY,
+                    (_, _) -> updated.isEmpty()
+                            ? null
+                            : suppliersByEntry.containsKey(name)
+                                    ? suppliersByEntry.get(name)
+                                    : previousEntry.get(SUPPLIERS_KEY));
+            if (entry.equals(previousEntry)) {
+                return;
+            }
+            if (entry.isEmpty()) {
+                removed.add(name);
+            } else {
+                written.put(name, new StateEntry(entry, StateEntry.NEVER, false));
+            }
+        });
+        return state.withEvictions(new Step(outputs, written, removed));
+    }
+}

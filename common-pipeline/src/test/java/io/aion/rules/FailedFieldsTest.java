@@ -1,0 +1,223 @@
+package io.aion.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.kanban.Kanban;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a field that could not be computed from a broken sensor decides nothing. */
+class FailedFieldsTest {
+
+    private static final String GOOD = ", machine: {source: m1, faults: {}}}";
+    /** Completes a reading in which the number {@code temp} and the contact {@code guard} are unreadable. */
+    private static final String BROKEN =
+            ", temp: null, guard: null, machine: {source: m1, faults: {temp: it is NaN, guard: no such address}}}";
+
+    private static final String READING = "{up: true, down: false, heat: 20" + BROKEN;
+    private static final String FIRST_STEPS =
+            "hot: temp > 200, bar: temp * 2, pair: '[bar, heat]', " + "both: '{\"bar\": bar, \"heat\": heat}'";
+
+    private static RuleBench compute(String settings) {
+        return new RuleBench("compute: {" + settings + "}");
+    }
+
+    private static Kanban firstOutput(String settings) {
+        return compute(settings).live(0, READING).take().getFirst().kanban();
+    }
+
+    /** Returns the expression's output if it stands in the rule of {@link #FIRST_STEPS}, and in a later rule. */
+    private static List<Map<String, @Nullable Object>> outputsOf(String expression) {
+        String step = "x: '" + expression.replace("'", "''") + "'";
+        RuleBench later = compute("set: {" + step + "}").old(0, firstOutput("set: {" + FIRST_STEPS + "}"));
+        return List.of(
+                firstOutput("set: {" + FIRST_STEPS + ", " + step + "}").metadata(),
+                later.take().getFirst().metadata());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "hot",
+                "$not(hot)",
+                "hot ? 1 : 0",
+                "hot = false",
+                "hot != true",
+                "hot in [true]",
+                "hot or down",
+                "up and hot",
+                "down or $not(hot)",
+                "'bar: ' & bar",
+                "$string(both)",
+                "$boolean(hot)",
+                "$exists(hot)",
+                "$exists(hot) ? $not(hot) : false",
+                "hot ?? false",
+                "bar.part ?? 0",
+                "bar[1] ?? 0",
+                "$lookup(bar, 'part') ?? 0",
+                "$not($lookup($, 'hot'))",
+                "$not($$.hot)",
+                "($h := hot; $not($h))",
+                "$not(pair[0])",
+                "$not(both.bar)",
+                "true in [hot, down]",
+                "$count([1, 2][$$.hot])",
+                "$count($filter([hot, up], function($v) { $v }))",
+                "$eval('$not(hot)')",
+                "hot = null ? $not(hot) : false",
+                "(temp * 2) ?: 100",
+                "temp < 100 or $not(guard)"
+            })
+    void anExpressionThatUsesAFailedFieldFails(String expression) {
+        assertThat(outputsOf(expression)).allSatisfy(output -> {
+            assertThat(output).containsEntry("x", null);
+            assertThat(new FailedFields(output).paths()).contains("x");
+            assertThat(BadValues.reasonOf(output, "x")).isEqualTo("it is NaN");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    hot = null ? false : $not(hot)                       | false
+                    null != hot and $not(hot)                            | false
+                    hot ?: true                                          | true
+                    $not(hot) ?: false                                   | false
+                    (up and bar < 5) ?: false                            | false
+                    $type(bar) = 'number' ? bar : heat                   | 20
+                    $exists(bar) and bar != null ? bar : heat            | 20
+                    ($h := hot; $h = null ? 1 : 2)                       | 1
+                    ($f := function($v) { $v = null ? 1 : $v }; $f(bar)) | 1
+                    hot or up                                            | true
+                    hot and down                                         | false
+                    $not(bar > 5 and down)                               | true
+                    temp > 200 or (temp < 0 or heat > 5)                 | true
+                    down ? hot : heat                                    | 20
+                    pair[1] + both.heat                                  | 40
+                    [temp * 2, [1, 2], heat][2]                          | 20
+                    $average(pair[$ != null])                            | 20
+                    $sum(pair ~> $filter(function($v) { $v != null }))   | 20
+                    $lookup($, 'heat')                                   | 20
+                    guard and up                                         | false
+                    hot and guard                                        | false
+                    $not(guard)                                          | true
+                    up ? temp : 1                                        | null
+                    """)
+    void aResultThatDoesNotNeedTheFailedFieldHasAValue(String expression, String expected) {
+        assertThat(outputsOf(expression)).allSatisfy(output -> {
+            assertThat(output).containsAllEntriesOf(RuleBench.json("{x: " + expected + "}"));
+            assertThat(new FailedFields(output).paths()).doesNotContain("x");
+        });
+    }
+
+    @Test
+    void aListOrObjectKeepsItsGoodMembers() {
+        assertThat(firstOutput("set: {" + FIRST_STEPS + ", direct: '[$not(hot), temp * 2, heat]'}")
+                        .metadata())
+                .containsAllEntriesOf(
+                        RuleBench.json("{pair: [null, 20], both: {bar: null, heat: 20}, direct: [null, null, 20]}"));
+
+        RuleBench split =
+                compute("split: pair, set: {low: $not(pair)}").old(0, firstOutput("set: {" + FIRST_STEPS + "}"));
+        assertThat(split.take("low")).containsExactly(null, false);
+    }
+
+    @Test
+    void aNewValueRemovesTheMark() {
+        Kanban output = compute("set: {hot: 'hot ?: true'}")
+                .old(0, firstOutput("set: {hot: temp > 200}"))
+                .take()
+                .getFirst()
+                .kanban();
+
+        assertThat(Metadata.has(output.metadata(), "machine.failed")).isFalse();
+    }
+
+    @Test
+    void aKeyOrFilterThatNeedsAFailedFieldRejectsTheReading() {
+        Kanban measured = firstOutput("set: {hot: temp > 200}");
+        for (String setting : List.of("key: \"hot ? 'reject' : 'good'\"", "where: $not(hot)", "where: hot")) {
+            assertThatThrownBy(() -> compute(setting).old(0, measured))
+                    .isInstanceOf(RuleRefusalException.class)
+                    .hasMessageContaining("hot could not be computed");
+        }
+        for (String setting : List.of("key: \"hot = null ? 'x' : 'y'\"", "where: hot or up", "where: $exists(hot)")) {
+            assertThat(compute(setting).old(0, measured).take()).as(setting).hasSize(1);
+        }
+    }
+
+    @Test
+    void theMarkOutlastsTheFieldMachineOnlyIfALaterRuleNeedsIt() {
+        String next = "}\n    nextService: {default: [{name: b}]}\n  b: {readyMade: {compute: {where: up}}";
+        for (String settings :
+                List.of("set: {hot: temp > 200}, drop: [machine]", "set: {hot: temp > 200, machine: machine.source}")) {
+            RuleBench later = compute("set: {heater: $not(hot)}").old(0, firstOutput(settings + next));
+
+            assertThat(later.take("heater")).as(settings).containsOnlyNulls();
+            assertThat(Metadata.has(firstOutput(settings).metadata(), "machine.failed"))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aKeptFieldStaysFailedAcrossARestartUntilItGetsAValue() {
+        String rule = "compute: {keep: {hot: false}, where: $exists(start), set: {heater: start and $not(hot)}}";
+        RuleBench bench = new RuleBench(rule).old(0, firstOutput("set: {hot: temp > 200}"));
+        bench.change(rule).live(1, "{start: true}").live(2, "{start: true, machine: oven}");
+        bench.live(3, "{hot: false" + GOOD).live(4, "{start: true}");
+
+        assertThat(bench.take("heater")).containsExactly(null, null, true);
+    }
+
+    @Test
+    void aRejectedKanbanKeepsItsCommandAndItsTripButCountsInNoTotal() {
+        RuleBench bench = compute("keep: {start: true, tripped: false, n: 0}, key: \"hot ? 'a' : 'b'\", "
+                + "set: {hot: temp > 200, tripped: tripped or heat > 80, n: n + 1}");
+        assertThatThrownBy(() -> bench.live(0, "{start: false, heat: 90" + BROKEN))
+                .isInstanceOf(RuleRefusalException.class);
+
+        assertThat(bench.live(1, "{temp: 20, heat: 20" + GOOD).take().getFirst().metadata())
+                .containsAllEntriesOf(RuleBench.json("{start: false, tripped: true, n: 1}"));
+    }
+
+    @Test
+    void aFailedTotalHoldsBackTheNumbersThatAreReadWithIt() {
+        RuleBench bench = compute("keep: {parts: 0, sum: 0, good: 0, strokes: 0, full: false}, set: {"
+                + "parts: parts + 1, sum: sum + temp, good: good + 1, strokes: strokes + 1, half: sum / 2, "
+                + "mean: 2 * half / parts, yield: good / parts, full: full or sum > 99 or heat > 80}");
+        bench.live(0, "{temp: 10, heat: 20" + GOOD).take();
+        Map<String, @Nullable Object> broken =
+                bench.live(1, "{heat: 90" + BROKEN).take().getFirst().metadata();
+
+        assertThat(BadValues.recorded(broken))
+                .containsKeys("parts", "good", "yield")
+                .doesNotContainKey("strokes");
+        assertThat(bench.blindFields()).containsExactly("m1, good, half, mean, parts, sum: no valid value");
+        assertThat(bench.live(2, "{temp: 10, heat: 20" + GOOD).take().getFirst().metadata())
+                .containsAllEntriesOf(RuleBench.json("{parts: 2, mean: 10, yield: 1, strokes: 3, full: true}"));
+    }
+
+    @Test
+    void aSlopeUsesTheTimeOfItsLastValue() {
+        RuleBench bench = compute(
+                        "keep: {last: 0, then: 0}, set: {slope: (temp - last) / (at - then), last: temp, then: at}")
+                .live(0, "{temp: 10, at: 1" + GOOD)
+                .live(1, "{at: 2" + BROKEN)
+                .live(2, "{temp: 30, at: 3" + GOOD);
+
+        assertThat(bench.take("slope")).containsExactly(10L, null, 10L);
+    }
+
+    @Test
+    void anAlarmTakesAFailedFieldForAnUnreadableValue() {
+        RuleBench alarm = new RuleBench("alarm: {when: $not(ok)}").old(0, firstOutput("set: {ok: temp < 200}"));
+
+        assertThat(alarm.takeKeys()).containsExactly("raised 0");
+    }
+}
