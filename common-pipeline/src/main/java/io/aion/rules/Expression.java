@@ -221,7 +221,8 @@ final class Expression {
         RuleRefusalException error = null;
         try {
             Object result = evaluate(jsonata, metadata, failed.reasons(), scope, reads);
-            if (reads.isEmpty() || reads.stream().noneMatch(failed::isReadBy)) {
+            // Searching the result reads the members of a copied object, which may have failed.
+            if (failed.paths().isEmpty() || (Failure.in(result).isEmpty() && reads.stream().noneMatch(failed::isReadBy))) {
                 return new Evaluation(result, reads, null);
             }
         } catch (RuleRefusalException e) {

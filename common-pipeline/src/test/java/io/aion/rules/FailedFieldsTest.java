@@ -47,6 +47,8 @@ class FailedFieldsTest {
                 "hot",
                 "$not(hot)",
                 "hot ? 1 : 0",
+                "bar > 200 ? heat > 5 : true",
+                "(hot or down) ? (up or down) : true",
                 "hot = false",
                 "hot != true",
                 "hot in [true]",
@@ -126,6 +128,13 @@ class FailedFieldsTest {
         RuleBench split =
                 compute("split: pair, set: {low: $not(pair)}").old(0, firstOutput("set: {" + FIRST_STEPS + "}"));
         assertThat(split.take("low")).containsExactly(null, false);
+    }
+
+    @Test
+    void aCopyOfAnObjectKeepsTheFailureOfItsMember() {
+        assertThat(firstOutput("set: {p.hot: temp > 1, p.cold: down, q: p, on1: $not(q.hot), on2: $not(q.cold)}").metadata())
+                .containsEntry("on1", null)
+                .containsEntry("on2", true);
     }
 
     @Test

@@ -7,7 +7,6 @@ import static io.aion.rules.jsonata.SyntaxTree.writeField;
 import com.dashjoin.jsonata.Functions;
 import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
-import com.dashjoin.jsonata.Parser;
 import com.dashjoin.jsonata.Parser.Symbol;
 import com.dashjoin.jsonata.Utils;
 import java.util.List;
@@ -149,7 +148,7 @@ public final class FailureLogic {
         if (SyntaxTree.value(node).equals("[")) {
             return node;
         }
-        Symbol wrapper = new Parser().parse("true");
+        Symbol wrapper = SyntaxTree.newNode("true");
         SyntaxTree.makeCall(wrapper, List.of(deferred(node)), (_, values) -> attempt(values.getFirst()));
         mayFail.add(wrapper);
         return wrapper;
@@ -157,7 +156,7 @@ public final class FailureLogic {
 
     /** Returns a node that gives null in place of the failure of a field. */
     private Symbol handled(Symbol node) {
-        Symbol wrapper = new Parser().parse("true");
+        Symbol wrapper = SyntaxTree.newNode("true");
         SyntaxTree.makeCall(
                 wrapper,
                 List.of(member(node)),
@@ -168,7 +167,7 @@ public final class FailureLogic {
 
     /** Returns a lambda without parameters, because the library evaluates any other argument before the call. */
     private static Symbol deferred(Symbol node) {
-        Symbol lambda = new Parser().parse("function() { true }");
+        Symbol lambda = SyntaxTree.newNode("function() { true }");
         writeField(lambda, "body", node);
         return lambda;
     }

@@ -156,10 +156,17 @@ public final class SyntaxTree {
                 .toList();
     }
 
+    /** Parses a node to insert. It has no position, so that {@link #isDefault} does not take two such nodes for copies. */
+    static Symbol newNode(String text) {
+        Symbol node = new Parser().parse(text);
+        writeField(node, "position", 0);
+        return node;
+    }
+
     /** Turns a node into the call of a Java function. */
     static void makeCall(Symbol node, List<Symbol> arguments, Jsonata.JFunctionCallable function) {
         // Any literal node will do, because its value is replaced with the function.
-        Symbol literal = new Parser().parse("true");
+        Symbol literal = newNode("true");
         writeField(literal, "value", new Jsonata.JFunction(function, null));
         writeField(node, "procedure", literal);
         writeField(node, "arguments", arguments);
