@@ -105,6 +105,21 @@ def test_unknown_label_is_reported_with_the_closest_match(monkeypatch, label, an
     assert re.findall("'(.*?)'", fault) == (["shop", label, nearest] if nearest else [])
 
 
+@pytest.mark.parametrize(("key", "rule", "is_spare"), [("labels", "traffic", True), ("accepted", "traffic", True), ("labels", "shop", False)])
+def test_unknown_label_is_only_logged_if_the_same_rule_accepts_a_known_one(monkeypatch, caplog, key, rule, is_spare):
+    use = {"labels": [{"rule": "traffic", "label": "vehicle", "anyCase": False}]}
+    use.setdefault(key, []).append({"rule": rule, "label": "car", "anyCase": False})
+    monkeypatch.setenv("AION_DETECTOR_USE", json.dumps(use))
+    fault = Expectations().missing_label(["person", "car"])
+    assert ("'vehicle'" in caplog.text, "'vehicle'" in fault) == (is_spare, not is_spare)
+
+
+def test_spare_label_does_not_hide_a_rule_without_any_known_label(monkeypatch):
+    wanted = [("traffic", "vehicle"), ("traffic", "CAR"), ("shop", "customer"), ("shop", "persn")]
+    monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": rule, "label": label, "anyCase": True} for rule, label in wanted]}))
+    assert Expectations().missing_label(["person", "car"]).startswith("'shop' looks for the label 'customer'")
+
+
 def test_live_view_shows_the_lines_and_zones_of_a_tracking_rule_and_an_unknown_label_is_not_fatal(device, yolo, monkeypatch, tmp_path):
     shapes = {"door": "0.5,0.3 0.9,0.3", "press": "0,0.7 0.4,0.7 0.4,1"}
     monkeypatch.setenv("AION_DETECTOR_USE", json.dumps({"labels": [{"rule": "shop", "label": "persn", "anyCase": True}], "tracks": [shapes]}))

@@ -1,6 +1,9 @@
 package io.aion.services;
 
+import com.dashjoin.jsonata.Parser.Symbol;
+import io.aion.rules.jsonata.SyntaxTree;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,8 @@ public record DetectorUse(ServicesFile file) {
 
     /**
      * Returns what a running {@code model} must know, as values for JSON, or an empty map. {@code tracks} has the lines
-     * and zones of each {@code track} rule behind the model.
+     * and zones of each {@code track} rule behind the model. {@code accepted} has the labels of every form of
+     * test, such as {@code label in ['car', 'bus']}. They only show that a rule works although a label is missing.
      */
     public Map<String, List<?>> forModel(Microservice model) {
         List<Map<Object, Object>> tracks = new ArrayList<>();
@@ -48,9 +52,16 @@ public record DetectorUse(ServicesFile file) {
         }
         List<WantedLabel> labels = labelsWantedFrom(model);
         // The order is fixed, because a changed variable restarts the model.
-        return tracks.isEmpty() && labels.isEmpty()
-                ? Map.of()
-                : new TreeMap<>(Map.of("labels", labels, "tracks", tracks));
+        Map<String, List<?>> use = new TreeMap<>(Map.of("labels", labels, "tracks", tracks));
+        List<WantedLabel> accepted = labels.stream()
+                .map(WantedLabel::rule)
+                .distinct()
+                .flatMap(this::acceptedBy)
+                .toList();
+        if (!labels.containsAll(accepted)) {
+            use.put("accepted", accepted);
+        }
+        return tracks.isEmpty() && labels.isEmpty() ? Map.of() : use;
     }
 
     /** Returns the labels that rules look for in the boxes of a model. It omits a rule that gets other boxes too. */
@@ -65,6 +76,31 @@ public record DetectorUse(ServicesFile file) {
             }
         }
         return wanted;
+    }
+
+    private Stream<WantedLabel> acceptedBy(String rule) {
+        ReadyMade readyMade =
+                file.microservice(rule).flatMap(Microservice::readyMade).orElseThrow();
+        return readyMade.scalarValues().entrySet().stream()
+                .flatMap(setting -> OriginSettings.syntaxOf(setting.getValue()).stream()
+                        .flatMap(root -> SyntaxTree.subtree(root).stream())
+                        .filter(node -> SyntaxTree.operator(node).matches("=|in")
+                                || SyntaxTree.calledName(node).equals("contains"))
+                        .map(test -> SyntaxTree.children(test, "lhs", "rhs", "arguments"))
+                        .flatMap(operands -> acceptedIn(rule, setting.getKey(), operands)))
+                .sorted(Comparator.comparing(WantedLabel::toString));
+    }
+
+    private static Stream<WantedLabel> acceptedIn(String rule, String setting, List<Symbol> operands) {
+        boolean testsLabel =
+                operands.stream().flatMap(OriginSettings::pathsIn).anyMatch(Set.of("label", "boxes.label")::contains);
+        boolean anyCase = SyntaxTree.subtree(operands).stream()
+                .anyMatch(node -> SyntaxTree.calledName(node).endsWith("case"));
+        return operands.stream()
+                .flatMap(operand ->
+                        Stream.concat(Stream.of(operand), SyntaxTree.children(operand, "expressions").stream()))
+                .filter(node -> testsLabel && SyntaxTree.type(node).equals("string"))
+                .map(text -> new WantedLabel(rule, setting, SyntaxTree.value(text), anyCase));
     }
 
     private boolean getsBoxesOnlyFrom(Microservice rule, Microservice model) {

@@ -1,13 +1,17 @@
 package io.aion.services;
 
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Parser.Symbol;
 import io.aion.catalog.Trait;
 import io.aion.rules.PartialReadings;
 import io.aion.rules.jsonata.FieldsRead;
+import io.aion.rules.jsonata.SyntaxTree;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -102,6 +106,25 @@ final class OriginSettings {
         }
     }
 
+    /** Returns the root of an expression's syntax tree, or nothing if the text is empty or invalid. */
+    static Optional<Symbol> syntaxOf(String expression) {
+        try {
+            return expression.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(SyntaxTree.root(Jsonata.jsonata(expression), null));
+        } catch (RuntimeException | StackOverflowError e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the paths in a syntax tree, without their filters and variables. */
+    static Stream<String> pathsIn(Symbol root) {
+        return SyntaxTree.subtree(root).stream()
+                .filter(node -> SyntaxTree.type(node).equals("path"))
+                .map(path -> SyntaxTree.pathTo(
+                        path, SyntaxTree.children(path, "steps").getLast()));
+    }
+
     /**
      * Returns the fields that the rule's state depends on. For a limits file, whose tags are unknown here, it returns a
      * single empty name as a placeholder.
@@ -110,11 +133,15 @@ final class OriginSettings {
         if (rule.has(Trait.RAISES_ALARMS)) {
             return hasLimits(rule) ? List.of("") : fieldsReadBy(rule.setting("when"));
         }
+        return statefulPaths(rule).map(PartialReadings::rootField).toList();
+    }
+
+    /** Returns the paths that a window aggregates, or that {@code compute} keeps. */
+    static Stream<String> statefulPaths(Microservice rule) {
         return objectSetting(rule, rule.isWindow() ? "fields" : "keep").entrySet().stream()
                 // A field that is only collected into a list keeps every value, so nothing is hidden.
                 .filter(field -> !List.of("list").equals(field.getValue()))
-                .map(field -> PartialReadings.rootField(field.getKey().toString()))
-                .toList();
+                .map(field -> field.getKey().toString());
     }
 
     /**

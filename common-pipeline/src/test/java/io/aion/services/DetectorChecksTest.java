@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -91,6 +92,31 @@ class DetectorChecksTest {
                 {"labels":[{"rule":"rule","setting":"label","label":"car","anyCase":true}],\
                 "tracks":[{"b":"0,0 1,0 1,1","a":"0,0 1,1"}]}""");
         assertThat(forModel(FILE.formatted("alarm: {when: $count(boxes) > 0}"))).isEqualTo("{}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            $exists(boxes[label = 'car'])                                  | "car","anyCase":false
+            $exists(boxes['car' = label])                                  | "car","anyCase":false
+            $exists(boxes[label in ['bus', 'car']])                        | "car","anyCase":false
+            $exists(boxes[$uppercase(label) in ['CAR']])                   | "CAR","anyCase":true
+            $exists(boxes[$contains(label, 'car')])                        | "car","anyCase":false
+            'car' in boxes[score > 0.5].label                              | "car","anyCase":false
+            boxes[0].label = 'car'                                         | "car","anyCase":false
+            $exists($filter(boxes, function($box) { $box.label = 'car' })) | "car","anyCase":false
+            """)
+    void aModelLearnsEveryLabelThatARuleAccepts(String test, String label) {
+        assertThat(forModel(besideVehicle(test))).contains("\"vehicle\"", label);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$exists(boxes[label != 'car'])", "order.label = 'car'", "lane = 'car'"})
+    void anotherTextIsNotAnAcceptedLabel(String test) {
+        assertThat(forModel(besideVehicle(test))).contains("vehicle").doesNotContain("car");
+    }
+
+    private static String besideVehicle(String test) {
+        return FILE.formatted("alarm: {when: \"$exists(boxes[label = 'vehicle']) or " + test + "\"}");
     }
 
     /** Returns, as JSON, what the running detector is told about the rules behind it. */
