@@ -6,7 +6,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple, Protocol
 
-from readymade.values import ValueRefusedError, compose, finite_float, fit_to_type, require_number, value_or_unreadable
+from readymade.values import ValueRefusedError, compose, finite_float, fit_to_type, require_number, value_or_unreadable, whole_steps
 
 # The `struct` format character for each type name: first those of IEC 61131-3, then those used in Modbus manuals.
 STRUCT_CODES = {"SINT": "b", "INT": "h", "DINT": "i", "LINT": "q", "USINT": "B", "UINT": "H", "UDINT": "I", "ULINT": "Q"}
@@ -96,8 +96,11 @@ class Number:
         if not self.scale:
             return self._packed(value)
         factor, offset = self.scale
-        unscaled = (Decimal(str(require_number(value))) - offset) / factor
+        number = require_number(value)
         try:
+            if self.code not in "fd":
+                return self._packed(whole_steps(number, factor, offset))
+            unscaled = (Decimal(str(number)) - offset) / factor
             return self._packed(int(unscaled) if unscaled == int(unscaled) else float(unscaled))
         except ValueRefusedError as refusal:
             raise ValueRefusedError(f"{'without its offset and ' if offset else ''}divided by {factor}, {refusal}") from None

@@ -126,8 +126,7 @@ def _prepare(connection: MachineConnection, unit: Unit, values: Mapping[str, obj
     writes, errors = {}, []
     for name, value in values.items():
         try:
-            unit.write[name].check(value)
-            writes[name] = connection.prepare(unit, name, value)
+            writes[name] = connection.prepare(unit, name, unit.write[name].within_limits(value))
         except ValueRefusedError as refusal:
             errors.append(f"'{name}': {refusal}")
     if errors:

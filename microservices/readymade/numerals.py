@@ -56,16 +56,16 @@ def float_or_text(text: str) -> float | str:
 def at_scale(number: Decimal, scale: int, was_float: bool) -> Decimal | None:
     """Rounds a number to `scale` decimal places. Returns None if that changes it by more than floating-point error."""
     rounded = number.quantize(Decimal(1).scaleb(-scale), context=_HIGH_PRECISION)
-    return rounded if rounded == number or (was_float and _is_float_error(float(number), float(rounded))) else None
+    return rounded if rounded == number or (was_float and is_float_error(float(number), float(rounded))) else None
 
 
 def as_float32(number: Decimal, was_float: bool) -> float | None:
     """Converts a number to a 32-bit float. Returns None if that would lose digits."""
     single = _round_to_float32(float(number))
-    return single if has_same_digits(number, single) or (was_float and _is_float_error(float(number), single)) else None
+    return single if has_same_digits(number, single) or (was_float and is_float_error(float(number), single)) else None
 
 
-def _is_float_error(value: float, intended: float) -> bool:
+def is_float_error(value: float, intended: float) -> bool:
     """Returns whether the difference is floating-point error, as in 12.300000190734863 for a 32-bit 12.3, or in 0.1 + 0.2."""
     return math.isclose(value, intended, rel_tol=1e-15) or (value == _round_to_float32(intended) and len(repr(value)) > 15)
 

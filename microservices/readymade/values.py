@@ -9,12 +9,17 @@ import struct
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 from typing import Any, NamedTuple
 
+from readymade.numerals import is_float_error
 from readymade.template import as_text, lone_surrogate_error
 
 _ADDRESS_WITH_LIMITS = re.compile(r"(.*?)(?: +(-?[0-9.]+?)\.\.(-?[0-9.]+))?")
 MAX_SHOWN_CHARS = 40  # a message shows this much of an invalid value
+# Both are fractions of a step. Sums and differences leave more noise than their result's precision explains, as in 0.3 - 0.1 - 0.2.
+ALWAYS_NOISE = Decimal("1e-8")
+NEVER_NOISE = Decimal("0.005")  # a large float is so coarse that its last digit may be a real fraction
 
 
 class ValueRefusedError(Exception):
@@ -75,10 +80,15 @@ class Writable(NamedTuple):
         address, lowest, highest = _ADDRESS_WITH_LIMITS.fullmatch(text).groups()  # type: ignore[union-attr]
         return Writable(address, (lowest, highest) if lowest else None)
 
-    def check(self, value: object) -> None:
-        """Raises ValueRefusedError for a value outside the limits."""
-        if self.limits and not float(self.limits[0]) <= require_number(value) <= float(self.limits[1]):
-            raise ValueRefusedError(f"{format_for_message(value)} is not within {'..'.join(self.limits)}")
+    def within_limits(self, value: object) -> object:
+        """Returns the value, or the limit that it exceeds only by floating-point noise. Raises ValueRefusedError for any other value."""
+        if not self.limits or float(self.limits[0]) <= (number := require_number(value)) <= float(self.limits[1]):
+            return value
+        lowest, highest = map(Decimal, self.limits)
+        for limit in (lowest, highest):
+            if _is_noise(number, limit, min(highest - lowest, Decimal(1))):
+                return float(limit)
+        raise ValueRefusedError(f"{format_for_message(value)} is not within {'..'.join(self.limits)}")
 
 
 def parse_writables(write: Mapping[str, str]) -> dict[str, Writable]:
@@ -145,7 +155,7 @@ def fit_to_type(value: object, code: str) -> Any:
         return bool(value)
     given = require_number(value)
     if given % 1 and code not in "fd":
-        raise ValueRefusedError(f"{format_for_message(value)} is not a whole number")
+        given = whole_steps(given, Decimal(1), Decimal(0))
     try:
         converted = float(given) if code in "fd" else int(given)
         stored = struct.unpack(f">{code}", struct.pack(f">{code}", converted))[0]
@@ -154,6 +164,20 @@ def fit_to_type(value: object, code: str) -> Any:
     if isinstance(given, int) and stored != given:
         raise ValueRefusedError(f"{format_for_message(value)} is too precise for the data type, and would be stored as {stored:.0f}")
     return converted
+
+
+def whole_steps(value: float, step: Decimal, offset: Decimal) -> int:
+    """Returns the number of steps from `offset` to the value. Ignores floating-point noise, and raises ValueRefusedError for a real fraction."""
+    steps = (Decimal(str(value)) - offset) / step
+    if not (steps.is_finite() and _is_noise(value, round(steps) * step + offset, abs(step))):
+        raise ValueRefusedError(f"{steps:.21g} is not a whole number")
+    return round(steps)
+
+
+def _is_noise(value: float, intended: Decimal, step: Decimal) -> bool:
+    if not (distance := abs(Decimal(str(value)) - intended)).is_finite() or distance > NEVER_NOISE * step:
+        return False
+    return distance <= ALWAYS_NOISE * step or (isinstance(value, float) and is_float_error(value, float(intended)))
 
 
 def format_for_message(value: object) -> str:
