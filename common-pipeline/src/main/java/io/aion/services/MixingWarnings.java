@@ -15,11 +15,14 @@ import io.aion.rules.jsonata.FieldsRead;
 import io.aion.services.Feed.Kind;
 import io.aion.services.Feed.Values;
 import io.aion.services.SourceGraph.MixingWarning;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +49,7 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
             return Optional.empty();
         }
         if (!rule.setting("by").isEmpty()) {
-            return unfitByWarning();
+            return unfitByWarning().or(this::splitWarning);
         }
         List<Feed> feeds = new Feeds(graph).into(rule);
         Map<String, String> groupings = graph.groupingByField(rule);
@@ -61,7 +64,33 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
                 .min(Comparator.comparing(found -> !found.equals(Mix.TOPICS)));
         return dropWarning(mix)
                 .or(() -> mix.or(this::mixedAlarms).map(this::toWarning))
-                .or(this::inheritanceWarning);
+                .or(this::inheritanceWarning)
+                .or(this::splitWarning);
+    }
+
+    /** Returns a warning if the elements of a list that this rule or an earlier one splits share a state. */
+    private Optional<MixingWarning> splitWarning() {
+        List<String> groups = new ArrayList<>(inherited.fields());
+        groups.add(inherited.separatesOrigins() ? MACHINE_FIELD : rule.setting("by"));
+        for (Microservice node : graph.file().microservices().values()) {
+            String list = node.isRule() ? node.setting("split") : "";
+            SplitElements elements = new SplitElements(Set.of(list));
+            if (!list.isEmpty() && elements.mixIn(rule, groups, node, graph.file(), new HashSet<>())) {
+                // In sensors.state = 'fault', the only field is the reading.
+                String id = OriginSettings.syntaxOf(rule.setting("when"))
+                        .filter(when -> OriginSettings.pathsIn(when)
+                                        .filter(elements::varies)
+                                        .distinct()
+                                        .count()
+                                > 1)
+                        .flatMap(elements::picker)
+                        .orElse(list + ".id");
+                return Optional.of(mixes(
+                        "the elements of the list '" + list + "', which '" + node.name() + "' splits",
+                        "name the field that identifies an element, as in by: " + id));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Leaves out the machines that don't read the field, if others do. */

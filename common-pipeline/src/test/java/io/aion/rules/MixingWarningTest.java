@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.services.ParsedServices;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that {@code aionctl check} warns of each stateful rule that mixes values from several origins. An origin is a
@@ -23,6 +26,7 @@ class MixingWarningTest {
     private static final String LIMITS = "alarm: {limits: l.csv}";
     private static final List<String> RULES = List.of(SILENCE, WINDOW, KEEP, WHEN, LIMITS);
 
+    private static final String SPLIT = "compute: {split: sensors}";
     private static final String READER = "modbus: {host: h, read: {heat: 40001}}";
     private static final String MACHINES = "modbus: {machines: {p1: {host: a}, p2: {host: b}}, read: {heat: 40001}}";
     /** Stands for a user's own program in a chain. */
@@ -181,6 +185,82 @@ class MixingWarningTest {
                         from(MACHINES))
                 .forEach((rule, senders) ->
                         assertThat(warning(rule + senders)).as(rule).isEqualTo("[]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            alarm: {when: sensors.temp > 8, for: 1m}                     | sensors.id   |
+            alarm: {when: sensors.name = 'Heat' and sensors.v > 80}      | sensors.name |
+            alarm: {when: sensors.state = 'fault'}                       | sensors.id   |
+            alarm: {when: $$.sensors.temp > 8}                           | sensors.id   |
+            alarm: {limits: l.csv}                                       | sensors.id   |
+            window: {every: 1s, fields: {sensors.temp: [max]}}           | sensors.id   |
+            compute: {keep: {was: 0}, set: {was: sensors.temp}}          | sensors.id   |
+            alarm: {when: hot}                                           | sensors.id   | set: {t: sensors.temp, hot: t > 8}
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | where: sensors.temp != null
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | where: sensors.valid = true
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | where: site = 'north'
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | where: sensors.id = 1 or sensors.id = 2
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | where: "sensors.id in [1, 2]"
+            alarm: {when: sensors.temp > 8}                              | sensors.id   | key: sensors.id
+            """)
+    void elementsOfASplitNeedGrouping(String rule, String by, @Nullable String between) {
+        String senders = between == null ? from(PROGRAM, SPLIT) : from(PROGRAM, SPLIT, "compute: {" + between + "}");
+
+        assertThat(warning(rule + senders)).contains("'sensors'", "'m1' splits", "by: " + by + ".");
+        for (String line : List.of("by: " + by, "combine: yes")) {
+            assertThat(warning(rule.replaceFirst("\\{", "{" + line + ", ") + senders))
+                    .isEqualTo("[]");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            alarm: {when: sensors.temp > 8}                    | where: sensors.id = 'f1'
+            alarm: {when: sensors.temp > 8}                    | where: sensors.temp != null and ('f1' = sensors.id)
+            alarm: {when: sensors.temp > 8}                    | where: "sensors.id in ['f1']"
+            alarm: {when: sensors.temp > 8}                    | set: {machine.name: sensors.id}
+            alarm: {when: sensors.temp > 8, by: fridge}        | set: {fridge: site & sensors.id}
+            alarm: {when: battery < 10}                        | set: {t: sensors.temp}
+            alarm: {silence: 30s}                              | set: {t: sensors.temp}
+            alarm: {when: total > 80}                          | combine: yes, keep: {total: 0}, set: {total: total + sensors.n}
+            window: {every: 1s, fields: {t: [list]}}           | set: {t: sensors.temp}
+            compute: {keep: {max: 8}, set: {hot: t > max}}     | set: {t: sensors.temp}
+            compute: {keep: {h: 0}, set: {h: "n = 1 ? t : h"}} | set: {t: sensors.temp, n: sensors.id}
+            alarm: {when: n = 1 and t > 8, until: n = 1}       | set: {t: sensors.temp, n: sensors.id}
+            """)
+    void elementsThatShareNoStateGetNoWarning(String rule, String between) {
+        assertThat(warning(rule + from(PROGRAM, SPLIT, "compute: {" + between + "}")))
+                .isEqualTo("[]");
+    }
+
+    @Test
+    void anAlarmKeepsElementsApartThatNameTheirOwnMachine() {
+        RuleBench bench = new RuleBench(
+                "alarm: {when: temp > 8}" + from(PROGRAM, SPLIT, "compute: {set: {machine.name: sensors.id}}"));
+
+        bench.live(0, "{temp: 20, machine: {name: f1}}").live(0, "{temp: 4, machine: {name: f2}}");
+
+        assertThat(bench.take("alarm.state")).singleElement().asString().contains("raised");
+    }
+
+    @Test
+    void splitIsFollowedThroughRoutesAndNestedLists() {
+        String warm = "alarm: {when: sensors.temp > 8}";
+        String router = from(PROGRAM, "compute: {split: sensors, key: sensors.id}");
+        String route = "default: [{name: a}]";
+        String nested = from(PROGRAM, "compute: {split: data.sensors}");
+
+        assertThat(warning(warm + router.replace(route, "f1: [{name: a}]"))).isEqualTo("[]");
+        assertThat(warning(warm + router.replace(route, "f1: [{name: a}], f2: [{name: a}]")))
+                .contains("splits");
+        assertThat(warning("alarm: {when: data.battery < 10}" + nested)).isEqualTo("[]");
+        assertThat(warning("alarm: {when: data.sensors.temp > 8, by: data.site}" + nested))
+                .contains("by: data.sensors.id");
+        assertThat(warning("compute: {split: v, keep: {was: 0}, set: {was: v.mm}}" + from(PROGRAM)))
+                .contains("'a' splits");
+        assertThat(warning(warm + from(PROGRAM, "compute: {split: sensors, by: sensors.id, keep: {max: 8}}")))
+                .doesNotContain("mixes");
     }
 
     @Test
