@@ -22,6 +22,9 @@ public final class ExpressionLinter {
     /** Spaces and symbols from Japanese keyboards and word processors, which JSONata treats as letters. */
     private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("[\\p{Zs}＜＞＝≤≥≦≧≠“”‘’]");
 
+    /** Digits of any script, with signs and separators. JSONata reads only ASCII digits as a number. */
+    private static final Pattern LOOKS_LIKE_NUMBER = Pattern.compile("(?=.*\\p{Nd})[\\p{Nd}\\p{Pd}−ー＋．，。、٫٬％]+");
+
     /**
      * A construct that is probably unintended.
      *
@@ -103,6 +106,13 @@ public final class ExpressionLinter {
                             node,
                             "reads '" + value + "' as the name of a field",
                             "use only ASCII spaces, operators and quotes; " + BACKTICKS_HINT);
+                } else if (LOOKS_LIKE_NUMBER.matcher(value).matches()
+                        // The token of a quoted name ends with the quote instead.
+                        && text.startsWith(value, SyntaxTree.position(node) - value.length())) {
+                    addFinding(
+                            node,
+                            "reads '" + value + "' as the name of a field, not as a number",
+                            "write a number with the ASCII digits 0 to 9, or a field in backticks: `" + value + "`");
                 }
             }
             case "function" -> checkCall(node);
