@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param formerNames the previous name of each renamed source
  * @param maxGapMillisBySender for each sender with a known sending interval, the milliseconds without a kanban after
  *     which its machine counts as silent
+ * @param intervalBySender for each sender of a window, the milliseconds between two readings of a machine or camera, or
+ *     0 if the sender delivers no regular readings
  * @param inheritedFields the fields by which the rules before an alarm keep kanban apart, besides their origin
  * @param unsharedTags has an entry {@code reader/name} for each machine of which another reader reads the same tag under
  *     the same name. The value has the tags that only one of them reads
@@ -31,6 +33,7 @@ public record RuleSources(
         Map<String, String> sourceBySender,
         Map<String, String> formerNames,
         Map<String, Long> maxGapMillisBySender,
+        Map<String, Long> intervalBySender,
         List<String> inheritedFields,
         Map<String, Set<String>> unsharedTags) {
 
@@ -45,7 +48,7 @@ public record RuleSources(
 
     /** The value for a rule without known sources. */
     public static final RuleSources NONE =
-            new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
+            new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
 
     /**
      * Returns whether upstream rules without {@code by} have merged all these fields. They then belong to no single

@@ -60,6 +60,10 @@ final class WindowEntry {
     /** How long the values of the newest kanban stay valid, or 0 for no limit. */
     long maxGapMillis;
 
+    /** The origins that have sent regular readings to the series, or null if unknown. See {@link OriginPresence}. */
+    @Nullable
+    Map<String, @Nullable Object> feeders;
+
     /** The last value of each counter. */
     private final Map<String, @Nullable Object> counterValues;
 
@@ -77,6 +81,7 @@ final class WindowEntry {
      */
     WindowEntry(Map<String, @Nullable Object> stored, long waitMillis) {
         group = Metadata.asObject(stored.get("by"));
+        feeders = stored.isEmpty() || stored.containsKey("feeders") ? Metadata.asObject(stored.get("feeders")) : null;
         clockState = Metadata.asObject(stored.get(SourceClock.KEY));
         counterValues = new HashMap<>(Metadata.asObject(stored.get("counters")));
         counterStates = new HashMap<>(Metadata.asObject(stored.get("counterNotes")));
@@ -244,6 +249,7 @@ final class WindowEntry {
         counterStates.putAll(other.counterStates);
         counterTimes.putAll(other.counterTimes);
         group = other.group;
+        feeders = other.feeders;
         maxGapMillis = other.maxGapMillis;
         latestEventTime = other.latestEventTime;
         heldUntil = other.heldUntil;
@@ -314,6 +320,9 @@ final class WindowEntry {
         stored.put("closedFrom", closedFrom);
         stored.put("closedUntil", closedUntil);
         stored.put("wakeAt", wakeAt);
+        if (feeders != null) {
+            stored.put("feeders", feeders);
+        }
         if (maxGapMillis > 0) {
             stored.put("maxGap", maxGapMillis);
         }

@@ -184,11 +184,12 @@ final class WindowRule implements Rule {
         windows.maxGapMillis = machineInfo.containsKey("time")
                 ? settings.sources.maxGapMillisBySender().getOrDefault(input.sender(), 0L)
                 : 0;
+        Map<String, StateEntry> written = new HashMap<>(step.presence.record(windows, input, time));
         // The kanban may have opened a window that is already over.
         step.advance(windows.latestEventTime);
         step.recheckNow();
-        return state.withEvictions(
-                new Step(step.outputs, Map.of(entryName, step.toStateEntry(windows.latestEventTime, now)), Set.of()));
+        written.put(entryName, step.toStateEntry(windows.latestEventTime, now));
+        return state.withEvictions(new Step(step.outputs, written, Set.of()));
     }
 
     /**

@@ -40,7 +40,7 @@ final class WindowStateMigration {
         // In a state from an earlier AION release, several old entries may have last values. Retire the newest entry
         // last, so that its values win.
         names.stream()
-                .filter(name -> !isCurrent(name))
+                .filter(name -> !isCurrent(name) && !name.startsWith(OriginPresence.ENTRY_PREFIX))
                 .sorted(Comparator.comparingLong(name -> Metadata.getLong(state.value(name), "latest")))
                 .forEach(this::retire);
         return new Step(List.of(), writtenEntries, Set.of());

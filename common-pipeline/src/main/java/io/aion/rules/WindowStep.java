@@ -51,6 +51,7 @@ final class WindowStep {
 
     final WindowEntry windows;
     final List<RuleOutput> outputs = new ArrayList<>(0);
+    final OriginPresence presence;
     private final WindowSettings settings;
     private final boolean emitsEmptyWindows;
     /** The interval of interim results, or 0 for none. */
@@ -70,6 +71,7 @@ final class WindowStep {
         // Waiting windows enlarge the rule's state, so allow only few if it is already large.
         maxWaitingWindows = state.hasSpareCapacity() ? MAX_WAITING_WINDOWS : 2;
         this.settings = settings;
+        presence = new OriginPresence(settings, state);
         windows = new WindowEntry(state.value(entryName), settings.waitMillis);
         // An entry from previous settings, or that of an earlier series (see WindowRule), emits no empty windows and no
         // interim results.
@@ -264,10 +266,8 @@ final class WindowStep {
 
     /** Returns whether a window is empty although a reading was due. Its zeros then do not show that all is well. */
     private boolean isMachineAbsent(WindowEntry.Window window, long until) {
-        long maxGapMillis = windows.maxGapMillis > 0 ? windows.maxGapMillis : settings.sources.maxGapOfAllSenders();
-        return maxGapMillis > 0
-                && until - Math.min(window.start(), windows.latestEventTime + 1) >= RuleSources.intervalOf(maxGapMillis)
-                && settings.functionsByField.keySet().stream()
-                        .noneMatch(field -> window.tally(field).hasKanban());
+        return settings.functionsByField.keySet().stream()
+                        .noneMatch(field -> window.tally(field).hasKanban())
+                && presence.isAnyAbsent(windows, window.start(), until);
     }
 }

@@ -179,6 +179,7 @@ public record SourceGraph(ServicesFile file) {
         Map<String, String> originBySender = new HashMap<>();
         Map<String, String> formerNames = new HashMap<>();
         Map<String, Long> maxGapMillisBySender = new HashMap<>();
+        Map<String, Long> intervalBySender = new HashMap<>();
         boolean hasLimits = hasSetting(rule, "limits");
         if (origins.isEmpty()) {
             return RuleSources.NONE;
@@ -202,6 +203,9 @@ public record SourceGraph(ServicesFile file) {
                     && senderOrigins.stream().noneMatch(Microservice::isRule)) {
                 maxGapMillisBySender.put(sender.name(), RuleSources.maxGapOf(intervals[intervals.length - 1]));
             }
+            if (rule.isWindow()) {
+                intervalBySender.put(sender.name(), new ReadingIntervals(this).between(sender, rule));
+            }
         }
         origins.stream()
                 .filter(node -> !file.formerNames(node.name()).isEmpty())
@@ -213,6 +217,7 @@ public record SourceGraph(ServicesFile file) {
                 originBySender,
                 formerNames,
                 maxGapMillisBySender,
+                intervalBySender,
                 new InheritedGroups(this, rule).fields(),
                 new SharedMachines(this, rule).unsharedTags());
     }
@@ -274,7 +279,7 @@ public record SourceGraph(ServicesFile file) {
         return upstream(service, _ -> true).stream().filter(this::isOrigin).toList();
     }
 
-    private boolean isOrigin(Microservice service) {
+    boolean isOrigin(Microservice service) {
         return service.has(Trait.SOURCE) || senders(service).isEmpty();
     }
 
@@ -298,7 +303,7 @@ public record SourceGraph(ServicesFile file) {
      * Returns the maximum time between two kanban of a service for one machine. Returns 0 if the service forwards each
      * input, and -1 if the interval is unknown.
      */
-    private static long maxIntervalMillis(Microservice service) {
+    static long maxIntervalMillis(Microservice service) {
         Map<String, Object> settings = settings(service);
         if (service.has(Trait.REACHES_MACHINE)) {
             // The fallbacks are the connectors' defaults. With 'onlyChanges', only a deadband guarantees periodic full

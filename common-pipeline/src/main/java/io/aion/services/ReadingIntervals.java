@@ -1,0 +1,44 @@
+package io.aion.services;
+
+import static io.aion.services.OriginSettings.hasSetting;
+import static io.aion.services.OriginSettings.isKind;
+import static io.aion.services.OriginSettings.settings;
+
+import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds out how often a route carries the readings of a polled machine, or the frames of a camera. */
+record ReadingIntervals(SourceGraph graph) {
+
+    private static final long IRREGULAR = Long.MAX_VALUE;
+
+    /** Returns the longest interval in milliseconds, or 0 if the route carries no readings or only irregular ones. */
+    long between(Microservice sender, Microservice receiver) {
+        long millis = longestInterval(sender, receiver, new HashSet<>());
+        return millis == IRREGULAR ? 0 : millis;
+    }
+
+    /** Returns 0 for a route without readings, such as a connector's {@code offline}. */
+    private long longestInterval(Microservice sender, Microservice receiver, Set<String> visited) {
+        boolean isDefaultRoute = sender.nextService().getOrDefault(Kanban.DEFAULT_KEY, List.of()).stream()
+                .anyMatch(next -> next.name().equals(receiver.name()));
+        if (sender.has(Trait.REACHES_MACHINE)
+                && !(isDefaultRoute && (hasSetting(sender, "read") || hasSetting(sender, "units")))) {
+            return 0;
+        }
+        long own = isKind(sender, "camera") && settings(sender).get("every") instanceof Number millis
+                ? millis.longValue()
+                : isKind(sender, "model") ? 0 : SourceGraph.maxIntervalMillis(sender);
+        if (own < 0 || graph.isOrigin(sender)) {
+            return own < 0 || sender.isRule() ? IRREGULAR : own;
+        }
+        long upstream = graph.senders(sender).stream()
+                .filter(node -> visited.add(node.name() + " " + sender.name()))
+                .mapToLong(node -> longestInterval(node, sender, visited))
+                .reduce(0, Math::max);
+        return upstream == 0 ? 0 : Math.max(own, upstream);
+    }
+}
