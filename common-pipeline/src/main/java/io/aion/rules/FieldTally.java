@@ -115,11 +115,47 @@ final class FieldTally {
      * Adds a counter's gain over the given duration. Also subtracts any earlier gain that has proved wrong, as when an
      * apparent reset was only a bad reading. If that overcount exceeds this window's increase, the overcount belongs to
      * an earlier window and is ignored.
+     *
+     * @param origin the counter's origin if the series has several, or else null
      */
-    void addIncrease(CounterIncrease.Change change, long millis) {
+    void addIncrease(CounterIncrease.Change change, long millis, @Nullable String origin) {
+        if (origin != null) {
+            Map<String, @Nullable Object> rises = new HashMap<>(Metadata.asObject(aggregates.get("rises")));
+            FieldTally own = new FieldTally(rises.get(origin), null);
+            addToSum("increase", Decimals.readStored(own.aggregates, "increase").negate());
+            own.addIncrease(change, millis, null);
+            addToSum("increase", Decimals.readStored(own.aggregates, "increase"));
+            aggregates.put("increaseMillis", Math.max(increaseMillis(), own.increaseMillis()));
+            rises.put(origin, own.aggregates);
+            aggregates.put("rises", rises);
+            return;
+        }
+        aggregates.remove("rises");
         addToCount("increaseMillis", millis);
         boolean isOvercountInWindow = change.overcount().compareTo(Decimals.readStored(aggregates, "increase")) <= 0;
         addToSum("increase", isOvercountInWindow ? change.gain().subtract(change.overcount()) : change.gain());
+    }
+
+    /** Credits the increase so far to an origin, unless the tally already keeps the origins apart. */
+    void separateOrigins(String origin) {
+        if (aggregates.get("increase") instanceof String increase) {
+            aggregates.putIfAbsent(
+                    "rises", Map.of(origin, Map.of("increase", increase, "increaseMillis", increaseMillis())));
+        }
+    }
+
+    /** Records that a gain is right only if no second origin feeds the series. */
+    void recordAssumedGain(BigDecimal gain) {
+        aggregates.put("assumed", gain.toString());
+    }
+
+    /** Subtracts the gain of {@link #recordAssumedGain}, and returns whether there was one. */
+    boolean takeBackAssumedGain() {
+        if (!(aggregates.remove("assumed") instanceof String gain)) {
+            return false;
+        }
+        addToSum("increase", new BigDecimal(gain).min(Decimals.readStored(aggregates, "increase")).negate());
+        return true;
     }
 
     /** Returns the period over which the increase was measured, which starts at the last value before this window. */
@@ -251,12 +287,21 @@ final class FieldTally {
 
     /** Returns the increase per second, or null if it overflows. */
     private @Nullable Object rate() {
-        double rate = increaseMillis() == 0
-                ? 0
-                : Decimals.readStored(aggregates, "increase")
-                        .divide(BigDecimal.valueOf(increaseMillis(), 3), MathContext.DECIMAL128)
-                        .doubleValue();
+        double rate = exactRate().doubleValue();
         return Double.isFinite(rate) ? rate : null;
+    }
+
+    /** Adds up the rates of the origins, because each has measured its rise over its own period. */
+    private BigDecimal exactRate() {
+        if (aggregates.get("rises") instanceof Map<?, ?> rises) {
+            return rises.values().stream()
+                    .map(rise -> new FieldTally(rise, null).exactRate())
+                    .reduce(BigDecimal.ZERO, BigDecimal::add);
+        }
+        return increaseMillis() == 0
+                ? BigDecimal.ZERO
+                : Decimals.readStored(aggregates, "increase")
+                        .divide(BigDecimal.valueOf(increaseMillis(), 3), MathContext.DECIMAL128);
     }
 
     /** Converts a decimal, or returns null if it is too large for a kanban. */

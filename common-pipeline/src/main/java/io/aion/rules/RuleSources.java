@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     which its machine counts as silent
  * @param intervalBySender for each sender of a window, the milliseconds between two readings of a machine or camera, or
  *     0 if the sender delivers no regular readings
+ * @param counterOwners has an entry for a window's sender and field if the field does not belong to the kanban's machine.
+ *     The value is {@link #EACH_CAMERA}, or the rule that keeps the field, which is empty if it is the only one
  * @param inheritedFields the fields by which the rules before an alarm keep kanban apart, besides their origin
  * @param unsharedTags has an entry {@code reader/name} for each machine of which another reader reads the same tag under
  *     the same name. The value has the tags that only one of them reads
@@ -34,11 +36,15 @@ public record RuleSources(
         Map<String, String> formerNames,
         Map<String, Long> maxGapMillisBySender,
         Map<String, Long> intervalBySender,
+        Map<List<String>, String> counterOwners,
         List<String> inheritedFields,
         Map<String, Set<String>> unsharedTags) {
 
     /** The inherited field that stands for the sender, if several alarms send to one. */
     public static final String SENDING_ALARM = "alarm.rule";
+
+    /** The owner of a count that a {@code track} rule keeps. */
+    public static final String EACH_CAMERA = "(camera)";
 
     /**
      * Extra time before a machine counts as silent. It covers a restart of the connector, or a delay caused by another,
@@ -48,7 +54,7 @@ public record RuleSources(
 
     /** The value for a rule without known sources. */
     public static final RuleSources NONE =
-            new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
+            new RuleSources(false, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), Map.of());
 
     /**
      * Returns whether upstream rules without {@code by} have merged all these fields. They then belong to no single

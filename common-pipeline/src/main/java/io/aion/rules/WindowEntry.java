@@ -64,14 +64,7 @@ final class WindowEntry {
     @Nullable
     Map<String, @Nullable Object> feeders;
 
-    /** The last value of each counter. */
-    private final Map<String, @Nullable Object> counterValues;
-
-    /** The state that {@link CounterIncrease} keeps for each counter to detect resets and bad readings. */
-    private final Map<String, @Nullable Object> counterStates;
-
-    /** The event time of each counter's last value. */
-    private final Map<String, @Nullable Object> counterTimes;
+    private final WindowCounters counters;
     /** The current value of each field that is time-weighted or may be omitted from a partial reading. */
     private final Map<String, @Nullable Object> heldValues;
 
@@ -83,9 +76,6 @@ final class WindowEntry {
         group = Metadata.asObject(stored.get("by"));
         feeders = stored.isEmpty() || stored.containsKey("feeders") ? Metadata.asObject(stored.get("feeders")) : null;
         clockState = Metadata.asObject(stored.get(SourceClock.KEY));
-        counterValues = new HashMap<>(Metadata.asObject(stored.get("counters")));
-        counterStates = new HashMap<>(Metadata.asObject(stored.get("counterNotes")));
-        counterTimes = new HashMap<>(Metadata.asObject(stored.get("counterTimes")));
         heldValues = new HashMap<>(Metadata.asObject(stored.get("held")));
         Map<String, @Nullable Object> senders = Metadata.asObject(stored.get(RuleState.SENDERS_KEY));
         Metadata.asObject(stored.get("open")).forEach((key, tallies) -> {
@@ -97,7 +87,7 @@ final class WindowEntry {
             openWindows.put(start, window);
         });
         latestEventTime = Metadata.getLong(stored, "latest", Long.MIN_VALUE);
-        counterValues.keySet().forEach(field -> counterTimes.putIfAbsent(field, latestEventTime));
+        counters = new WindowCounters(stored, latestEventTime);
         closedUntil = Metadata.getLong(stored, "closedUntil", Long.MIN_VALUE);
         closedFrom = Metadata.getLong(stored, "closedFrom", Long.MIN_VALUE);
         heldUntil = Metadata.getLong(stored, "heldUntil", latestEventTime);
@@ -159,7 +149,7 @@ final class WindowEntry {
     void add(Map<String, @Nullable Object> metadata, String sender, long time, WindowSettings settings) {
         Window window = getOrOpenWindow(time, settings.boundaries);
         addHeldTimeUntil(time, settings);
-        // An out-of-order value is not the current one, and for a counter it would look like a reset.
+        // An out-of-order value is not the current one.
         boolean isNewest = time >= latestEventTime;
         Map<String, @Nullable Object> previousValues = isNewest ? new HashMap<>(heldValues) : Map.of();
         // The nulls of an upstream window need no reason, but those of an unreachable machine do.
@@ -202,8 +192,14 @@ final class WindowEntry {
             if (isNewest && (shouldHoldAll || functions.contains("seconds") || functions.contains("timeMean"))) {
                 heldValues.put(field, value);
             }
-            if (isNewest && value instanceof Number number && settings.isCounter(field)) {
-                updateCounter(field, number, tally, settings.counterBits(field));
+            if (value instanceof Number number && settings.isCounter(field)) {
+                String origin = settings.counterOrigin(field, metadata, sender);
+                boolean isHeld = PartialReadings.isUnchanged(metadata, field);
+                counters.add(
+                        new WindowCounters.Reading(field, origin, number, isHeld, time),
+                        latestEventTime,
+                        tally,
+                        settings.counterBits(field));
             }
         });
     }
@@ -229,14 +225,13 @@ final class WindowEntry {
 
     /** Returns whether there are held values or counter values that the next kanban builds on. */
     boolean hasLastValues() {
-        return holdsValues() || !counterValues.isEmpty();
+        return holdsValues() || !counters.isEmpty();
     }
 
     /** Keeps only the held values and counter values of the fields that match the respective filter. */
     void retainLastValues(Predicate<String> heldFields, Predicate<String> counterFields) {
         heldValues.keySet().removeIf(heldFields.negate());
-        List.of(counterValues, counterStates, counterTimes)
-                .forEach(map -> map.keySet().removeIf(counterFields.negate()));
+        counters.retain(counterFields);
     }
 
     /**
@@ -245,9 +240,7 @@ final class WindowEntry {
     void continueFrom(WindowEntry other) {
         retainLastValues(_ -> false, _ -> false);
         heldValues.putAll(other.heldValues);
-        counterValues.putAll(other.counterValues);
-        counterStates.putAll(other.counterStates);
-        counterTimes.putAll(other.counterTimes);
+        counters.putAll(other.counters);
         group = other.group;
         feeders = other.feeders;
         maxGapMillis = other.maxGapMillis;
@@ -307,9 +300,7 @@ final class WindowEntry {
         Map<String, @Nullable Object> stored = new HashMap<>();
         stored.put("by", group);
         stored.put(SourceClock.KEY, clockState);
-        stored.put("counters", counterValues);
-        stored.put("counterNotes", counterStates);
-        stored.put("counterTimes", counterTimes);
+        stored.putAll(counters.toStoredValue());
         stored.put("held", heldValues);
         stored.put("open", talliesByStart);
         stored.put("ends", irregularEnds);
@@ -330,17 +321,5 @@ final class WindowEntry {
             stored.put("heldUntil", heldUntil);
         }
         return stored;
-    }
-
-    private void updateCounter(String field, Number value, FieldTally tally, int bitWidth) {
-        long elapsedMillis = Math.max(0, latestEventTime - Metadata.getLong(counterTimes, field, latestEventTime));
-        counterTimes.put(field, latestEventTime);
-        if (counterValues.put(field, value) instanceof Number previous) {
-            CounterIncrease.Change change = CounterIncrease.next(
-                    previous, Metadata.asObject(counterStates.get(field)), value, elapsedMillis, bitWidth);
-            tally.addIncrease(change, elapsedMillis);
-            counterValues.put(field, change.baseline());
-            counterStates.put(field, change.state());
-        }
     }
 }

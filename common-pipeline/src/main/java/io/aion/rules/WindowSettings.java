@@ -1,5 +1,6 @@
 package io.aion.rules;
 
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,7 @@ final class WindowSettings {
     final List<String> aggregatedFields;
 
     private final Map<String, @Nullable Object> counterBitsByField;
+    private final boolean combinesOrigins;
 
     WindowSettings(RuleSettings settings) {
         series = SeriesGrouping.of(settings);
@@ -79,6 +82,7 @@ final class WindowSettings {
                 || interimIntervalMillis > 0
                 || settings.context.timeZone().isPresent();
         counterBitsByField = settings.getObject("counterBits");
+        combinesOrigins = settings.allowsMixing();
         readFields(settings);
         aggregatedFields = functionsByField.keySet().stream()
                 .filter(field -> !List.of("list").equals(functionsByField.get(field)))
@@ -98,6 +102,30 @@ final class WindowSettings {
      */
     boolean isCurrent(String entryName) {
         return entryName.startsWith(entryPrefix + series.entryPrefix());
+    }
+
+    /**
+     * Returns a key for the origin whose counter a kanban has in this field. The key is empty if the kanban names no
+     * origin, and null if a series can have only one counter. It is a hash, because no erasure looks into it.
+     */
+    @Nullable
+    String counterOrigin(String field, Map<String, @Nullable Object> metadata, String sender) {
+        String owner = sources.counterOwners().get(List.of(sender, field));
+        if ((series.by().isEmpty() && !combinesOrigins)
+                || "".equals(owner)
+                || (owner == null && List.of(LimitTable.MACHINE_FIELD, "camera").contains(series.by()))) {
+            return null;
+        }
+        String camera = OriginResolver.PLAIN.cameraOf(metadata);
+        // A value of 'by' may be one meter that reports through several MQTT gateways.
+        boolean hasOrigin = combinesOrigins || !(camera + MachineId.of(metadata, "")).isEmpty();
+        String name = RuleSources.EACH_CAMERA.equals(owner)
+                ? camera
+                : owner != null ? owner : hasOrigin ? OriginResolver.PLAIN.nameOf(metadata, "") : "";
+        return name.isEmpty() || sources.isOnlyOrigin(name)
+                ? ""
+                : UUID.nameUUIDFromBytes(sources.formerName(name).getBytes(StandardCharsets.UTF_8))
+                        .toString();
     }
 
     /** Returns the width of a counter in bits, or 0 if it does not wrap. */

@@ -218,6 +218,7 @@ public record SourceGraph(ServicesFile file) {
                 formerNames,
                 maxGapMillisBySender,
                 intervalBySender,
+                rule.isWindow() ? new CounterOwners(this).of(rule) : Map.of(),
                 new InheritedGroups(this, rule).fields(),
                 new SharedMachines(this, rule).unsharedTags());
     }
