@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record OriginPresence(WindowSettings settings, RuleState state) {
 
-    /** The name prefix of an origin's state entry. A release that does not know the entry finds no windows in it. */
+    /** The name prefix of an origin's state entry. */
     static final String ENTRY_PREFIX = "origin\n";
 
     /** The entry key of a list in which the first and the last time of each period alternate. */
@@ -56,7 +56,9 @@ record OriginPresence(WindowSettings settings, RuleState state) {
         }
         long windowStart = windows.getOrOpenWindow(time, settings.boundaries).start();
         List<Long> periods = extend(periodsOf(origin), time, windowStart, intervalMillis);
-        return Map.of(ENTRY_PREFIX + origin, new StateEntry(Map.of(PERIODS_KEY, periods), StateEntry.NEVER, true));
+        // After a rollback, 0.2.0 takes the entry for a series without windows, and requires the key "latest".
+        Map<String, @Nullable Object> entry = Map.of(PERIODS_KEY, periods, "latest", time);
+        return Map.of(ENTRY_PREFIX + origin, new StateEntry(entry, StateEntry.NEVER, true));
     }
 
     /** Returns whether a feeder of the series sent nothing in this span, although a reading was due. */

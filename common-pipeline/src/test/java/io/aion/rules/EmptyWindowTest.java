@@ -141,6 +141,15 @@ class EmptyWindowTest {
     }
 
     @Test
+    void everyEntryHasTheKeyThatAnEarlierReleaseRequires() {
+        RuleBench bench = new RuleBench(WINDOW + service("m1", PRESS, "a")).live(0, reading("p1", 1));
+
+        assertThat(bench.state.entries().values())
+                .hasSize(2)
+                .allMatch(entry -> entry.value().get("latest") instanceof Long);
+    }
+
+    @Test
     void theLimitOfSeriesDoesNotCountOrigins() {
         RuleBench bench = new RuleBench(WINDOW + service("m1", PRESS, "a"));
         for (int product = 0; product < RuleState.MAX_ENTRIES; product++) {
