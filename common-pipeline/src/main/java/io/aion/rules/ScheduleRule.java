@@ -122,7 +122,7 @@ final class ScheduleRule implements Rule {
                 Set.of());
     }
 
-    private static ZoneId parseZone(String name) {
+    static ZoneId parseZone(String name) {
         try {
             return ZoneId.of(name);
         } catch (DateTimeException e) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -138,11 +139,18 @@ final class WindowEntry {
                 .filter(window -> time < window.end());
     }
 
-    /** Returns the window that contains the time, opening it if necessary. */
+    /**
+     * Returns the window that contains the time, opening it if necessary. A new window does not overlap its neighbours,
+     * so the first local day after a UTC day is shorter.
+     */
     Window getOrOpenWindow(long time, WindowBoundaries boundaries) {
-        return windowAt(time)
-                .orElseGet(() -> openWindows.computeIfAbsent(
-                        boundaries.start(time), start -> new Window(start, boundaries.end(time), new HashMap<>())));
+        return windowAt(time).orElseGet(() -> {
+            Map.Entry<Long, Window> previous = openWindows.floorEntry(time);
+            long previousEnd = previous == null ? closedUntil : previous.getValue().end();
+            long start = Math.max(boundaries.start(time), previousEnd <= time ? previousEnd : Long.MIN_VALUE);
+            long end = Math.min(boundaries.end(time), Objects.requireNonNullElse(openWindows.higherKey(time), Long.MAX_VALUE));
+            return openWindows.computeIfAbsent(start, _ -> new Window(start, end, new HashMap<>()));
+        });
     }
 
     /** Adds a kanban's fields to the window that contains its event time. */

@@ -24,6 +24,8 @@ final class WindowSettings {
     private static final int MAX_OPEN_WINDOWS = 100;
 
     private static final long MINUTE_MILLIS = 60_000;
+    private static final long DAY_MILLIS = 24 * 60 * MINUTE_MILLIS;
+    private static final String MIDNIGHT = "0 0 * * *";
 
     /** Divides the kanban into series by the field {@code by}, such as the machine. Each has its own windows. */
     final SeriesGrouping series;
@@ -63,23 +65,28 @@ final class WindowSettings {
 
     private final Map<String, @Nullable Object> counterBitsByField;
     private final boolean combinesOrigins;
+    /** Whether {@code every} is one day, and that day starts at another time than in UTC. */
+    private final boolean hasLocalDays;
 
     WindowSettings(RuleSettings settings) {
         series = SeriesGrouping.of(settings);
         sources = settings.context.sources();
         mixingDetector = settings.createMixingDetector(Set.of());
-        zone = settings.context.zone();
+        zone = settings.parse(ScheduleRule::parseZone, "timeZone").orElse(settings.context.zone());
         long lengthMillis = settings.millis("every", Long.MAX_VALUE);
-        Optional<Cron> cron = settings.parse(Cron::new, "cron");
+        hasLocalDays = lengthMillis == DAY_MILLIS && !zone.normalized().equals(ZoneOffset.UTC);
+        Optional<Cron> cron = hasLocalDays ? Optional.of(new Cron(MIDNIGHT)) : settings.parse(Cron::new, "cron");
         boundaries = cron.isPresent()
                 ? new WindowBoundaries.CronBased(cron.get(), zone)
                 : new WindowBoundaries.FixedLength(lengthMillis);
-        entryPrefix = (cron.isPresent() ? settings.text("cron") + " " + zone : lengthMillis) + "\n";
+        String cronLine = hasLocalDays ? MIDNIGHT : settings.text("cron");
+        entryPrefix = (cron.isPresent() ? cronLine + " " + zone : lengthMillis) + "\n";
         waitMillis = settings.millis("wait", SourceClock.MAX_REORDER_MILLIS);
         interimIntervalMillis = settings.millis(INTERIM_KEY, 0);
         emitsEmptyWindows = Boolean.parseBoolean(settings.text("empty"));
         includesDay = cron.isPresent()
                 || interimIntervalMillis > 0
+                || settings.has("timeZone")
                 || settings.context.timeZone().isPresent();
         counterBitsByField = settings.getObject("counterBits");
         combinesOrigins = settings.allowsMixing();
@@ -102,6 +109,14 @@ final class WindowSettings {
      */
     boolean isCurrent(String entryName) {
         return entryName.startsWith(entryPrefix + series.entryPrefix());
+    }
+
+    /** Returns the name under which an entry with UTC days continues with local days, or else the name itself. */
+    String localDayName(String entryName) {
+        String utcPrefix = DAY_MILLIS + "\n";
+        return hasLocalDays && entryName.startsWith(utcPrefix)
+                ? entryPrefix + entryName.substring(utcPrefix.length())
+                : entryName;
     }
 
     /**
@@ -154,6 +169,7 @@ final class WindowSettings {
             settings.addError("'soFar' must be at least 1s, and shorter than a window", "as in: 10s", INTERIM_KEY);
         }
         if (settings.has("every")
+                && !hasLocalDays
                 && lengthMillis > 60 * MINUTE_MILLIS
                 && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.addWarning(

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Adapts the stored state of a {@code window} rule when the rule starts, because its settings may have changed.
@@ -35,6 +36,20 @@ final class WindowStateMigration {
 
     /** Returns the changes to the state. */
     Step migrate() {
+        // A series with UTC days moves as a whole, because a second entry would report the same 'window.day' again.
+        Set<String> moved = state.entries().keySet().stream()
+                .filter(name -> !state.entries().containsKey(settings.localDayName(name)))
+                .collect(Collectors.toSet());
+        if (moved.isEmpty()) {
+            return adapt();
+        }
+        RuleState renamed = new RuleState();
+        state.entries().forEach((name, entry) -> renamed.put(moved.contains(name) ? settings.localDayName(name) : name, entry));
+        renamed.apply(new WindowStateMigration(settings, renamed, now).adapt());
+        return new Step(List.of(), Map.copyOf(renamed.entries()), moved);
+    }
+
+    private Step adapt() {
         Set<String> names = state.entries().keySet();
         names.stream().filter(this::isCurrent).forEach(this::adjustTimer);
         // In a state from an earlier AION release, several old entries may have last values. Retire the newest entry

@@ -76,7 +76,7 @@ class RuleChecksTest {
                         fault -> assertThat(fault).contains("'until' overlaps with 'when'"),
                         fault -> assertThat(fault).contains("never sends kanban with the connection key 'clear'"));
         assertThat(faults("alarm: {when: bar < 5, until: bar >= 6}")).isEmpty();
-        assertThat(faults("window: {every: 1d, soFar: 1m, fields: {v: [sum]}}" + next + "\ntimeZone: Asia/Tokyo")
+        assertThat(faults("window: {every: 8h, soFar: 1m, fields: {v: [sum]}}" + next + "\ntimeZone: Asia/Tokyo")
                         .toString())
                 .contains("midnight in UTC", "also sends interim results");
         assertThat(faults("compute: {key: a}\ntimeZone: Europe/Berln").toString())
