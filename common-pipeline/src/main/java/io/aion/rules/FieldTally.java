@@ -57,9 +57,17 @@ final class FieldTally {
         aggregates.merge(hasValue ? "doubt" : "fault", reason, (old, added) -> added.equals("") ? old : added);
     }
 
-    /** Records that a kanban had the value null. */
-    void recordNull() {
+    /** Records that a kanban had the value null, and whether that was one of its {@link FailedFields}. */
+    void recordNull(boolean hasFailed) {
+        if (hasFailed) {
+            aggregates.put("failed", true);
+        }
         aggregates.put("null", true);
+    }
+
+    /** Returns whether a kanban has had a failed field in place of a value. */
+    boolean hasFailed() {
+        return aggregates.containsKey("failed");
     }
 
     /** Returns whether any kanban has had the field. */

@@ -180,7 +180,7 @@ final class WindowEntry {
             }
             // A machine sends null for a value that it could not read.
             if (value == null) {
-                window.tally(field).recordNull();
+                window.tally(field).recordNull(new FailedFields(metadata).contains(field));
                 return;
             }
             if (!(value instanceof Number) && !NON_NUMERIC_FUNCTIONS.containsAll(functions)) {

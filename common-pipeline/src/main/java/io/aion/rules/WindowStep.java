@@ -260,6 +260,12 @@ final class WindowStep {
                     .filter(path -> fields.get(path) != null)
                     .forEach(path -> BadValues.record(metadata, path, "")));
         }
+        // A result that is null for lack of computed values has failed like them.
+        FailedFields failed = new FailedFields(Map.of());
+        settings.functionsByField.forEach((field, functions) -> functions.stream()
+                .filter(_ -> window.tally(field).hasFailed())
+                .forEach(function -> failed.add(field + "." + function, null)));
+        failed.mark(metadata);
         outputs.add(RuleOutput.of(
                 Kanban.empty(), isInterim ? WindowSettings.INTERIM_KEY : Kanban.DEFAULT_KEY, metadata, until - 1));
     }

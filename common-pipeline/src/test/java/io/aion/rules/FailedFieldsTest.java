@@ -224,6 +224,18 @@ class FailedFieldsTest {
     }
 
     @Test
+    void aWindowWithOnlyFailedValuesHasFailedResults() {
+        RuleBench window = new RuleBench("window: {every: 1s, fields: {hot: [last, count], guard: [last]}}")
+                .old(0, firstOutput("set: {hot: temp > 200}"))
+                .until(5_000);
+        RuleBench later = compute("set: {heater: $not(hot.last), none: hot.count = 0, open: $not(guard.last)}")
+                .old(0, window.take().getFirst().kanban());
+
+        assertThat(later.take().getFirst().metadata())
+                .containsAllEntriesOf(RuleBench.json("{heater: null, none: true, open: true}"));
+    }
+
+    @Test
     void anAlarmTakesAFailedFieldForAnUnreadableValue() {
         RuleBench alarm = new RuleBench("alarm: {when: $not(ok)}").old(0, firstOutput("set: {ok: temp < 200}"));
 
