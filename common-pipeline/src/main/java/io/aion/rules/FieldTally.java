@@ -154,7 +154,11 @@ final class FieldTally {
         if (!(aggregates.remove("assumed") instanceof String gain)) {
             return false;
         }
-        addToSum("increase", new BigDecimal(gain).min(Decimals.readStored(aggregates, "increase")).negate());
+        addToSum(
+                "increase",
+                new BigDecimal(gain)
+                        .min(Decimals.readStored(aggregates, "increase"))
+                        .negate());
         return true;
     }
 

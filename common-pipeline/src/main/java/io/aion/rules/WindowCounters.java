@@ -100,8 +100,9 @@ final class WindowCounters {
                 new HashMap<>(Metadata.asObject(part(INACTIVE).get(field)));
         Map<String, @Nullable Object> next = Metadata.asObject(inactive.remove(origin));
         if (inactive.size() + 2 > MAX_ORIGINS) {
-            throw new RuleRefusalException("the counter " + field + " has had " + MAX_ORIGINS
-                    + " origins, which is the limit. Write 'by: machine.name', and add up the results in a second window");
+            throw new RuleRefusalException(
+                    "the counter " + field + " has had " + MAX_ORIGINS
+                            + " origins, which is the limit. Write 'by: machine.name', and add up the results in a second window");
         }
         // With a second origin, the counter that was stored without an origin may have been another one.
         if (tally.takeBackAssumedGain()) {

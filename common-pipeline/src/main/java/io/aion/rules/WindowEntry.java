@@ -146,9 +146,11 @@ final class WindowEntry {
     Window getOrOpenWindow(long time, WindowBoundaries boundaries) {
         return windowAt(time).orElseGet(() -> {
             Map.Entry<Long, Window> previous = openWindows.floorEntry(time);
-            long previousEnd = previous == null ? closedUntil : previous.getValue().end();
+            long previousEnd =
+                    previous == null ? closedUntil : previous.getValue().end();
             long start = Math.max(boundaries.start(time), previousEnd <= time ? previousEnd : Long.MIN_VALUE);
-            long end = Math.min(boundaries.end(time), Objects.requireNonNullElse(openWindows.higherKey(time), Long.MAX_VALUE));
+            long end = Math.min(
+                    boundaries.end(time), Objects.requireNonNullElse(openWindows.higherKey(time), Long.MAX_VALUE));
             return openWindows.computeIfAbsent(start, _ -> new Window(start, end, new HashMap<>()));
         });
     }

@@ -44,7 +44,9 @@ final class WindowStateMigration {
             return adapt();
         }
         RuleState renamed = new RuleState();
-        state.entries().forEach((name, entry) -> renamed.put(moved.contains(name) ? settings.localDayName(name) : name, entry));
+        state.entries()
+                .forEach(
+                        (name, entry) -> renamed.put(moved.contains(name) ? settings.localDayName(name) : name, entry));
         renamed.apply(new WindowStateMigration(settings, renamed, now).adapt());
         return new Step(List.of(), Map.copyOf(renamed.entries()), moved);
     }

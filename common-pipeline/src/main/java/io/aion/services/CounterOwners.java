@@ -36,8 +36,13 @@ record CounterOwners(SourceGraph graph) {
                     .toList();
             for (int i = 0; i < senders.size(); i++) {
                 List<String> key = List.of(senders.get(i).name(), field.toString());
-                found.get(i).ifPresent(owner -> owners.put(
-                        key, owner.equals(RuleSources.EACH_CAMERA) || Set.copyOf(found).size() > 1 ? owner : ""));
+                found.get(i)
+                        .ifPresent(owner -> owners.put(
+                                key,
+                                owner.equals(RuleSources.EACH_CAMERA)
+                                                || Set.copyOf(found).size() > 1
+                                        ? owner
+                                        : ""));
             }
         });
         return owners;
@@ -74,7 +79,8 @@ record CounterOwners(SourceGraph graph) {
         String by = rule.setting("by");
         return by.startsWith(TopicLevel.PATH_PREFIX)
                 ? TopicLevel.Role.of(by.substring(TopicLevel.PATH_PREFIX.length()), false) != TopicLevel.Role.DEVICE
-                : !Set.of("machine.name", "machine.unit", "camera", "mqtt.topic").contains(by);
+                : !Set.of("machine.name", "machine.unit", "camera", "mqtt.topic")
+                        .contains(by);
     }
 
     /** Returns whether each reading replaces the kept value with its own machine's value. */

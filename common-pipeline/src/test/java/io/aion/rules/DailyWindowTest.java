@@ -22,13 +22,13 @@ class DailyWindowTest {
     private static List<String> days(RuleBench bench) {
         return bench.take().stream()
                 .map(RuleOutput::metadata)
-                .map(result -> Metadata.get(result, "window.day") + " "
-                        + number(result, "window.seconds") / 3_600 + "h " + number(result, "parts.sum"))
+                .map(result -> Metadata.get(result, "window.day") + " " + number(result, "window.seconds") / 3_600
+                        + "h " + number(result, "parts.sum"))
                 .toList();
     }
 
     private static long number(Map<String, Object> result, String path) {
-        return ((Number) Metadata.get(result, path)).longValue();
+        return Metadata.get(result, path) instanceof Number number ? number.longValue() : 0;
     }
 
     private static RuleBench morningInTokyo(String file) {
@@ -138,10 +138,13 @@ class DailyWindowTest {
                     downstream.change(second + TOKYO);
                 }
                 downstream.until(hour * HOUR + 1_000);
-                upstream.until(hour * HOUR + 1_000).take().forEach(result -> downstream.old(result.time() - RuleBench.ZERO, result.kanban()));
+                upstream.until(hour * HOUR + 1_000)
+                        .take()
+                        .forEach(result -> downstream.old(result.time() - RuleBench.ZERO, result.kanban()));
             }
 
-            assertThat(total(downstream.take().stream().map(RuleOutput::metadata).toList(), "parts.sum.sum"))
+            assertThat(total(
+                            downstream.take().stream().map(RuleOutput::metadata).toList(), "parts.sum.sum"))
                     .isEqualTo(80);
         }
     }
