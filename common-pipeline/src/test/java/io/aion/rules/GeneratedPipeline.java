@@ -146,6 +146,7 @@ final class GeneratedPipeline {
         maybe(settings, "wait", "2s");
         maybe(settings, "empty", true);
         maybe(settings, "soFar", "2s");
+        maybe(settings, "timeZone", "UTC");
         if (isWhole) {
             maybe(settings, "time", "at");
         }
