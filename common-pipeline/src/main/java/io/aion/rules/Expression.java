@@ -222,7 +222,8 @@ final class Expression {
         try {
             Object result = evaluate(jsonata, metadata, failed.reasons(), scope, reads);
             // Searching the result reads the members of a copied object, which may have failed.
-            if (failed.paths().isEmpty() || (Failure.in(result).isEmpty() && reads.stream().noneMatch(failed::isReadBy))) {
+            if (failed.paths().isEmpty()
+                    || (Failure.in(result).isEmpty() && reads.stream().noneMatch(failed::isReadBy))) {
                 return new Evaluation(result, reads, null);
             }
         } catch (RuleRefusalException e) {

@@ -126,17 +126,12 @@ final class WindowSettings {
     @Nullable
     String counterOrigin(String field, Map<String, @Nullable Object> metadata, String sender) {
         String owner = sources.counterOwners().get(List.of(sender, field));
-        if ((series.by().isEmpty() && !combinesOrigins)
-                || "".equals(owner)
-                || (owner == null && List.of(LimitTable.MACHINE_FIELD, "camera").contains(series.by()))) {
+        if (!combinesOrigins || "".equals(owner)) {
             return null;
         }
-        String camera = OriginResolver.PLAIN.cameraOf(metadata);
-        // A value of 'by' may be one meter that reports through several MQTT gateways.
-        boolean hasOrigin = combinesOrigins || !(camera + MachineId.of(metadata, "")).isEmpty();
         String name = RuleSources.EACH_CAMERA.equals(owner)
-                ? camera
-                : owner != null ? owner : hasOrigin ? OriginResolver.PLAIN.nameOf(metadata, "") : "";
+                ? OriginResolver.PLAIN.cameraOf(metadata)
+                : owner != null ? owner : OriginResolver.PLAIN.nameOf(metadata, "");
         return name.isEmpty() || sources.isOnlyOrigin(name)
                 ? ""
                 : UUID.nameUUIDFromBytes(sources.formerName(name).getBytes(StandardCharsets.UTF_8))

@@ -26,16 +26,12 @@ record CounterOwners(SourceGraph graph) {
     Map<List<String>, String> of(Microservice window) {
         Map<List<String>, String> owners = new HashMap<>();
         List<Microservice> senders = graph.senders(window);
-        objectSetting(window, "fields").forEach((field, functions) -> {
-            if (!(functions instanceof List<?> names && (names.contains("increase") || names.contains("rate")))) {
-                return;
-            }
+        countersOf(window).forEach(field -> {
             // An owner without a rival needs no name, so that renaming it does not interrupt the counter.
-            List<Optional<String>> found = senders.stream()
-                    .map(sender -> ownerOf(field.toString(), sender))
-                    .toList();
+            List<Optional<String>> found =
+                    senders.stream().map(sender -> ownerOf(field, sender)).toList();
             for (int i = 0; i < senders.size(); i++) {
-                List<String> key = List.of(senders.get(i).name(), field.toString());
+                List<String> key = List.of(senders.get(i).name(), field);
                 found.get(i)
                         .ifPresent(owner -> owners.put(
                                 key,
@@ -46,6 +42,20 @@ record CounterOwners(SourceGraph graph) {
             }
         });
         return owners;
+    }
+
+    /** Returns whether a window has a counter that comes from the machine that the kanban names. */
+    boolean hasMachineCounter(Microservice window) {
+        return countersOf(window)
+                .anyMatch(field -> graph.senders(window).stream()
+                        .anyMatch(sender -> ownerOf(field, sender).isEmpty()));
+    }
+
+    private static Stream<String> countersOf(Microservice window) {
+        return objectSetting(window, "fields").entrySet().stream()
+                .filter(field -> field.getValue() instanceof List<?> names
+                        && (names.contains("increase") || names.contains("rate")))
+                .map(field -> field.getKey().toString());
     }
 
     private Optional<String> ownerOf(String field, Microservice sender) {

@@ -207,6 +207,22 @@ record MixingWarnings(SourceGraph graph, Microservice rule, InheritedGroups inhe
         if (rule.setting("by").equals("machine.unit") && sources.size() > 1 && mayShareTags(sources)) {
             return Optional.of(toWarning(Mix.MACHINES));
         }
+        // Only the file can say whether a counter moves with the value of 'by', as that of a tool does.
+        if (!OriginSettings.hasSetting(rule, "combine")
+                && new CounterOwners(graph).hasMachineCounter(rule)
+                && mayShareTags(sources)
+                && Stream.concat(
+                                Stream.of(rule.setting("by")),
+                                graph.upstream(rule, Microservice::isRule).stream()
+                                        .map(node -> String.valueOf(OriginSettings.objectSetting(node, "set")
+                                                .get(rule.setting("by")))))
+                        .noneMatch(by -> by.matches("machine\\..*|\\$sender"))) {
+            return Optional.of(
+                    new MixingWarning(
+                            "'%s' takes the counters of two machines with the same '%s' for one counter, so 'increase' and 'rate' may be wrong"
+                                    .formatted(rule.name(), rule.setting("by")),
+                            "to add up each machine's own rises, add 'combine: yes'. If one counter moves between the machines, add 'combine: no'"));
+        }
         return inherited
                 .nearestAlarms(rule)
                 .filter(alarm -> hasCondition(rule) && hasLimits(alarm))

@@ -48,8 +48,26 @@ class CombinedCountersTest {
                     .as(origin)
                     .containsExactly(6L);
         }
-        assertThat(increases(BY_PRODUCT, MACHINE, 5000, 70, 5001, 71)).containsExactly(2L);
+        assertThat(increases(BY_PRODUCT.replace("by:", "combine: yes, by:"), MACHINE, 5000, 70, 5001, 71))
+                .containsExactly(2L);
         assertThat(increases(COMBINED, MACHINE, 0, 0, 1, 1)).containsExactly(2L);
+    }
+
+    @Test
+    void withoutCombineACounterMayMoveBetweenMachinesAndCheckAsks() {
+        String presses = service("m1", PRESSES, "a");
+        assertThat(increases(BY_PRODUCT + presses, MACHINE, 10, 11, 12, 13)).containsExactly(3L);
+        assertThat(RuleBench.parse(BY_PRODUCT + presses).faults()).asString().contains("add 'combine: yes'");
+
+        for (String file : List.of(
+                BY_PRODUCT.replace("by:", "combine: no, by:") + presses,
+                BY_PRODUCT.replace("product", "machine.name") + presses,
+                BY_PRODUCT.replace("increase", "max") + presses,
+                BY_PRODUCT
+                        + service("m0", PRESSES, "m1")
+                        + service("m1", "compute: {set: {product: machine.name}}", "a"))) {
+            assertThat(RuleBench.parse(file).faults()).as(file).isEmpty();
+        }
     }
 
     @Test

@@ -132,7 +132,8 @@ class FailedFieldsTest {
 
     @Test
     void aCopyOfAnObjectKeepsTheFailureOfItsMember() {
-        assertThat(firstOutput("set: {p.hot: temp > 1, p.cold: down, q: p, on1: $not(q.hot), on2: $not(q.cold)}").metadata())
+        assertThat(firstOutput("set: {p.hot: temp > 1, p.cold: down, q: p, on1: $not(q.hot), on2: $not(q.cold)}")
+                        .metadata())
                 .containsEntry("on1", null)
                 .containsEntry("on2", true);
     }
