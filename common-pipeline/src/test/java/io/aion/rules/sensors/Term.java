@@ -125,6 +125,9 @@ record Term(FieldType type, String text, Function<Map<String, Object>, Object> m
             if (!(condition instanceof Unknown unknown)) {
                 return (isTrue(condition) ? then : otherwise).evaluate(values);
             }
+            if (text.equals(then.text)) {
+                return EXEMPT; // JSONata defines `a ?: b` as `a ? a : b`, so both spellings handle a failure.
+            }
             Unknown result = unknown == FAILED
                     ? FAILED
                     : Unknown.among(DOUBTFUL, unknown, then.evaluate(values), otherwise.evaluate(values))
