@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *   <li>Each write, route and unmarked value of the broken run is the same in all working runs. {@link Unknown} lists
  *       the exemptions.
  *   <li>The broken run has each effect that does not depend on the tag, unless a {@code key} or {@code where} on the
- *       kanban's way depends on the tag. A field is marked as bad only if its expression reads the tag.
+ *       kanban's way depends on the tag. A field is marked as bad only if it was computed from the tag.
  *   <li>A reading with a working tag is never dead-lettered, and causes no null and no mark.
  * </ol>
  */

@@ -32,7 +32,10 @@ record SensorPipeline(String tag, List<Stage> stages, Map<String, FieldType> wri
         final List<String> drop = new ArrayList<>();
         /** The window's function for each field. */
         final Map<String, String> aggregates = new LinkedHashMap<>();
-        /** The top-level output fields whose expressions read the tag, also indirectly. No others may be marked. */
+        /**
+         * The top-level fields that may be marked as bad, because an expression has computed them from the tag. A field
+         * keeps its mark when a later expression overwrites it.
+         */
         final Set<String> derived = new HashSet<>();
 
         Optional<Term> where = Optional.empty();
@@ -71,7 +74,10 @@ record SensorPipeline(String tag, List<Stage> stages, Map<String, FieldType> wri
         List<?> members = result instanceof List<?> list ? list : List.of(result);
         List<String> paths = term.type().paths(field);
         for (int i = 0; i < paths.size(); i++) {
-            values.put(paths.get(i), members.get(i));
+            // machine.failed names a whole field, so the connector's null may fail together with another member.
+            boolean mayFail = members.get(i) == Unknown.READER_NULL
+                    && members.stream().anyMatch(member -> member instanceof Unknown && member != Unknown.READER_NULL);
+            values.put(paths.get(i), mayFail ? Unknown.DOUBTFUL : members.get(i));
         }
     }
 

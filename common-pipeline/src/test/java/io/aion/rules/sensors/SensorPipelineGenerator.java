@@ -162,8 +162,6 @@ final class SensorPipelineGenerator {
     private void set(Stage stage, String path, Term term) {
         if (Arrays.stream(term.text().split("\\W+")).anyMatch(derived::contains)) {
             derived.add(path.replaceFirst("\\..*", ""));
-        } else {
-            derived.remove(path);
         }
         stage.set.put(path, term);
         terms.define(path, term);
