@@ -59,6 +59,7 @@ class BrokenSensorStateTest {
         forEach(
                 pipelines,
                 (run, readings) -> assertThat(run.apply(readings).values("count"))
+                        .hasSize(READINGS)
                         .isEqualTo(run.apply(repaired(readings)).values("count")));
     }
 
