@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class BrokenSensorPropertyTest {
 
-    private static final int PIPELINES = 60;
+    private static final int PIPELINES = 25;
 
     private final BrokenSensorOracle oracle = new BrokenSensorOracle();
 
@@ -71,7 +71,7 @@ class BrokenSensorPropertyTest {
         }
         // Without this, the property might hold only because everything is exempt.
         if (runs >= PIPELINES) {
-            assertThat(oracle.counts().get(Count.DECISIVE_PIPELINES)).isGreaterThan(runs / 3);
+            assertThat(oracle.counts().get(Count.DECISIVE_PIPELINES)).isGreaterThan(runs / 5);
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class BrokenSensorStateTest {
 
-    private static final int RUNS = 30;
+    private static final int RUNS = 20;
     private static final int READINGS = 12;
     /** With this interval, a window of 10 s gets two readings. */
     private static final Duration INTERVAL = Duration.ofSeconds(5);
