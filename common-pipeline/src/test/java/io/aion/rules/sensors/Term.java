@@ -128,9 +128,11 @@ record Term(FieldType type, String text, Function<Map<String, Object>, Object> m
             if (text.equals(then.text)) {
                 return EXEMPT; // JSONata defines `a ?: b` as `a ? a : b`, so both spellings handle a failure.
             }
-            Unknown result = unknown == FAILED
+            Unknown least = unknown == READER_NULL ? DOUBTFUL : unknown;
+            // In `where`, $exists accepts a failed field, so a branch that handles the null may still decide.
+            Unknown result = unknown == FAILED && !text.contains("$exists")
                     ? FAILED
-                    : Unknown.among(DOUBTFUL, unknown, then.evaluate(values), otherwise.evaluate(values))
+                    : Unknown.among(least, then.evaluate(values), otherwise.evaluate(values))
                             .orElseThrow();
             return then.type.hasMembers() ? List.of(result, result) : result;
         });
