@@ -2,6 +2,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.main.CommandTree;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
+import io.aion.lists.ColumnMapping;
 import io.aion.lists.LimitsFile;
 import io.aion.lists.LimitsReader;
 import io.aion.lists.TagRanges;
@@ -31,9 +32,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /**
@@ -49,7 +52,7 @@ final class Probe {
     private static final String PLACEHOLDER = "zqword";
     private static final List<String> REFUSED = List.of("refused");
     private static final long DEFAULT_START = 1_767_225_600_000L;
-    /** Only this many of a rule's first and last outputs are compared, besides their number. */
+    /** Only this many of a service's first and last outputs are compared with their fields. */
     private static final int OUTPUTS_AT_EACH_END = 20;
 
     private static final Map<String, Optional<ServicesFile>> PARSED_FILES = new HashMap<>();
@@ -114,7 +117,10 @@ final class Probe {
         Map<String, LimitTable> limits = new HashMap<>();
         for (Microservice service : file.microservices().values()) {
             if (service.isRule() && service.readyMade().orElseThrow().settings().get("limits") instanceof String name) {
-                LimitsFile list = PARSED_LISTS.computeIfAbsent(files.get(name), text -> LimitsFile.of(name, bytes(text)));
+                Map<String, ?> settings = service.readyMade().orElseThrow().settings();
+                LimitsFile list = PARSED_LISTS.computeIfAbsent(
+                        settings.get("columns") + "\n" + files.get(name),
+                        _ -> LimitsFile.of(name, bytes(files.get(name)), ColumnMapping.of(settings)));
                 if (!list.errors().isEmpty()) {
                     return REFUSED;
                 }
@@ -178,11 +184,10 @@ final class Probe {
             advance(end);
         }
         List<String> facts = new ArrayList<>();
-        for (String name : rules.keySet()) {
+        for (String name : file.microservices().keySet()) {
             List<String> sent = outputs.getOrDefault(name, List.of());
             if (sent.size() > 2 * OUTPUTS_AT_EACH_END) {
-                facts.add(name + " outputs\tcount=" + sent.size());
-                sent.subList(OUTPUTS_AT_EACH_END, sent.size() - OUTPUTS_AT_EACH_END).clear();
+                sent.subList(OUTPUTS_AT_EACH_END, sent.size() - OUTPUTS_AT_EACH_END).replaceAll(fact -> fact.split("\t")[0]);
             }
             facts.addAll(sent);
             if (limits.containsKey(name)) {
@@ -235,10 +240,27 @@ final class Probe {
         try {
             if (rules.containsKey(name)) {
                 apply(name, rules.get(name).receive(states.get(name), new RuleInput(kanban, sender, time, now), now));
+            } else if (file.microservices().get(name) instanceof Microservice receiver) {
+                receiver.readyMade().ifPresent(connector -> write(name, connector.settings(), kanban.metadata()));
             }
         } catch (RuleRefusalException e) {
             note(name, "dead", Map.of());
             apply(name, e.stateChange());
+        }
+    }
+
+    /** Notes the values that a machine connector would write. Like machine_writer.py, it writes none if one is null. */
+    private void write(String name, Map<?, ?> settings, Map<String, Object> metadata) {
+        List<?> units = settings.get("units") instanceof List<?> list ? list : List.of();
+        List<?> fields = Stream.concat(Stream.of(settings), units.stream())
+                .flatMap(unit -> ((Map<?, ?>) unit).get("write") instanceof Map<?, ?> write ? write.keySet().stream() : Stream.empty())
+                .distinct()
+                .filter(metadata::containsKey)
+                .toList();
+        if (fields.stream().map(metadata::get).allMatch(Objects::nonNull)) {
+            Object target = metadata.get("machine") instanceof Map<?, ?> machine ? machine.get("name") : null;
+            String verb = target == null ? "writes " : "writes to " + target + " ";
+            fields.forEach(field -> note(name, verb + field + "=" + metadata.get(field), Map.of()));
         }
     }
 

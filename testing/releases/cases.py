@@ -262,11 +262,22 @@ def sweep(text: str) -> str:
     inner = {name: re.findall(rf"\b{name}\.(\w+) *[<>=]", text) for name in names}
 
     def fields(value: int) -> dict[str, object]:
-        boxes = {"boxes": [{"label": "person"}] if value else []} if "boxes" in names else {}
+        boxes = (
+            {"boxes": [{"label": "person", "score": 0.9, "box": [0.7, 0.3, 0.8, 0.6]}] if value else []} if {"boxes", "track"} & set(names) else {}
+        )
         return {**{name: dict.fromkeys(inner[name], value) or value for name in names}, **boxes}
 
     given = [{"to": "*", "metadata": fields(value), "every": "20s", "for": "2m"} for value in (0, 1000, -1000, 0)]
     return json.dumps({"case": {"given": [*given, {"wait": "1h"}]}})
+
+
+def list_for(block: str) -> str:
+    """Returns a list of limits with the headers that the alarm in a block of the manual expects."""
+    if not (mapping := re.search(r"limits: \S+\s+columns: \{(.*)\}", block)):
+        return "Tag,High\nheat,80\n"
+    cells = {"tag": "heat", "condition": ">", "limit": "80", "high": "80", "clearAt": "70"}
+    columns = {header: cells.get(key, "") for key, header in re.findall(r"(\w+): (\w[^,]*)", mapping[1])}
+    return f"{','.join(columns)}\n{','.join(columns.values())}\n"
 
 
 def published(tree: Path) -> Iterator[tuple[str, Files]]:
@@ -278,8 +289,8 @@ def published(tree: Path) -> Iterator[tuple[str, Files]]:
         for number, block in enumerate(re.findall(r"(?ms)^```\w*\n(.*?)^```", page.read_text("utf-8")), 1):
             name = f"{page.relative_to(tree)}#{number}"
             if re.search(r"(?m)^microservices:", block):
-                lists = dict.fromkeys(["limits.csv", *re.findall(r"limits: (\S+\.csv)", block)], "Tag,High\nheat,80\n")
-                yield name, {"services.yml": block, "services.test.yml": sweep(block), **lists}
+                lists = dict.fromkeys(["limits.csv", *re.findall(r"limits: (\S+\.csv)", block)], list_for(block))
+                yield name, {"services.yml": block, "services.test.yml": sweep(f"{block} heat" if "limits:" in block else block), **lists}
             elif re.match(r"(?i)(\w+,)*tag,", block):
                 yield name, pipeline([LIMITS], [program({})], block) | {"services.test.yml": sweep(block)}
 

@@ -9,6 +9,11 @@ from cases import WORD
 REFUSED = ["refused"]
 UNEXPLAINED = "## unexplained"
 
+EVENT = re.compile(r"[-+] (?:test \d+: )?(?P<service>\S+) (?P<action>.*?) at [\d.]+s\b")
+"""Matches the line of an output, a dead letter or a machine write that is lost or gained."""
+NO_DECISIONS = {"cleared", "dead"}
+USUAL_FIELDS = {"machine.source", "machine.interval", "machine.faults"}
+
 Fact = tuple[str, frozenset[tuple[str, str]]]
 
 
@@ -23,8 +28,8 @@ class Difference:
     reason: str = field(default="", compare=False)
 
     def needs_reason(self) -> bool:
-        """Returns whether a file is refused, or a `raised` or `cleared` is lost or added."""
-        return any(re.match(r"[-+] (refused|(test \d+: )?\S+ (raised|cleared) at )", line) for line in self.lines)
+        """Returns whether a file is refused, or an output, a dead letter or a machine write is lost or gained."""
+        return any(line == "+ refused" or EVENT.match(line) for line in self.lines)
 
     def applied_to(self, word: str) -> "Difference":
         """Returns this difference with the word in place of the placeholder."""
@@ -62,12 +67,40 @@ def describe(before: list[str], today: list[str], new_fields: set[str]) -> tuple
             continue
         nearest = candidates[min(range(len(candidates)), key=[len(fields ^ fact[1]) for fact in candidates].__getitem__)]
         gained.remove(nearest)
-        new = {name: value for name, value in nearest[1] if name in old or name not in new_fields}
+        new = {name: value for name, value in nearest[1] if name in old or re.sub(r"\[\d+\]$", "", name) not in new_fields}
         changes = {name: f"{old.get(name, '(none)')} -> {new.get(name, '(none)')}" for name in old | new if old.get(name) != new.get(name)}
         if changes:
             lines.append(f"~ {heading}{show(changes)}")
-    lines += [f"+ {heading}{identify(dict(fields))}" for heading, fields in gained]
+    lines += [describe_gain(heading, dict(fields)) for heading, fields in gained]
     return tuple(sorted(lines))
+
+
+def describe_gain(heading: str, fields: dict[str, str]) -> str:
+    """Returns the line of a gained fact. A gained reading lists its values, because no recording has them."""
+    event = EVENT.match(line := f"+ {heading}")
+    if not event or event["action"] in {"raised", "cleared"}:
+        return line + identify(fields)
+    return line + show({name: value for name, value in fields.items() if name not in USUAL_FIELDS})
+
+
+def entries(lines: tuple[str, ...]) -> list[tuple[str, ...]]:
+    """Divides the lines so that no entry has two decisions. A decision is a write, a route or a `raised` that is lost or gained.
+
+    A route or `raised` that repeats stays in one entry. The other lines of a service join its first decision, and the rest forms one entry.
+    """
+    decisions: dict[tuple[str, str], list[str]] = {}
+    others = []
+    for line in lines:
+        if (event := EVENT.match(line)) and event["action"] not in NO_DECISIONS:
+            decision = line if event["action"].startswith("writes ") else line[0] + event["action"]
+            decisions.setdefault((event["service"], decision), []).append(line)
+        else:
+            others.append(line)
+    rest: list[str] = []
+    for line in others:
+        service = re.sub(r"^. (test \d+: )?", "", line).split(" ")[0]
+        next((group for key, group in decisions.items() if key[0] == service), rest).append(line)
+    return [tuple(sorted(group)) for group in [*decisions.values(), rest] if group]
 
 
 def identify(fields: dict[str, str]) -> str:

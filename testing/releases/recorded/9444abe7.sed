@@ -11,3 +11,5 @@ s/nextDueName/nextName/
 s/routes\.destinations/routes.targets/
 s/stateChange/noted/
 s/ && !coverage.isWarning(spot)//
+/import.*ColumnMapping/d
+s/, ColumnMapping.of(settings)//
