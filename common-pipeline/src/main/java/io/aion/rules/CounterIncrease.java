@@ -38,6 +38,14 @@ final class CounterIncrease {
 
     private CounterIncrease() {}
 
+    /** Returns whether a counter that has been rising stands still, or rises by at most twice its last step. */
+    static boolean isUsualStep(Number previous, Map<String, @Nullable Object> state, Number value) {
+        BigDecimal rise = Decimals.of(value).subtract(Decimals.of(previous));
+        return state.containsKey(LAST_RISE_KEY)
+                && rise.signum() >= 0
+                && rise.compareTo(Decimals.readStored(state, LAST_RISE_KEY).multiply(BigDecimal.TWO)) <= 0;
+    }
+
     /**
      * Processes the next value.
      *

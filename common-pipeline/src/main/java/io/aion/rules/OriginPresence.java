@@ -42,7 +42,11 @@ record OriginPresence(WindowSettings settings, RuleState state) {
         boolean canChangeSeries = !List.of("", LimitTable.MACHINE_FIELD).contains(settings.series.by());
         boolean needsName = canChangeSeries && settings.sources.hasSeveralOrigins();
         String source = settings.sources.sourceOf(input.sender()).equals(input.sender()) ? input.sender() : "";
-        String origin = needsName ? OriginResolver.PLAIN.nameOf(input.metadata(), source) : "";
+        String origin = !needsName
+                ? ""
+                : OriginResolver.PLAIN.nameOf(input.metadata(), "").isEmpty()
+                        ? source
+                        : settings.origins.distinctNameOf(input.metadata(), input.sender());
         Map<String, @Nullable Object> feeders = new HashMap<>(Metadata.asObject(windows.feeders));
         long since = Metadata.getLong(Metadata.asObject(feeders.get(origin)), "since", time);
         feeders.put(origin, Map.of("since", Math.min(since, time), "sender", input.sender()));

@@ -69,6 +69,22 @@ public record OriginResolver(RuleSources sources, Set<String> comparedPaths) {
         return device.isEmpty() ? MachineId.of(metadata, sender) : device;
     }
 
+    /** Works like {@link #nameOf}, but puts the reader before a name that two readers use for the same tag. */
+    String distinctNameOf(Map<String, @Nullable Object> metadata, String sender) {
+        String name = nameOf(metadata, "");
+        String qualified = MachineId.sourceOf(metadata, sender) + "/" + name;
+        return sources.unsharedTags().containsKey(qualified) ? qualified : name;
+    }
+
+    /** Returns the part of an MQTT topic that may name a device. A fixed last level or a wildcard there names the value. */
+    String topicPrefixOf(Map<String, @Nullable Object> metadata) {
+        List<TopicLevel> levels = levelsOf(metadata);
+        String topic = TopicLevel.mask(metadata, levels, level -> level.role() != Role.UNKNOWN);
+        return levels.stream().anyMatch(level -> level.role() == Role.UNKNOWN)
+                ? topic
+                : topic.replaceFirst("[^/]*$", "");
+    }
+
     /** Sets {@code machine.name} in a reading that lacks it. */
     public RuleInput withName(RuleInput input) {
         boolean isIdentifiable = isFromDevice(input.metadata())

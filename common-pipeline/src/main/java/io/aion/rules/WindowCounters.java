@@ -68,7 +68,7 @@ final class WindowCounters {
         boolean isUnowned = active.isEmpty() && !part(INACTIVE).containsKey(field);
         if (origin == null) {
             part(INACTIVE).remove(field);
-        } else if (!isUnowned && !origin.equals(active)) {
+        } else if (!isUnowned && !origin.equals(active) && !continuesOnlyCounter(reading)) {
             activate(field, active, origin, tally);
         }
         boolean isShared = part(INACTIVE).containsKey(field);
@@ -93,6 +93,15 @@ final class WindowCounters {
             part(VALUES).put(field, change.baseline());
             part(STATES).put(field, change.state());
         }
+    }
+
+    /** Returns whether the only counter goes on under a new name, as with a product in its topic or a moved tool. */
+    private boolean continuesOnlyCounter(Reading reading) {
+        String field = reading.field();
+        return !part(INACTIVE).containsKey(field)
+                && part(VALUES).get(field) instanceof Number previous
+                && CounterIncrease.isUsualStep(
+                        previous, Metadata.asObject(part(STATES).get(field)), reading.value());
     }
 
     private void activate(String field, String active, String origin, FieldTally tally) {

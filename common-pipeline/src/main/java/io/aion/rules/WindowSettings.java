@@ -64,6 +64,8 @@ final class WindowSettings {
     final List<String> aggregatedFields;
 
     private final Map<String, @Nullable Object> counterBitsByField;
+    final OriginResolver origins;
+
     private final boolean combinesOrigins;
     /** Whether {@code every} is one day, and that day starts at another time than in UTC. */
     private final boolean hasLocalDays;
@@ -89,6 +91,7 @@ final class WindowSettings {
                 || settings.has("timeZone")
                 || settings.context.timeZone().isPresent();
         counterBitsByField = settings.getObject("counterBits");
+        origins = new OriginResolver(sources, Set.of());
         combinesOrigins = settings.allowsMixing();
         readFields(settings);
         aggregatedFields = functionsByField.keySet().stream()
@@ -120,8 +123,8 @@ final class WindowSettings {
     }
 
     /**
-     * Returns a key for the origin whose counter a kanban has in this field. The key is empty if the kanban names no
-     * origin, and null if a series can have only one counter. It is a hash, because no erasure looks into it.
+     * Returns a key for the origin whose counter a kanban has in this field. A kanban that names no origin belongs to
+     * its topic or source. The key is empty if that is the only one, and null if a series can have only one counter. It is a hash, because no erasure looks into it.
      */
     @Nullable
     String counterOrigin(String field, Map<String, @Nullable Object> metadata, String sender) {
@@ -130,8 +133,12 @@ final class WindowSettings {
             return null;
         }
         String name = RuleSources.EACH_CAMERA.equals(owner)
-                ? OriginResolver.PLAIN.cameraOf(metadata)
-                : owner != null ? owner : OriginResolver.PLAIN.nameOf(metadata, "");
+                ? origins.cameraOf(metadata)
+                : owner != null ? owner : origins.distinctNameOf(metadata, sender);
+        if (name.isEmpty()) {
+            String prefix = origins.topicPrefixOf(metadata);
+            name = sources.sourceBySender().getOrDefault(sender, "") + (prefix.isEmpty() ? "" : "/" + prefix);
+        }
         return name.isEmpty() || sources.isOnlyOrigin(name)
                 ? ""
                 : UUID.nameUUIDFromBytes(sources.formerName(name).getBytes(StandardCharsets.UTF_8))

@@ -17,19 +17,23 @@ record ReadingIntervals(SourceGraph graph) {
 
     /** Returns the longest interval in milliseconds, or 0 if the route carries no readings or only irregular ones. */
     long between(Microservice sender, Microservice receiver) {
-        long millis = longestInterval(sender, receiver, new HashSet<>());
+        long millis = longestInterval(sender, receiver, false, new HashSet<>());
         return millis == IRREGULAR ? 0 : millis;
     }
 
-    /** Returns 0 for a route without readings, such as a connector's {@code offline}. */
-    private long longestInterval(Microservice sender, Microservice receiver, Set<String> visited) {
+    /**
+     * Returns 0 for a route without readings, such as a connector's {@code offline}.
+     *
+     * @param isSplit whether a later rule has {@code split}, which sends nothing for a frame without boxes
+     */
+    private long longestInterval(Microservice sender, Microservice receiver, boolean isSplit, Set<String> visited) {
         boolean isDefaultRoute = sender.nextService().getOrDefault(Kanban.DEFAULT_KEY, List.of()).stream()
                 .anyMatch(next -> next.name().equals(receiver.name()));
         if (sender.has(Trait.REACHES_MACHINE)
                 && !(isDefaultRoute && (hasSetting(sender, "read") || hasSetting(sender, "units")))) {
             return 0;
         }
-        long own = isKind(sender, "camera") && settings(sender).get("every") instanceof Number millis
+        long own = isKind(sender, "camera") && !isSplit && settings(sender).get("every") instanceof Number millis
                 ? millis.longValue()
                 : isKind(sender, "model") ? 0 : SourceGraph.maxIntervalMillis(sender);
         if (own < 0 || graph.isOrigin(sender)) {
@@ -37,7 +41,7 @@ record ReadingIntervals(SourceGraph graph) {
         }
         long upstream = graph.senders(sender).stream()
                 .filter(node -> visited.add(node.name() + " " + sender.name()))
-                .mapToLong(node -> longestInterval(node, sender, visited))
+                .mapToLong(node -> longestInterval(node, sender, isSplit || hasSetting(sender, "split"), visited))
                 .reduce(0, Math::max);
         return upstream == 0 ? 0 : Math.max(own, upstream);
     }

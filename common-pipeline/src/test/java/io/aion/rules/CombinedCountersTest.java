@@ -71,6 +71,43 @@ class CombinedCountersTest {
     }
 
     @Test
+    void topicsProgramsAndConnectorsWithEqualNamesHaveTheirOwnCounters() {
+        for (String origin : List.of("mqtt: {topic: %s/count}", "mqtt: {topic: counts/%1$s, levels: {press: %1$s}}")) {
+            assertThat(increases(COMBINED, origin, 70, 5000, 71, 5001))
+                    .as(origin)
+                    .containsExactly(2L);
+        }
+        // The events of one machine carry the same counter.
+        assertThat(increases(COMBINED, "mqtt: {topic: press/%s}", 10, 10, 11, 11))
+                .containsExactly(1L);
+
+        String hall = "modbus: {machines: {p1: {host: a}}, read: {n: 40001}}";
+        String program = ": {always: yes, nextService: {default: [{name: a}]}}";
+        Map.of(
+                        service("m0", hall, "a") + service("m1", hall, "a"), "machine: {name: p1, source: m%s}",
+                        "\n  m0" + program + "\n  m1" + program, "from: %s")
+                .forEach((senders, origin) -> {
+                    RuleBench bench = new RuleBench(COMBINED + senders);
+                    for (int i = 0; i < 4; i++) {
+                        bench.send(kanban(reading(origin, "" + i % 2, i % 2 * 500 + i / 2)), "m" + i % 2, i);
+                    }
+                    assertThat(bench.until(61_000).take("n.increase"))
+                            .as(origin)
+                            .containsExactly(2L);
+                });
+    }
+
+    @Test
+    void aCounterThatGoesOnUnderAnotherNameStaysOne() {
+        RuleBench bench = new RuleBench(COMBINED);
+        for (int i = 0; i < 50; i++) {
+            bench.live(i * 1_000L, reading(TOPIC, i < 10 || i >= 40 ? "A" : "B", i));
+        }
+
+        assertThat(bench.until(61_000).take("n.increase")).containsExactly(49L);
+    }
+
+    @Test
     void eachOriginHasItsOwnResetsAndWrongReadings() {
         assertThat(increases(COMBINED, MACHINE, 52001, 70, 0, 3, 52002, 4)).containsExactly(5L);
     }

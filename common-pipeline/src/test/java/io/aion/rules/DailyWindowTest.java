@@ -51,6 +51,17 @@ class DailyWindowTest {
     }
 
     @Test
+    void checkWarnsOfHoursThatSpanLocalMidnight() {
+        String file = DAILY + "\n  hours: {readyMade: {" + DAILY.replace("1d", "1h")
+                + "}, nextService: {default: [{name: a}]}}";
+
+        assertThat(RuleBench.parse(file + "\ntimeZone: Asia/Kolkata").faults())
+                .asString()
+                .contains("'hours' spans midnight");
+        assertThat(RuleBench.parse(file + TOKYO).faults()).isEmpty();
+    }
+
+    @Test
     void aWindowCanKeepUtcDays() {
         String file = DAILY.replace("1d", "1d, timeZone: UTC") + TOKYO;
 

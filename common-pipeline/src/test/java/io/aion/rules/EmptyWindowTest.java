@@ -62,6 +62,24 @@ class EmptyWindowTest {
     }
 
     @Test
+    void aMachineWithTheSameNameOnAnotherConnectorHidesNoAbsence() {
+        RuleBench bench = new RuleBench(WINDOW + service("m0", PRESSES, "a") + service("m1", PRESSES, "a"));
+        bench.send(RuleBench.kanban(reading("p1", 1)), "m0", 0);
+        poll(bench, 0, 30, reading("p1", 2));
+
+        assertThat(marks(bench.until(31_000).take(), 1)).isEqualTo(".??");
+    }
+
+    @Test
+    void framesWithoutBoxesAreNoAbsenceBehindASplit() {
+        String senders = service("cam", "camera: {url: 'rtsp://h/s', every: 1s}", "m1")
+                + service("m1", "compute: {split: boxes}", "a");
+        RuleBench bench = new RuleBench(WINDOW + senders).live(0, "{n: 1, product: 1, camera: cam}");
+
+        assertThat(marks(bench.until(31_000).take(), 1)).isEqualTo("...");
+    }
+
+    @Test
     void onlyTheMachinesThatFedASeriesCount() {
         RuleBench bench = new RuleBench(WINDOW + service("m1", PRESSES, "a"));
         poll(bench, 0, 5, reading("p1", 1), reading("p2", 2));

@@ -12,6 +12,9 @@ import io.aion.services.ReadyMade;
 import io.aion.services.SourceGraph;
 import io.aion.services.Spelling;
 import io.aion.services.shape.ParsedItem;
+import io.aion.text.TimeSpans;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeSet;
@@ -26,6 +29,10 @@ public final class RuleChecks implements ServicesCheck {
     private static final String READY_MADE_KEY = "readyMade";
     /** The setting that makes a window send interim results, and the connection key of those results. */
     private static final String SO_FAR = "soFar";
+
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+    /** A fixed time, so that a warning does not depend on the date. */
+    private static final Instant OFFSET_SAMPLE = Instant.parse("2027-01-01T00:00:00Z");
 
     private static final List<String> PROGRAM_ONLY_KEYS = List.of(
             "command",
@@ -68,6 +75,7 @@ public final class RuleChecks implements ServicesCheck {
             if (draft.isValid(service, READY_MADE_KEY) && draft.isValid(service, "nextService")) {
                 checkConnectionKeys(draft, service, faults);
             }
+            checkMidnight(draft, service, faults);
             new SourceGraph(draft.file())
                     .mixingWarning(service)
                     .ifPresent(warning -> faults.warning(
@@ -85,6 +93,34 @@ public final class RuleChecks implements ServicesCheck {
                         "");
             }
         });
+    }
+
+    /** Warns if the windows that feed a local day, which are aligned to UTC, span its midnight. */
+    private static void checkMidnight(ServicesDraft draft, Microservice daily, Faults faults) {
+        String ownZone = daily.setting("timeZone");
+        if (lengthOf(daily) != DAY_MILLIS
+                || (ownZone.isEmpty() && draft.file().timeZone().isEmpty())) {
+            return;
+        }
+        ZoneId zone = ownZone.isEmpty() ? draft.file().timeZone().orElseThrow() : ZoneId.of(ownZone);
+        long offsetMillis = 1_000L * zone.getRules().getOffset(OFFSET_SAMPLE).getTotalSeconds();
+        new SourceGraph(draft.file())
+                .senders(daily).stream()
+                        .filter(sender -> lengthOf(sender) > 0
+                                && lengthOf(sender) < DAY_MILLIS
+                                && offsetMillis % lengthOf(sender) != 0)
+                        .forEach(sender -> faults.warning(
+                                draft.keyPositionOf(daily, READY_MADE_KEY),
+                                "a window of '%s' spans midnight in %s, so '%s' counts a part of each day in the next"
+                                        .formatted(sender.name(), zone, daily.name()),
+                                "give '%s' a 'cron' line in place of 'every'".formatted(sender.name())));
+    }
+
+    /** Returns a window's {@code every} in milliseconds, or 0. */
+    private static long lengthOf(Microservice service) {
+        return TimeSpans.tryParse(service.isWindow() ? service.setting("every") : "", "")
+                .map(Duration::toMillis)
+                .orElse(0L);
     }
 
     /** Returns the position in the file of a problem within a rule's setting. */
