@@ -1,6 +1,7 @@
 package io.aion.services;
 
 import static io.aion.services.OriginSettings.fieldsReadBy;
+import static io.aion.services.OriginSettings.hasSetting;
 import static io.aion.services.OriginSettings.isKind;
 import static io.aion.services.OriginSettings.objectSetting;
 
@@ -31,15 +32,31 @@ final class SafeValueWarnings {
     private record Setting(Microservice rule, String name, String text) {}
 
     /** The possible values of an affected field, the expression that computes it, and the fields to test there. */
-    private record Affected(Set<Effect> effects, @Nullable Setting setting, Set<String> causes) {}
+    private record Affected(Set<Effect> effects, @Nullable Setting setting, Set<String> causes) {
 
-    /** A warning whose message and hint still lack the tested fields. */
+        boolean isUndecided() {
+            return effects.stream().anyMatch(effect -> effect.asCondition() == Effect.UNDECIDED);
+        }
+
+        /** Identifies the value without hashing the whole rule. */
+        List<?> key() {
+            return List.of(effects, setting == null ? "" : setting.rule().name() + " " + setting.name());
+        }
+    }
+
+    /** A warning in whose message {@code %s} stands for the fields to test. */
     private record Finding(Setting setting, String message, String safeValue) {}
+
+    private static final String NO_VALUE = "has no value while %s can't be computed from a broken sensor. ";
 
     private final SourceGraph graph;
     private final Function<Microservice, Collection<String>> tagsOfLimits;
     private final Map<String, List<String>> fieldsByExpression = new HashMap<>();
-    private final Set<List<Object>> visited = new HashSet<>();
+    /** The fields that rules set or keep. */
+    private final Set<String> ownFields = new HashSet<>();
+    /** For the current tag, the effects with which each microservice has been visited. */
+    private final Set<List<?>> visited = new HashSet<>();
+
     private final Map<Finding, Set<String>> causesByFinding = new LinkedHashMap<>();
 
     SafeValueWarnings(SourceGraph graph, Function<Microservice, Collection<String>> tagsOfLimits) {
@@ -50,59 +67,84 @@ final class SafeValueWarnings {
     List<Fault> list() {
         Collection<Microservice> services = graph.file().microservices().values();
         Set<String> read = new TreeSet<>();
-        Set<String> own = new HashSet<>(Set.of("machine", "window", "alarm"));
+        Set<String> noTags = new HashSet<>(Set.of("machine", "window", "alarm"));
         for (Microservice rule :
                 services.stream().filter(node -> isKind(node, "compute")).toList()) {
             Stream.concat(
                             objectSetting(rule, "set").values().stream(),
                             Stream.of(rule.setting("where"), rule.setting("key")))
                     .forEach(text -> read.addAll(fieldsOf(text.toString())));
-            objectSetting(rule, "set").keySet().forEach(field -> own.add(PartialReadings.rootField(field.toString())));
+            objectSetting(rule, "set").forEach((field, text) -> {
+                if (!fieldsOf(text.toString()).contains(field.toString())
+                        || objectSetting(rule, "keep").containsKey(field)) {
+                    noTags.add(PartialReadings.rootField(field.toString()));
+                }
+            });
+            Stream.of("set", "keep")
+                    .flatMap(setting -> objectSetting(rule, setting).keySet().stream())
+                    .forEach(field -> ownFields.add(PartialReadings.rootField(field.toString())));
         }
-        // A tag list may have any field that no rule computes.
-        services.forEach(reader -> OriginSettings.tagsByMachine(reader)
-                .filter(tags -> !tags.isEmpty()
-                        || !reader.setting("read").isEmpty()
-                        || OriginSettings.hasSetting(reader, "units"))
-                .distinct()
-                .flatMap(tags ->
-                        read.stream().filter(tag -> tags.isEmpty() ? !own.contains(tag) : tags.containsKey(tag)))
-                .forEach(tag -> send(reader, Map.of(tag, new Affected(Set.of(Effect.NULL), null, Set.of(tag))), null)));
+        for (Microservice reader : services) {
+            // A tag list may have any field that no rule computes.
+            OriginSettings.tagsByMachine(reader)
+                    .filter(_ -> hasSetting(reader, "read") || hasSetting(reader, "units"))
+                    .distinct()
+                    .flatMap(tags ->
+                            read.stream().filter(tag -> tags.isEmpty() ? !noTags.contains(tag) : tags.containsKey(tag)))
+                    .forEach(tag -> {
+                        visited.clear();
+                        send(reader, Map.of(tag, new Affected(Set.of(Effect.NULL), null, Set.of(tag))), null);
+                    });
+        }
         return causesByFinding.entrySet().stream()
                 .map(entry -> warning(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    /** @param blocked the {@code key} or {@code where} that may already have rejected the reading, if any */
-    private void send(Microservice sender, Map<String, Affected> fields, @Nullable Affected blocked) {
+    /** @param decision the last {@code key} or {@code where} on the way that the null affects, if any */
+    private void send(Microservice sender, Map<String, Affected> fields, @Nullable Affected decision) {
         sender.nextService().entrySet().stream()
                 .filter(route -> sender.isRule() || !Set.of("offline", "online").contains(route.getKey()))
                 .flatMap(route -> route.getValue().stream())
                 .flatMap(next -> graph.file().microservice(next.name()).stream())
-                .filter(receiver -> visited.add(List.of(receiver.name(), fields, blocked == null ? "" : blocked)))
+                .filter(receiver -> bringsNewEffect(receiver, fields, decision))
                 .forEach(receiver -> {
                     if (isKind(receiver, "compute")) {
-                        compute(receiver, new HashMap<>(fields), blocked);
+                        compute(receiver, new HashMap<>(fields), decision);
                     } else if (receiver.isWindow()) {
-                        send(receiver, aggregate(receiver, fields), blocked);
+                        send(receiver, aggregate(receiver, fields), decision);
                     } else if (receiver.has(Trait.RAISES_ALARMS)) {
-                        checkAlarm(receiver, fields, blocked);
+                        checkAlarm(receiver, fields, decision);
+                        send(receiver, fields, null);
                     } else if (receiver.has(Trait.REACHES_MACHINE)) {
-                        checkWrites(receiver, fields, blocked);
+                        checkWrites(receiver, fields, decision);
                     }
                 });
     }
 
-    private void compute(Microservice rule, Map<String, Affected> fields, @Nullable Affected blockedBefore) {
+    /** Looks at each field alone, because branches that join again would multiply the combinations. */
+    private boolean bringsNewEffect(Microservice receiver, Map<String, Affected> fields, @Nullable Affected decision) {
+        int before = visited.size();
+        fields.forEach((name, field) -> visited.add(List.of(receiver.name(), name, field.key())));
+        visited.add(List.of(receiver.name(), decision == null ? "" : decision.key()));
+        return visited.size() > before;
+    }
+
+    private void compute(Microservice rule, Map<String, Affected> fields, @Nullable Affected earlierDecision) {
         Affected where = evaluate(new Setting(rule, "where", rule.setting("where")), fields);
         // A filter accepts a failed field that it only tests with $exists.
-        boolean isUndecided = isUndecided(where)
-                && !FieldsRead.analyze(rule.setting("where")).optional().containsAll(where.causes());
-        if (!isUndecided(where) && where.effects().stream().noneMatch(Effect::isTrue)) {
+        boolean decides = where.isUndecided()
+                ? !FieldsRead.analyze(rule.setting("where")).optional().containsAll(where.causes())
+                : where.effects().contains(Effect.TRUE_BY_NULL);
+        if (!where.isUndecided() && where.effects().stream().noneMatch(Effect::isTrue)) {
             return;
         }
         objectSetting(rule, "set").forEach((field, text) -> {
             Affected result = evaluate(new Setting(rule, field.toString(), text.toString()), fields);
+            if (objectSetting(rule, "keep").containsKey(field)
+                    && fieldsOf(text.toString()).contains(field.toString())) {
+                checkLatch(result, text.toString());
+            }
             fields.compute(field.toString(), (_, _) -> Effect.ANY.containsAll(result.effects()) ? null : result);
         });
         Affected key = evaluate(new Setting(rule, "key", rule.setting("key")), fields);
@@ -110,12 +152,8 @@ final class SafeValueWarnings {
             dropped.forEach(fields::remove);
         }
         if (!key.effects().equals(Set.of(Effect.BROKEN))) {
-            send(rule, fields, isUndecided ? where : isUndecided(key) ? key : blockedBefore);
+            send(rule, fields, decides ? where : key.isUndecided() ? key : earlierDecision);
         }
-    }
-
-    private static boolean isUndecided(Affected decision) {
-        return decision.effects().stream().anyMatch(effect -> effect.asCondition() == Effect.UNDECIDED);
     }
 
     private static Map<String, Affected> aggregate(Microservice window, Map<String, Affected> fields) {
@@ -152,7 +190,7 @@ final class SafeValueWarnings {
         return new Affected(effects, setting, causes);
     }
 
-    private void checkWrites(Microservice writer, Map<String, Affected> fields, @Nullable Affected blocked) {
+    private void checkWrites(Microservice writer, Map<String, Affected> fields, @Nullable Affected decision) {
         Set<String> written = new TreeSet<>();
         List<?> units = OriginSettings.settings(writer).get("units") instanceof List<?> list ? list : List.of();
         Stream.concat(Stream.of(OriginSettings.settings(writer)), units.stream().map(unit -> (Map<?, ?>) unit))
@@ -161,61 +199,102 @@ final class SafeValueWarnings {
                         names.keySet().forEach(name -> written.add(name.toString()));
                     }
                 });
-        report(
-                blocked,
-                "The reading then moves to the dead-letter queue, so the machine of '%s' keeps its last values"
-                        .formatted(writer.name()),
-                "");
+        String writes = "'" + writer.name() + "' then writes ";
+        if (decision != null && !decision.isUndecided()) {
+            report(
+                    decision,
+                    "passes a reading while %s is unreadable, because its null counts as false. " + writes
+                            + "its values",
+                    "false");
+        }
+        checkDecision(decision, "the machine of '" + writer.name() + "' keeps its last values");
         for (String name : written) {
             Affected field = fields.get(name);
-            List<String> others =
-                    written.stream().filter(other -> !other.equals(name)).toList();
-            if (field != null && field.effects().contains(Effect.UNDECIDED)) {
+            if (field == null || field.setting() == null) {
+                continue;
+            }
+            String off = Effect.offValue(field.setting().text());
+            if (field.effects().contains(Effect.UNDECIDED)) {
+                String others = written.stream()
+                        .filter(other -> !other.equals(name) && ownFields.contains(other))
+                        .collect(Collectors.joining("', '"));
                 report(
                         field,
-                        "'%s' then writes nothing, so the machine keeps its last value of '%s'"
-                                        .formatted(writer.name(), name)
-                                + (others.isEmpty()
-                                        ? ""
-                                        : ". This also blocks '%s' in the same kanban"
-                                                .formatted(String.join("', '", others))),
-                        "false");
-            } else if (field != null && field.effects().contains(Effect.TRUE_BY_NULL) && field.setting() != null) {
-                String message =
-                        "'%s' of '%s' can become true while %%s is unreadable, because its null counts as false. '%s' then writes this value to the machine"
-                                .formatted(name, field.setting().rule().name(), writer.name());
-                causesByFinding
-                        .computeIfAbsent(new Finding(field.setting(), message, "false"), _ -> new TreeSet<>())
-                        .addAll(field.causes());
+                        NO_VALUE + writes + "nothing, so the machine keeps its last value of '" + name + "'"
+                                + (others.isEmpty() ? "" : ". This also blocks '" + others + "' in the same kanban"),
+                        off);
+            } else if (field.effects().contains(Effect.TRUE_BY_NULL)) {
+                // If a rule has replaced the tag under its own name, only that expression can test it.
+                Affected first = field.causes().stream()
+                        .map(fields::get)
+                        .filter(cause -> cause != null
+                                && cause.setting() != null
+                                && !cause.effects().contains(Effect.NULL))
+                        .findFirst()
+                        .orElse(field);
+                report(
+                        first,
+                        "takes the null for false while %s is unreadable, so '" + name + "' can become true. " + writes
+                                + "this value to the machine",
+                        first.effects().contains(Effect.TRUE_BY_NULL) ? off : "true");
             }
         }
     }
 
-    private void checkAlarm(Microservice alarm, Map<String, Affected> fields, @Nullable Affected blocked) {
-        report(
-                blocked,
-                "The reading then moves to the dead-letter queue, so '%s' misses it".formatted(alarm.name()),
-                "");
+    /** Reports a latch that a broken sensor would trip or release if a failed field counted as false. */
+    private void checkLatch(Affected latch, String expression) {
+        if (latch.effects().contains(Effect.UNDECIDED)
+                && Effect.offValue(expression).equals("false")) {
+            Set<Effect> withNull =
+                    Effect.of(expression, path -> latch.causes().contains(path) ? Set.of(Effect.NULL) : Effect.ANY);
+            if (withNull.contains(Effect.TRUE_BY_NULL) || !withNull.contains(Effect.TRUE)) {
+                report(
+                        latch,
+                        NO_VALUE
+                                + "The rule then keeps the last value, so a machine can start again when the sensor recovers",
+                        String.valueOf(withNull.contains(Effect.TRUE_BY_NULL)));
+            }
+        }
+    }
+
+    private void checkDecision(@Nullable Affected decision, String consequence) {
+        if (decision != null && decision.isUndecided() && decision.setting() instanceof Setting setting) {
+            report(
+                    decision,
+                    NO_VALUE + "The reading then moves to the dead-letter queue, so " + consequence,
+                    setting.name().equals("key") ? "'default'" : "true");
+        }
+    }
+
+    private void checkAlarm(Microservice alarm, Map<String, Affected> fields, @Nullable Affected decision) {
+        checkDecision(decision, "'" + alarm.name() + "' misses it");
         String when = alarm.setting("when");
         fields.forEach((name, field) -> {
+            if (!field.effects().contains(Effect.UNDECIDED) || !(field.setting() instanceof Setting setting)) {
+                return;
+            }
+            if (tagsOfLimits.apply(alarm).contains(name)) {
+                report(
+                        field,
+                        NO_VALUE + "The alarm '" + alarm.name() + "' then can't check its limit",
+                        Effect.offValue(setting.text()).replace("false", "true"));
+            }
             // A condition takes a failed field for a reader's null, and may ring for that.
-            boolean isSilenced = fieldsOf(when).contains(PartialReadings.rootField(name))
-                    ? !Effect.of(when, path -> path.equals(name) ? Set.of(Effect.NULL) : Effect.ANY).stream()
-                            .allMatch(Effect::isTrue)
-                    : tagsOfLimits.apply(alarm).contains(name);
-            if (isSilenced && field.effects().contains(Effect.UNDECIDED)) {
-                report(field, "The alarm '%s' then gets null, and may not ring".formatted(alarm.name()), "true");
+            if (fieldsOf(when).contains(PartialReadings.rootField(name))
+                    && !Effect.of(when, path -> path.equals(name) ? Set.of(Effect.NULL) : Effect.ANY).stream()
+                            .allMatch(Effect::isTrue)) {
+                report(
+                        new Affected(Effect.ANY, new Setting(alarm, "when", when), Set.of(name)),
+                        "gets null while %s can't be computed from a broken sensor, so the alarm may not ring",
+                        "true");
             }
         });
     }
 
-    private void report(@Nullable Affected field, String consequence, String safeValue) {
-        if (field != null && field.setting() instanceof Setting setting) {
-            String message = "'%s' of '%s' has no value while %%s can't be computed from a broken sensor. %s"
-                    .formatted(setting.name(), setting.rule().name(), consequence);
-            String value = !safeValue.isEmpty() ? safeValue : setting.name().equals("key") ? "'default'" : "true";
+    private void report(Affected field, String message, String safeValue) {
+        if (field.setting() instanceof Setting setting) {
             causesByFinding
-                    .computeIfAbsent(new Finding(setting, message, value), _ -> new TreeSet<>())
+                    .computeIfAbsent(new Finding(setting, message, safeValue), _ -> new TreeSet<>())
                     .addAll(field.causes());
         }
     }
@@ -225,11 +304,15 @@ final class SafeValueWarnings {
         String test = causes.stream()
                 .map(path -> (path.matches("[\\p{L}_][\\p{L}\\p{N}_.]*") ? path : "`" + path + "`") + " = null")
                 .collect(Collectors.joining(" or "));
-        String expression = "%s ? %s : (%s)"
-                .formatted(test, finding.safeValue(), setting.text().strip().replaceAll("\\s*\\R\\s*", " "));
+        String expression = "%s %s (%s)"
+                .formatted(
+                        test,
+                        finding.safeValue().equals("true") ? "or" : "? " + finding.safeValue() + " :",
+                        setting.text().strip().replaceAll("\\s*\\R\\s*", " "));
         return Fault.warning(
                 setting.rule().line(),
-                finding.message().replace("%s", "'" + String.join("' or '", causes) + "'"),
+                "'" + setting.name() + "' of '" + setting.rule().name() + "' "
+                        + finding.message().replace("%s", "'" + String.join("' or '", causes) + "'"),
                 "if %s is the safe value, write: %s: \"%s\""
                         .formatted(
                                 finding.safeValue(),

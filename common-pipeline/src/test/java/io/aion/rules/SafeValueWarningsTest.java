@@ -40,7 +40,7 @@ class SafeValueWarningsTest {
     @Test
     void aCommandThatCanFailNamesTheWritesThatItBlocks() {
         for (String tags : List.of(TAGS, "tags.csv")) {
-            assertThat(warnings(tags, WRITER, set("ok: temp < 200"), set("run: start and ok")))
+            assertThat(warnings(tags, WRITER, set("ok: temp < 200"), set("run: start and ok, speed: heat")))
                     .singleElement()
                     .asString()
                     .contains("'run' of 'r1'", "while 'ok' can't", "keeps its last value", "also blocks 'speed'")
@@ -58,6 +58,7 @@ class SafeValueWarningsTest {
                 "run: $not(overheated)",
                 "run: overheated != true",
                 "run: 'overheated ? false : start'",
+                "run: '($o := ok; start and $o)'",
                 "run: start and safe"
             })
     void theSuggestedLineEndsTheWarningAndSwitchesOff(String command) {
@@ -71,7 +72,7 @@ class SafeValueWarningsTest {
                 .live(
                         0,
                         "{temp: null, heat: 20, start: true, overheated: null, machine: {faults: {temp: x, overheated: x}}}");
-        assertThat(bench.take("run")).containsExactly(false);
+        assertThat(bench.take("run")).containsExactly(command.contains("1 : 0") ? (Object) 0L : false);
     }
 
     @ParameterizedTest
@@ -82,6 +83,7 @@ class SafeValueWarningsTest {
                 "run: overheated = false",
                 "run: temp < 200",
                 "speed: temp * 2",
+                "run: $type(overheated) = 'boolean' and $not(overheated)",
                 "ok: temp < 200, run: ok",
                 "bar: temp * 2, run: start and bar < 200",
                 "ok: temp < 200, run: ok != null and ok",
@@ -100,6 +102,27 @@ class SafeValueWarningsTest {
                 .isEmpty();
         assertThat(warnings(TAGS, WRITER, set("ok: temp < 200"), "compute: {where: $exists(ok), set: {run: start}}"))
                 .isEmpty();
+    }
+
+    @Test
+    void aLatchThatABrokenSensorWouldTripGetsItsOwnLine() {
+        String rule = "compute: {keep: {tripped: false}, set: {ok: temp < 200, %s, run: $not(tripped)}}";
+        String line = lineToPaste(warnings(TAGS, WRITER, rule.formatted("tripped: tripped or $not(ok)"))
+                .getFirst());
+
+        assertThat(line).isEqualTo("tripped: \"ok = null or (tripped or $not(ok))\"");
+        assertThat(warnings(TAGS, WRITER, rule.formatted(line))).isEmpty();
+    }
+
+    @Test
+    void aTagIsFollowedThroughFiltersAlarmsAndItsOwnReplacement() {
+        assertThat(warnings(TAGS, WRITER, "compute: {where: $not(overheated), set: {run: start}}"))
+                .hasSize(1);
+        assertThat(warnings(TAGS, WRITER, set("ok: temp < 200"), "alarm: {when: heat > 80}", set("run: start and ok")))
+                .hasSize(1);
+        assertThat(lineToPaste(warnings(TAGS, WRITER, set("overheated: $not(overheated), run: overheated"))
+                        .getFirst()))
+                .isEqualTo("overheated: \"overheated = null ? false : ($not(overheated))\"");
     }
 
     @Test
@@ -123,12 +146,10 @@ class SafeValueWarningsTest {
     @Test
     void anAlarmWhoseInputCanFailGetsAWarningUnlessItRingsForNull() {
         String rule = set("ok: temp < 200, bad: $not(ok)");
-        for (String alarm : List.of("when: bad", "limits: l.csv")) {
-            assertThat(warnings(TAGS, "alarm: {" + alarm + "}", rule))
-                    .singleElement()
-                    .asString()
-                    .contains("The alarm 'a'", "bad: \"ok = null ? true : ($not(ok))\"");
-        }
+        assertThat(lineToPaste(warnings(TAGS, "alarm: {when: bad}", rule).getFirst()))
+                .isEqualTo("when: \"bad = null or (bad)\"");
+        assertThat(lineToPaste(warnings(TAGS, "alarm: {limits: l.csv}", rule).getFirst()))
+                .isEqualTo("bad: \"ok = null or ($not(ok))\"");
         for (String when : List.of("bad = null or bad", "$not(ok)", "heat > 80")) {
             assertThat(warnings(TAGS, "alarm: {when: " + when + "}", rule)).isEmpty();
         }

@@ -7,7 +7,9 @@ import static io.aion.rules.jsonata.SyntaxTree.operator;
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -50,6 +52,25 @@ public enum Effect {
         return of(SyntaxTree.root(Jsonata.jsonata(expression), null), fields);
     }
 
+    /** Returns a literal of the type that a valid expression seems to have, and that switches off: false, 0 or a text. */
+    public static String offValue(String expression) {
+        return offValue(SyntaxTree.root(Jsonata.jsonata(expression), null));
+    }
+
+    private static String offValue(Symbol node) {
+        if (SyntaxTree.type(node).equals("string") || operator(node).equals("&")) {
+            return "'unknown'";
+        }
+        if (SyntaxTree.type(node).equals("number") || operator(node).matches("[-+*/%]")) {
+            return "0";
+        }
+        return children(node, "then", "_else", "expressions").stream()
+                .map(Effect::offValue)
+                .filter(value -> !value.equals("false"))
+                .findFirst()
+                .orElse("false");
+    }
+
     /** Returns whether there is no value. */
     public boolean isFailure() {
         return this == BROKEN || this == FAILED_FIELD || this == UNDECIDED;
@@ -75,7 +96,16 @@ public enum Effect {
         if (SyntaxTree.type(node).equals("condition")) {
             return ofCondition(node, fields);
         }
+        if (SyntaxTree.type(node).equals("variable")) {
+            return fields.apply("$" + SyntaxTree.value(node));
+        }
+        if (SyntaxTree.type(node).equals("block")) {
+            return ofBlock(node, fields);
+        }
         List<Symbol> operands = children(node, "lhs", "rhs", "arguments", "expressions", "expression");
+        if (SyntaxTree.readField(node, "lhsObject") instanceof List<?> pairs) {
+            pairs.forEach(pair -> operands.add(((Symbol[]) pair)[1]));
+        }
         List<Set<Effect>> inputs = operands.stream()
                 .filter(operand -> !NullTests.isNull(operand))
                 .map(operand -> of(operand, fields))
@@ -89,6 +119,13 @@ public enum Effect {
                             ? Set.of(BROKEN)
                             : input != NULL && !input.isFailure() ? ANY : Set.of(ifNull));
         }
+        // In $type(a) = 'number', the left side is FALSE only if a is null.
+        if (name.matches("!?=")
+                && calledName(operands.getFirst()).equals("type")
+                && inputs.getFirst().equals(Set.of(FALSE))) {
+            return Set.of(
+                    name.equals("=") == SyntaxTree.value(operands.getLast()).equals("null") ? TRUE : FALSE);
+        }
         if (inputs.size() == 2 && (name.equals("and") || name.equals("or"))) {
             return flatMap(
                     inputs.getFirst(),
@@ -99,9 +136,6 @@ public enum Effect {
         }
         if (inputs.size() == 1 && Set.of("not", "boolean").contains(name)) {
             return map(inputs.getFirst(), input -> name.equals("not") ? input.negate() : input.asCondition());
-        }
-        if (inputs.size() == 1 && SyntaxTree.type(node).equals("block")) {
-            return inputs.getFirst();
         }
         Set<Effect> all = inputs.stream().flatMap(Set::stream).collect(Collectors.toSet());
         boolean acceptsNull = name.isEmpty() || ACCEPT_NULL.contains(name);
@@ -115,6 +149,21 @@ public enum Effect {
             return Set.of(name.equals("!=") ? TRUE_BY_NULL : FALSE_BY_NULL);
         }
         return name.equals("exists") && all.contains(NULL) ? Set.of(TRUE) : ANY;
+    }
+
+    private static Set<Effect> ofBlock(Symbol block, Function<String, Set<Effect>> fields) {
+        Map<String, Set<Effect>> variables = new HashMap<>();
+        Set<Effect> result = ANY;
+        for (Symbol step : children(block, "expressions")) {
+            boolean isAssignment = SyntaxTree.type(step).equals("bind");
+            result = of(
+                    isAssignment ? children(step, "rhs").getFirst() : step,
+                    path -> variables.getOrDefault(path, fields.apply(path)));
+            if (isAssignment) {
+                variables.put("$" + SyntaxTree.value(children(step, "lhs").getFirst()), result);
+            }
+        }
+        return result;
     }
 
     private static Set<Effect> ofCondition(Symbol node, Function<String, Set<Effect>> fields) {
