@@ -29,7 +29,7 @@ class Expectations:
     def missing_label(self, labels: Sequence[str]) -> str:
         """Returns a message about the first rule that accepts none of the model's labels, or an empty string.
 
-        Only logs a missing label of any other rule, because that rule still works.
+        Only logs a missing label of any other rule, because it may be a spare name.
         """
         by_lower_case = {label.lower(): label for label in labels if label}
         known = [it for it in self._labels + self._accepted if it["label"] in labels or (it["anyCase"] and it["label"].lower() in by_lower_case)]

@@ -29,7 +29,7 @@ final class ComputeRule implements Rule {
     /** Copying this many fields is charged to the budget as one expression step. */
     private static final int FIELDS_PER_STEP = 16;
 
-    private static final String HELD_BACK_REASON = "a kept number is held back, because another kept field has failed";
+    private static final String HELD_BACK_REASON = "a kept field is held back, because another kept field has failed";
 
     /** The path of the list to split, or empty. */
     private final String splitPath;
@@ -45,10 +45,10 @@ final class ComputeRule implements Rule {
     ComputeRule(RuleSettings settings) {
         splitPath = settings.text("split");
         where = settings.parseExpression("where");
-        where.ifPresent(dependencies::add);
+        where.ifPresent(dependencies::addDecision);
         edits = new FieldEdits(settings, dependencies);
         keyExpression = settings.parseExpression("key");
-        keyExpression.ifPresent(dependencies::add);
+        keyExpression.ifPresent(dependencies::addDecision);
         zone = settings.context.zone();
         keeper = new FieldKeeper(settings, dependencies);
         blindFields = new BlindFields(settings.context.sources());
@@ -84,7 +84,7 @@ final class ComputeRule implements Rule {
             return changes.toStep(outputs, input, now);
         } catch (FailedFieldException e) {
             // The kanban counts in no total, but a stop command or a trip in it must not be forgotten.
-            changes.restoreNumbers(input);
+            changes.keepOnlyLatches(input);
             throw new RuleRefusalException(String.valueOf(e.getMessage()), changes.toStep(List.of(), input, now));
         }
     }
@@ -104,12 +104,10 @@ final class ComputeRule implements Rule {
                 allowanceBytes = charge(input.budget(), Metadata.estimateSize(metadata), allowanceBytes);
                 // Also remember the values that the expressions have given to kept fields.
                 Set<String> heldBack = changes.storeResults(group, metadata, failed, brokenFields);
-                if (!heldBack.isEmpty()) {
-                    for (String field : dependencies.withDependents(heldBack)) {
-                        BadValues.record(metadata, field, HELD_BACK_REASON);
-                    }
+                for (String field : heldBack) {
+                    markHeldBack(field, metadata, failed);
                 }
-                failed.paths().stream().filter(edits::sets).forEach(blind::add);
+                failed.paths().stream().filter(dependencies::isComputed).forEach(blind::add);
                 blind.addAll(heldBack);
                 String key = evaluateKey(metadata, failed, scope);
                 outputs.add(RuleOutput.of(input.kanban(), key, edits.finish(metadata, failed), input.time()));
@@ -119,6 +117,21 @@ final class ComputeRule implements Rule {
             blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), input, blind, _ -> true);
         }
         return outputs;
+    }
+
+    /** Marks a held-back field and its dependents as bad, in metadata that {@code set} has copied. */
+    private void markHeldBack(String field, Map<String, @Nullable Object> metadata, FailedFields failed) {
+        BadValues.record(metadata, field, HELD_BACK_REASON);
+        for (String dependent : dependencies.dependentsOf(field)) {
+            BadValues.record(metadata, dependent, HELD_BACK_REASON);
+            // The next good reading reports the difference to a previous value again, so a later sum would double it.
+            if (!dependencies.isTotal(field)
+                    && !keeper.initialValues.containsKey(dependent)
+                    && TagValues.valueAt(metadata, dependent) instanceof Number) {
+                Metadata.put(metadata, dependent, null);
+                failed.add(dependent, HELD_BACK_REASON);
+            }
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.aion.rules.jsonata.FailureLogic;
 import io.aion.rules.jsonata.FieldsRead;
 import io.aion.rules.jsonata.JsonataCorrections;
 import io.aion.rules.jsonata.NullTests;
+import io.aion.rules.jsonata.PathUse;
 import io.aion.rules.jsonata.SyntaxTree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,12 +78,8 @@ final class Expression {
         return FieldsRead.analyze(text).all();
     }
 
-    /** Returns the paths that the expression may read. A path ends before its first index or filter. */
-    Set<String> paths() {
-        return SyntaxTree.nodes(jsonata).stream()
-                .map(SyntaxTree::leadingPath)
-                .filter(path -> !path.isEmpty())
-                .collect(Collectors.toSet());
+    PathUse pathUse() {
+        return PathUse.of(SyntaxTree.root(jsonata, null));
     }
 
     /** Returns the paths without whose values the result is not trustworthy. A path ends before its first index. */
@@ -179,20 +176,24 @@ final class Expression {
      * The value of a field.
      *
      * @param badReads the bad values that the expression has read
-     * @param hasFailed whether the value, or a member of it, is null because it could not be computed
+     * @param failedParts the parts that are null because they could not be computed, as {@link Failure#partsOf} names them
      * @param hasBroken whether an operation could not work with a null, even if the result does not depend on it
      */
-    record Result(@Nullable Object value, List<BadValues.Read> badReads, boolean hasFailed, boolean hasBroken) {}
+    record Result(@Nullable Object value, List<BadValues.Read> badReads, List<String> failedParts, boolean hasBroken) {}
 
     /** Works like {@link #evaluateToJson}, but does not reject the kanban for an unreadable value or a failed field. */
     Result evaluateField(Map<String, @Nullable Object> metadata, FailedFields failed, ExpressionScope scope) {
         Evaluation evaluation = evaluate(metadata, failed, scope);
         List<BadValues.Read> reads = evaluation.reads();
         if (evaluation.result() == null && reads.stream().anyMatch(BadValues.Read::isUnreadable)) {
-            return new Result(null, reads, true, true);
+            return new Result(null, reads, List.of(""), true);
         }
-        boolean hasFailed = !reads.isEmpty() && Failure.in(evaluation.result()).isPresent();
-        return new Result(requireJson(evaluation.result()), reads, hasFailed, evaluation.error() != null);
+        Object value = requireJson(evaluation.result());
+        return new Result(
+                value,
+                reads,
+                reads.isEmpty() ? List.of() : Failure.partsOf(evaluation.result()),
+                evaluation.error() != null);
     }
 
     private @Nullable Object decide(

@@ -53,6 +53,15 @@ final class FailedFields {
         return paths().stream().anyMatch(path -> BadValues.overlap(path, field));
     }
 
+    /** Returns the failed paths of a field: its own, or those of its members. */
+    List<String> within(String field) {
+        return paths().stream()
+                .filter(path -> BadValues.overlap(path, field))
+                .map(path -> path.length() > field.length() ? path : field)
+                .distinct()
+                .toList();
+    }
+
     boolean isReadBy(BadValues.Read read) {
         return read.isUnreadable() && contains(read.path());
     }

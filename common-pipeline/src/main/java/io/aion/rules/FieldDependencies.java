@@ -1,5 +1,6 @@
 package io.aion.rules;
 
+import io.aion.rules.jsonata.PathUse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -7,58 +8,119 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Knows which fields each expression of a {@code compute} rule reads, directly or through computed fields. */
+/**
+ * Decides which kept fields of a {@code compute} rule belong together, from the fields that its expressions read
+ * directly or through computed fields. A computed, kept field is one of three kinds:
+ *
+ * <ul>
+ *   <li>A <em>total</em> calculates with its own last value, as in {@code parts + 1}.
+ *   <li>A <em>latch</em> only passes its last value on, as in {@code tripped or hot} or {@code newLimit ?? limit}.
+ *   <li>A <em>previous value</em> does not read itself, as in {@code last: count}.
+ * </ul>
+ */
 final class FieldDependencies {
 
-    private final Map<String, Set<String>> inputsByField = new LinkedHashMap<>();
-    private final List<Set<String>> inputsOfExpressions = new ArrayList<>();
+    private final Map<String, PathUse> useByField = new LinkedHashMap<>();
+    private final List<Set<String>> groups = new ArrayList<>();
+    private final Set<String> decisionInputs = new HashSet<>();
 
     /** Adds the next expression of {@code set}. */
     void add(String field, Expression expression) {
-        add(expression);
-        inputsByField.put(field, inputsOfExpressions.getLast());
+        useByField.put(field, resolve(expression));
     }
 
-    /** Adds the next expression, which sees the fields that have been added so far. */
-    void add(Expression expression) {
-        Set<String> direct = expression.paths();
-        Set<String> inputs = new HashSet<>(direct);
-        inputsByField.forEach(
-                (field, indirect) -> inputs.addAll(overlap(direct, List.of(field)) ? indirect : Set.of()));
-        inputsOfExpressions.add(inputs);
+    /** Adds {@code where} or {@code key}, which sees the fields that have been added so far. */
+    void addDecision(Expression expression) {
+        decisionInputs.addAll(resolve(expression).all());
+    }
+
+    /** Returns whether {@code set} computes the field, a part of it or the object around it. */
+    boolean isComputed(String field) {
+        return useByField.containsKey(field) || overlap(useByField.keySet(), field);
+    }
+
+    boolean isLatch(String field) {
+        return reads(field, field, PathUse::all) && !isTotal(field);
+    }
+
+    boolean isTotal(String field) {
+        return reads(field, field, PathUse::calculated);
     }
 
     /**
-     * Returns the candidates that an expression reads together with one of the fields. This repeats for each candidate
-     * found, so that all ratios stay right: {@code sum / parts} finds {@code parts}, and {@code good / parts} then finds
-     * {@code good}.
+     * Returns the fields that must miss a reading too, because the failed ones miss it. The search continues from each
+     * total that it finds, so that all ratios stay right: {@code sum / parts} finds {@code parts}, and
+     * {@code good / parts} then finds {@code good}.
+     *
+     * @param candidates the other computed, kept fields, without booleans
      */
-    Set<String> readTogetherWith(Collection<String> fields, Collection<String> candidates) {
-        Set<String> found = new HashSet<>(fields);
-        for (int size = 0; size < found.size(); ) {
-            size = found.size();
-            for (Set<String> inputs : inputsOfExpressions) {
-                if (overlap(inputs, found)) {
-                    candidates.stream()
-                            .filter(candidate -> overlap(inputs, List.of(candidate)))
-                            .forEach(found::add);
-                }
-            }
+    Set<String> heldBackBy(Collection<String> failed, Collection<String> candidates) {
+        Set<String> held = new HashSet<>(failed);
+        for (int size = 0; size < held.size(); ) {
+            size = held.size();
+            held.addAll(candidates.stream()
+                    .filter(field -> isTotal(field) && isReadWith(field, held))
+                    .toList());
         }
-        found.retainAll(candidates);
-        return found;
+        // A total or a route that goes on working needs the previous value of each reading.
+        held.addAll(candidates.stream()
+                .filter(field -> !reads(field, field, PathUse::all) && isReadWith(field, held))
+                .filter(field -> !overlap(decisionInputs, field)
+                        && candidates.stream()
+                                .allMatch(other -> held.contains(other) || !reads(other, field, PathUse::all)))
+                .toList());
+        held.removeAll(failed);
+        return held;
     }
 
-    /** Returns these computed fields, and those that are computed from them. */
-    List<String> withDependents(Collection<String> fields) {
-        return inputsByField.entrySet().stream()
-                .filter(entry -> fields.contains(entry.getKey()) || overlap(entry.getValue(), fields))
-                .map(Map.Entry::getKey)
+    /** Returns the computed fields that read this one. */
+    List<String> dependentsOf(String field) {
+        return useByField.keySet().stream()
+                .filter(other -> reads(other, field, PathUse::all))
                 .toList();
     }
 
-    private static boolean overlap(Collection<String> paths, Collection<String> others) {
-        return paths.stream().anyMatch(path -> others.stream().anyMatch(other -> BadValues.overlap(path, other)));
+    private boolean isReadWith(String field, Set<String> others) {
+        return groups.stream()
+                .anyMatch(group -> overlap(group, field) && others.stream().anyMatch(other -> overlap(group, other)));
+    }
+
+    private boolean reads(String field, String input, Function<PathUse, Set<String>> kind) {
+        return overlap(inputsOf(Set.of(field), kind), input);
+    }
+
+    /** Returns the use of an expression with that of the computed fields that it reads, and records its groups. */
+    private PathUse resolve(Expression expression) {
+        PathUse own = expression.pathUse();
+        List<Set<String>> resolved = own.groups().stream()
+                .map(group -> union(group, inputsOf(group, use -> use.groups().getFirst())))
+                .toList();
+        groups.addAll(resolved);
+        return new PathUse(
+                union(own.all(), inputsOf(own.all(), PathUse::all)),
+                union(
+                        union(own.calculated(), inputsOf(own.calculated(), PathUse::all)),
+                        inputsOf(own.all(), PathUse::calculated)),
+                resolved);
+    }
+
+    private Set<String> inputsOf(Set<String> paths, Function<PathUse, Set<String>> kind) {
+        return useByField.entrySet().stream()
+                .filter(entry -> overlap(paths, entry.getKey()))
+                .flatMap(entry -> kind.apply(entry.getValue()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> union(Set<String> first, Set<String> second) {
+        Set<String> both = new HashSet<>(first);
+        both.addAll(second);
+        return both;
+    }
+
+    private static boolean overlap(Collection<String> paths, String field) {
+        return paths.stream().anyMatch(path -> BadValues.overlap(path, field));
     }
 }

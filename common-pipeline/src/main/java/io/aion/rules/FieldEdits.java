@@ -43,7 +43,7 @@ final class FieldEdits {
             List<BadValues.Read> reads = result.badReads();
             Metadata.put(copy, field, result.value());
             failed.remove(field);
-            if (!result.hasFailed()
+            if (result.failedParts().isEmpty()
                     && result.value() != null
                     && !reads.isEmpty()
                     && reads.stream().allMatch(BadValues.Read::isOnlyTested)) {
@@ -51,18 +51,13 @@ final class FieldEdits {
             } else {
                 reads.forEach(read -> BadValues.record(copy, field, read.reason()));
             }
-            if (result.hasFailed()) {
-                failed.add(field, reads.getFirst().reason());
-            }
+            result.failedParts()
+                    .forEach(part -> failed.add(field + part, reads.getFirst().reason()));
             if (result.hasBroken()) {
                 brokenFields.add(field);
             }
         });
         return copy;
-    }
-
-    boolean sets(String field) {
-        return expressionByField.containsKey(field);
     }
 
     /** Drops fields, and marks the failed ones that remain. The mark outlasts {@code drop} if a later rule needs it. */

@@ -34,7 +34,7 @@ final class FieldKeeper {
     /** The reason why a kept value is bad is kept beside it, under the field's name with this prefix. */
     static final String FAULT_PREFIX = "machine.faults.";
 
-    /** A kept value that has failed is marked in the same way. */
+    /** The failed paths of a kept value are kept in the same way. */
     static final String FAILED_PREFIX = FailedFields.MARK + ".";
 
     /** The entry key for the time at which a field last changed. */
@@ -89,11 +89,6 @@ final class FieldKeeper {
 
     private boolean isKept(String field) {
         return initialValues.containsKey(field.replace(FAULT_PREFIX, "").replace(FAILED_PREFIX, ""));
-    }
-
-    boolean isComputed(String field) {
-        return computedFields.contains(field)
-                || computedFields.stream().anyMatch(path -> BadValues.overlap(path, field));
     }
 
     boolean keepsNothing() {

@@ -85,9 +85,8 @@ final class KeptChanges {
                 if (reason != null) {
                     BadValues.record(merged, field, reason);
                 }
-                if (keptValues.containsKey(FAILED_PREFIX + field)) {
-                    failed.add(field, reason);
-                }
+                Metadata.asList(keptValues.get(FAILED_PREFIX + field))
+                        .forEach(path -> failed.add(path.toString(), reason));
             }
         }
         return merged;
@@ -95,49 +94,65 @@ final class KeptChanges {
 
     /**
      * Stores the kept fields of an output. A result that an unreadable value has spoilt is skipped, because a total
-     * could never recover from it. The numbers that belong with it are held back, so that a mean stays right.
+     * could never recover from it. The fields that belong with a failed one are held back, so that a mean stays right.
      *
      * @param brokenFields see {@link FieldEdits#setFields}
-     * @return the numbers that are held back
+     * @return the fields that are held back
      */
     Set<String> storeResults(
             Map<String, Object> group,
             Map<String, @Nullable Object> output,
             FailedFields failed,
             Set<String> brokenFields) {
-        List<String> skipped = new ArrayList<>(0);
-        List<String> numbers = new ArrayList<>();
-        for (String field : keeper.initialValues.keySet()) {
-            if (keeper.isComputed(field) && Metadata.has(output, field)) {
-                Object value = Metadata.get(output, field);
-                boolean isSpoilt = value == null
-                        ? failed.contains(field)
-                                || (!brokenFields.isEmpty() && BadValues.reasonOf(output, field) != null)
-                        : brokenFields.contains(field) && failed.contains(field);
-                if (isSpoilt || value instanceof Number) {
-                    (isSpoilt ? skipped : numbers).add(field);
+        Map<String, @Nullable Object> keptValues = keptValuesOf(group);
+        List<String> present = keeper.initialValues.keySet().stream()
+                .filter(field -> Metadata.has(output, field))
+                .toList();
+        List<String> spoilt = new ArrayList<>(0);
+        List<String> candidates = new ArrayList<>(0);
+        if (!failed.paths().isEmpty()) {
+            for (String field : present) {
+                if (keeper.dependencies.isComputed(field) && !(Metadata.get(output, field) instanceof Boolean)) {
+                    (failed.contains(field) ? spoilt : candidates).add(field);
                 }
             }
         }
-        Set<String> heldBack = skipped.isEmpty() ? Set.of() : keeper.dependencies.readTogetherWith(skipped, numbers);
-        for (String field : keeper.initialValues.keySet()) {
-            if (Metadata.has(output, field) && !skipped.contains(field) && !heldBack.contains(field)) {
+        Set<String> heldBack = spoilt.isEmpty() ? Set.of() : keeper.dependencies.heldBackBy(spoilt, candidates);
+        for (String field : present) {
+            Object reason = BadValues.reasonOf(output, field);
+            boolean isCopiedNull = !brokenFields.isEmpty() && reason != null && Metadata.get(output, field) == null;
+            if (spoilt.contains(field) && !brokenFields.contains(field)) {
+                storeGoodMembers(keptValues, field, output, failed.within(field));
+            } else if (!spoilt.contains(field) && !heldBack.contains(field) && !isCopiedNull) {
                 // A total that 'set' computes from its own last value would stay bad forever.
-                Object reason = keeper.computedFields.contains(field) ? null : BadValues.reasonOf(output, field);
-                store(keptValuesOf(group), field, output, reason, failed);
+                store(keptValues, field, output, keeper.computedFields.contains(field) ? null : reason, failed);
             }
         }
         return heldBack;
     }
 
-    /** Undoes the changes to the numbers that {@code set} computes, unless the input itself has them. */
-    void restoreNumbers(RuleInput input) {
+    /** Stores an object with the last values of its failed members, if it has had them all. */
+    private static void storeGoodMembers(
+            Map<String, @Nullable Object> keptValues,
+            String field,
+            Map<String, @Nullable Object> output,
+            List<String> failedPaths) {
+        Map<String, @Nullable Object> previous = Metadata.with(Map.of(), field, keptValues.get(field));
+        if (!failedPaths.contains(field) && failedPaths.stream().allMatch(path -> Metadata.has(previous, path))) {
+            Map<String, @Nullable Object> merged = Metadata.with(Map.of(), field, Metadata.get(output, field));
+            failedPaths.forEach(path -> Metadata.put(merged, path, Metadata.get(previous, path)));
+            keptValues.put(field, Metadata.get(merged, field));
+        }
+    }
+
+    /** Undoes the results of {@code set}, except those of latches and of fields that the input itself has. */
+    void keepOnlyLatches(RuleInput input) {
         valuesByEntry.forEach((name, keptValues) -> {
             Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
-            keptValues.replaceAll((field, value) ->
-                    value instanceof Number && keeper.isComputed(field) && !Metadata.has(input.metadata(), field)
-                            ? previous.get(field)
-                            : value);
+            keeper.initialValues.keySet().stream()
+                    .filter(field -> keeper.dependencies.isComputed(field) && !keeper.dependencies.isLatch(field))
+                    .filter(field -> !Metadata.has(input.metadata(), field))
+                    .forEach(field -> keptValues.put(field, previous.get(field)));
         });
     }
 
@@ -150,8 +165,10 @@ final class KeptChanges {
         Object value = Metadata.get(metadata, field);
         keptValues.put(field, value);
         keptValues.compute(FAULT_PREFIX + field, (_, _) -> reason);
+        List<String> failedPaths = failed.within(field);
         keptValues.compute(
-                FAILED_PREFIX + field, (_, _) -> failed.contains(field) && BadValues.hasNull(value) ? true : null);
+                FAILED_PREFIX + field,
+                (_, _) -> !failedPaths.isEmpty() && BadValues.hasNull(value) ? failedPaths : null);
     }
 
     private Map<String, @Nullable Object> keptValuesOf(Map<String, Object> group) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.kanban.Kanban;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -216,12 +217,79 @@ class FailedFieldsTest {
     @Test
     void aSlopeUsesTheTimeOfItsLastValue() {
         RuleBench bench = compute(
-                        "keep: {last: 0, then: 0}, set: {slope: (temp - last) / (at - then), last: temp, then: at}")
+                        "keep: {last: 0, then: 0}, set: {bar: temp * 1, slope: (bar - last) / (at - then), last: bar, then: at}")
                 .live(0, "{temp: 10, at: 1" + GOOD)
                 .live(1, "{at: 2" + BROKEN)
                 .live(2, "{temp: 30, at: 3" + GOOD);
 
         assertThat(bench.take("slope")).containsExactly(10L, null, 10L);
+    }
+
+    @Test
+    void aTripOrASetpointInANumberIsNeverHeldBack() {
+        RuleBench bench = compute("keep: {a: 0, b: 0, sp: 200, error: 0, n: 0, m: 0}, set: {"
+                + "a: 'heat > 80 ? 1 : a', b: 'temp > 200 ? 1 : b', trips: a + b, sp: 'newSp ?? sp', error: error + sp - temp, "
+                + "n: 'heat > 80 ? n + 1 : 0', m: 'temp > 200 ? m + 1 : 0', stop: n >= 2 or m >= 2}");
+        bench.live(0, "{heat: 90, newSp: 50" + BROKEN).live(1, "{heat: 90" + BROKEN);
+        assertThat(bench.take("stop")).containsExactly(null, true);
+
+        assertThat(bench.live(2, "{heat: 20, temp: 20" + GOOD).take().getFirst().metadata())
+                .containsAllEntriesOf(RuleBench.json("{trips: 1, sp: 50, error: 30}"));
+    }
+
+    @Test
+    void aDifferenceToAHeldBackValueIsReportedOnce() {
+        String rule =
+                "keep: {last: 0, cost: 0, all: 0}, set: {made: parts - last, cost: cost + made * temp, last: parts";
+        for (boolean hasOtherTotal : List.of(false, true)) {
+            RuleBench bench = compute(rule + (hasOtherTotal ? ", all: all + made}" : "}"))
+                    .live(0, "{parts: 10, temp: 1" + GOOD)
+                    .live(1, "{parts: 20" + BROKEN)
+                    .live(2, "{parts: 30, temp: 1" + GOOD);
+
+            assertThat(bench.take("made"))
+                    .isEqualTo(hasOtherTotal ? List.of(10L, 10L, 10L) : Arrays.asList(10L, null, 20L));
+        }
+    }
+
+    @Test
+    void aMeanRestartsWithAnOrderWhoseFirstReadingIsBroken() {
+        RuleBench bench = compute("keep: {n: 0, sum: 0, last: x}, set: {n: '(order = last ? n : 0) + 1', "
+                        + "sum: '(order = last ? sum : 0) + temp', mean: sum / n, last: order}")
+                .live(0, "{order: A, temp: 100" + GOOD)
+                .live(1, "{order: B" + BROKEN)
+                .live(2, "{order: B, temp: 10" + GOOD);
+
+        assertThat(bench.take("mean")).containsExactly(100L, null, 10L);
+    }
+
+    @Test
+    void aKeptListOrObjectRecovers() {
+        RuleBench bench = compute(
+                        "keep: {all: null, s: null}, set: {bar: temp * 2, all: 'all ? $append(all, bar) : [bar]', "
+                                + "s: \"{'n': (s ? s.n : 0) + 1, 'bar': bar}\"}")
+                .live(0, "{temp: 1" + GOOD)
+                .live(1, "{heat: 1" + BROKEN)
+                .live(2, "{temp: 2" + GOOD);
+
+        assertThat(bench.take().getLast().metadata())
+                .containsAllEntriesOf(RuleBench.json("{all: [2, 4], s: {n: 3, bar: 4}}"));
+    }
+
+    @Test
+    void aReadersNullBesideAFailedMemberKeepsItsMeaning() {
+        assertThat(firstOutput("set: {s: \"{'guard': guard, 'hot': temp > 200}\", run: s.guard and up}")
+                        .metadata())
+                .containsEntry("run", false);
+    }
+
+    @Test
+    void anEdgeInARejectedReadingIsSeenInTheNextGoodOne() {
+        RuleBench bench = compute(
+                "keep: {was: false}, set: {hot: temp > 200, edge: jam and $not(was), was: jam}, key: \"hot ? 'a' : 'b'\"");
+        assertThatThrownBy(() -> bench.live(0, "{jam: true" + BROKEN)).isInstanceOf(RuleRefusalException.class);
+
+        assertThat(bench.live(1, "{jam: true, temp: 20" + GOOD).take("edge")).containsExactly(true);
     }
 
     @Test

@@ -17,6 +17,20 @@ public enum Failure {
     /** Comes from an operation on an unreadable value, as in {@code raw * 2}. */
     OPERATION;
 
+    /**
+     * Returns the path of each failed member of an object, such as {@code .motor.heat}. Any other value that is or contains
+     * a failure has the empty path.
+     */
+    public static List<String> partsOf(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map
+                && map.keySet().stream().noneMatch(key -> key.toString().contains("."))) {
+            return map.entrySet().stream()
+                    .flatMap(member -> partsOf(member.getValue()).stream().map(part -> "." + member.getKey() + part))
+                    .toList();
+        }
+        return in(value).isPresent() ? List.of("") : List.of();
+    }
+
     /** Returns a failure that the value is or contains. */
     public static Optional<Failure> in(@Nullable Object value) {
         // Lists that contain the same inner list repeatedly can expand to billions of values.

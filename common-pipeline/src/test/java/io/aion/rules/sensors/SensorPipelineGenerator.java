@@ -30,6 +30,12 @@ final class SensorPipelineGenerator {
     /** See {@link Stage#derived}. */
     private final Set<String> derived = new HashSet<>(Set.of(TAG));
 
+    /**
+     * The objects that one expression has computed. No rule replaces or aggregates one of their members, because such an
+     * object may fail as a whole, and has only one entry in {@code machine.faults}.
+     */
+    private final Set<String> wholeObjects = new HashSet<>();
+
     private int fieldCount;
 
     SensorPipelineGenerator(Random random) {
@@ -49,7 +55,7 @@ final class SensorPipelineGenerator {
             if (position == windowPosition) {
                 add(window());
             }
-            add(compute(position == ordersPosition));
+            add(compute(position == ordersPosition, position < windowPosition));
         }
         return new SensorPipeline(TAG, stages, writes());
     }
@@ -75,7 +81,7 @@ final class SensorPipelineGenerator {
         stages.add(stage);
     }
 
-    private Stage compute(boolean takesOrders) {
+    private Stage compute(boolean takesOrders, boolean feedsWindow) {
         Stage stage = new Stage();
         if (takesOrders) {
             terms.define("order", constant(number()));
@@ -91,9 +97,11 @@ final class SensorPipelineGenerator {
             stage.key = filter();
         }
         String dropped = oneOf(List.copyOf(terms.fields.keySet()));
-        // Later rules need a number, and a window can't take it from a list.
+        // Later rules need a number, and a window can't take it from a list or from every object.
         boolean leavesNumber = terms.paths(NUMBER).stream()
-                .anyMatch(path -> !FieldType.contains(dropped, path) && !path.endsWith("]"));
+                .anyMatch(path -> !FieldType.contains(dropped, path)
+                        && !path.endsWith("]")
+                        && !(feedsWindow && path.contains(".")));
         if (leavesNumber && random.nextInt(3) == 0) {
             stage.drop.add(dropped);
             terms.fields.remove(dropped);
@@ -144,6 +152,7 @@ final class SensorPipelineGenerator {
         FieldType type = oneOf(List.of(NUMBER, NUMBER, NUMBER, BOOLEAN, BOOLEAN, LIST, OBJECT));
         List<String> paths = terms.paths(type).stream()
                 .filter(path -> !path.endsWith("]") && !stage.set.containsKey(path))
+                .filter(path -> wholeObjects.stream().noneMatch(object -> path.startsWith(object + ".")))
                 .filter(path -> stage.carried.keySet().stream().noneMatch(kept -> FieldType.overlap(kept, path)))
                 .toList();
         if (paths.isEmpty()) {
@@ -163,6 +172,9 @@ final class SensorPipelineGenerator {
         if (Arrays.stream(term.text().split("\\W+")).anyMatch(derived::contains)) {
             derived.add(path.replaceFirst("\\..*", ""));
         }
+        if (term.type() == OBJECT) {
+            wholeObjects.add(path);
+        }
         stage.set.put(path, term);
         terms.define(path, term);
     }
@@ -171,7 +183,7 @@ final class SensorPipelineGenerator {
         Stage stage = new Stage();
         Map<String, Term> results = new LinkedHashMap<>();
         terms.fields.forEach((field, type) -> {
-            if (type != LIST) {
+            if (type != LIST && !wholeObjects.contains(field)) {
                 String path = type == OBJECT ? field + ".a" : field;
                 FieldType resultType = type == OBJECT ? NUMBER : type;
                 String function =
