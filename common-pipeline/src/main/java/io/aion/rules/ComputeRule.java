@@ -84,7 +84,7 @@ final class ComputeRule implements Rule {
             return changes.toStep(outputs, input, now);
         } catch (FailedFieldException e) {
             // The kanban counts in no total, but a stop command or a trip in it must not be forgotten.
-            changes.keepOnlyLatches(input);
+            changes.undoCounting(input);
             throw new RuleRefusalException(String.valueOf(e.getMessage()), changes.toStep(List.of(), input, now));
         }
     }

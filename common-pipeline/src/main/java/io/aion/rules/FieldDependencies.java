@@ -55,22 +55,26 @@ final class FieldDependencies {
      * total that it finds, so that all ratios stay right: {@code sum / parts} finds {@code parts}, and
      * {@code good / parts} then finds {@code good}.
      *
-     * @param candidates the other computed, kept fields, without booleans
+     * @param others the other computed, kept fields
+     * @param candidates those of them that are not booleans
      */
-    Set<String> heldBackBy(Collection<String> failed, Collection<String> candidates) {
+    Set<String> heldBackBy(Collection<String> failed, Collection<String> others, Collection<String> candidates) {
         Set<String> held = new HashSet<>(failed);
         for (int size = 0; size < held.size(); ) {
             size = held.size();
             held.addAll(candidates.stream()
-                    .filter(field -> isTotal(field) && isReadWith(field, held))
+                    .filter(field -> isTotal(field) && isRelated(field, held))
                     .toList());
         }
-        // A total or a route that goes on working needs the previous value of each reading.
         held.addAll(candidates.stream()
-                .filter(field -> !reads(field, field, PathUse::all) && isReadWith(field, held))
+                .filter(field -> !reads(field, field, PathUse::all) && isRelated(field, held))
+                // A route, or a kept field that still works, needs the previous value of each reading.
                 .filter(field -> !overlap(decisionInputs, field)
-                        && candidates.stream()
+                        && others.stream()
                                 .allMatch(other -> held.contains(other) || !reads(other, field, PathUse::all)))
+                // With sum + kw * (now - last), the first good reading would count for the whole outage.
+                .filter(field -> held.stream()
+                        .noneMatch(total -> isTotal(total) && reads(total, field, FieldDependencies::allRelated)))
                 .toList());
         held.removeAll(failed);
         return held;
@@ -83,7 +87,11 @@ final class FieldDependencies {
                 .toList();
     }
 
-    private boolean isReadWith(String field, Set<String> others) {
+    private static Set<String> allRelated(PathUse use) {
+        return use.related().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    private boolean isRelated(String field, Set<String> others) {
         return groups.stream()
                 .anyMatch(group -> overlap(group, field) && others.stream().anyMatch(other -> overlap(group, other)));
     }
@@ -95,10 +103,10 @@ final class FieldDependencies {
     /** Returns the use of an expression with that of the computed fields that it reads, and records its groups. */
     private PathUse resolve(Expression expression) {
         PathUse own = expression.pathUse();
-        List<Set<String>> resolved = own.groups().stream()
-                .map(group -> union(group, inputsOf(group, use -> use.groups().getFirst())))
-                .toList();
+        List<Set<String>> resolved = new ArrayList<>();
+        own.related().forEach(group -> resolved.add(union(group, inputsOf(group, PathUse::all))));
         groups.addAll(resolved);
+        resolved.add(inputsOf(own.all(), FieldDependencies::allRelated));
         return new PathUse(
                 union(own.all(), inputsOf(own.all(), PathUse::all)),
                 union(

@@ -3,7 +3,6 @@ package io.aion.rules;
 import static io.aion.rules.FieldKeeper.FAILED_PREFIX;
 import static io.aion.rules.FieldKeeper.FAULT_PREFIX;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,51 +108,57 @@ final class KeptChanges {
         List<String> present = keeper.initialValues.keySet().stream()
                 .filter(field -> Metadata.has(output, field))
                 .toList();
-        List<String> spoilt = new ArrayList<>(0);
-        List<String> candidates = new ArrayList<>(0);
-        if (!failed.paths().isEmpty()) {
-            for (String field : present) {
-                if (keeper.dependencies.isComputed(field) && !(Metadata.get(output, field) instanceof Boolean)) {
-                    (failed.contains(field) ? spoilt : candidates).add(field);
-                }
-            }
-        }
-        Set<String> heldBack = spoilt.isEmpty() ? Set.of() : keeper.dependencies.heldBackBy(spoilt, candidates);
+        Map<Boolean, List<String>> computed = present.stream()
+                .filter(field -> !failed.paths().isEmpty() && keeper.dependencies.isComputed(field))
+                .collect(Collectors.partitioningBy(failed::contains));
+        List<String> spoilt = computed.getOrDefault(true, List.of());
+        List<String> others = computed.getOrDefault(false, List.of());
+        List<String> candidates = others.stream()
+                .filter(field -> !(Metadata.get(output, field) instanceof Boolean))
+                .toList();
+        Set<String> heldBack = spoilt.isEmpty() ? Set.of() : keeper.dependencies.heldBackBy(spoilt, others, candidates);
         for (String field : present) {
             Object reason = BadValues.reasonOf(output, field);
             boolean isCopiedNull = !brokenFields.isEmpty() && reason != null && Metadata.get(output, field) == null;
             if (spoilt.contains(field) && !brokenFields.contains(field)) {
                 storeGoodMembers(keptValues, field, output, failed.within(field));
             } else if (!spoilt.contains(field) && !heldBack.contains(field) && !isCopiedNull) {
-                // A total that 'set' computes from its own last value would stay bad forever.
-                store(keptValues, field, output, keeper.computedFields.contains(field) ? null : reason, failed);
+                // A total that 'set' computes from its own last value would stay bad forever. A null needs its
+                // reason, or a calculation with it would reject every later kanban.
+                boolean isGood = keeper.computedFields.contains(field) && Metadata.get(output, field) != null;
+                store(keptValues, field, output, isGood ? null : reason, failed);
             }
         }
         return heldBack;
     }
 
-    /** Stores an object with the last values of its failed members, if it has had them all. */
+    /** Stores an object with the last values of its failed members. Without those, a total in it would stay null. */
     private static void storeGoodMembers(
             Map<String, @Nullable Object> keptValues,
             String field,
             Map<String, @Nullable Object> output,
             List<String> failedPaths) {
         Map<String, @Nullable Object> previous = Metadata.with(Map.of(), field, keptValues.get(field));
-        if (!failedPaths.contains(field) && failedPaths.stream().allMatch(path -> Metadata.has(previous, path))) {
+        if (failedPaths.stream().allMatch(path -> Metadata.has(previous, path))) {
             Map<String, @Nullable Object> merged = Metadata.with(Map.of(), field, Metadata.get(output, field));
             failedPaths.forEach(path -> Metadata.put(merged, path, Metadata.get(previous, path)));
             keptValues.put(field, Metadata.get(merged, field));
         }
     }
 
-    /** Undoes the results of {@code set}, except those of latches and of fields that the input itself has. */
-    void keepOnlyLatches(RuleInput input) {
+    /** Undoes the results of {@code set}, except booleans, latches, resets, and fields that the input itself has. */
+    void undoCounting(RuleInput input) {
         valuesByEntry.forEach((name, keptValues) -> {
             Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
-            keeper.initialValues.keySet().stream()
-                    .filter(field -> keeper.dependencies.isComputed(field) && !keeper.dependencies.isLatch(field))
-                    .filter(field -> !Metadata.has(input.metadata(), field))
-                    .forEach(field -> keptValues.put(field, previous.get(field)));
+            keeper.initialValues.forEach((field, initial) -> {
+                boolean isReset = keeper.dependencies.isTotal(field)
+                        && List.of("0", String.valueOf(initial)).contains(String.valueOf(keptValues.get(field)));
+                if (keeper.dependencies.isComputed(field)
+                        && !(keptValues.get(field) instanceof Boolean || keeper.dependencies.isLatch(field) || isReset)
+                        && !Metadata.has(input.metadata(), field)) {
+                    keptValues.put(field, previous.get(field));
+                }
+            });
         });
     }
 

@@ -47,6 +47,9 @@ final class SafeValueWarnings {
     /** A warning in whose message {@code %s} stands for the fields to test. */
     private record Finding(Setting setting, String message, String safeValue) {}
 
+    /** Stands for the safe value where no guess is harmless: in a route, a filter or a kept field. */
+    private static final String PLACEHOLDER = "SAFE";
+
     private static final String NO_VALUE = "has no value while %s can't be computed from a broken sensor. ";
 
     private final SourceGraph graph;
@@ -250,19 +253,18 @@ final class SafeValueWarnings {
             if (withNull.contains(Effect.TRUE_BY_NULL) || !withNull.contains(Effect.TRUE)) {
                 report(
                         latch,
-                        NO_VALUE
-                                + "The rule then keeps the last value, so a machine can start again when the sensor recovers",
-                        String.valueOf(withNull.contains(Effect.TRUE_BY_NULL)));
+                        NO_VALUE + "The rule then keeps the last value, and neither trips nor releases this latch",
+                        PLACEHOLDER);
             }
         }
     }
 
     private void checkDecision(@Nullable Affected decision, String consequence) {
-        if (decision != null && decision.isUndecided() && decision.setting() instanceof Setting setting) {
+        if (decision != null && decision.isUndecided()) {
             report(
                     decision,
                     NO_VALUE + "The reading then moves to the dead-letter queue, so " + consequence,
-                    setting.name().equals("key") ? "'default'" : "true");
+                    PLACEHOLDER);
         }
     }
 
@@ -293,8 +295,10 @@ final class SafeValueWarnings {
 
     private void report(Affected field, String message, String safeValue) {
         if (field.setting() instanceof Setting setting) {
+            boolean isKept = objectSetting(setting.rule(), "keep").containsKey(setting.name());
             causesByFinding
-                    .computeIfAbsent(new Finding(setting, message, safeValue), _ -> new TreeSet<>())
+                    .computeIfAbsent(
+                            new Finding(setting, message, isKept ? PLACEHOLDER : safeValue), _ -> new TreeSet<>())
                     .addAll(field.causes());
         }
     }
@@ -313,9 +317,11 @@ final class SafeValueWarnings {
                 setting.rule().line(),
                 "'" + setting.name() + "' of '" + setting.rule().name() + "' "
                         + finding.message().replace("%s", "'" + String.join("' or '", causes) + "'"),
-                "if %s is the safe value, write: %s: \"%s\""
+                "%s, write: %s: \"%s\""
                         .formatted(
-                                finding.safeValue(),
+                                finding.safeValue().equals(PLACEHOLDER)
+                                        ? "with the safe value in place of " + PLACEHOLDER
+                                        : "if " + finding.safeValue() + " is the safe value",
                                 setting.name(),
                                 expression.replace("\\", "\\\\").replace("\"", "\\\"")));
     }

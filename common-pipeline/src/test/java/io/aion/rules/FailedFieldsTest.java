@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.kanban.Kanban;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -217,12 +216,16 @@ class FailedFieldsTest {
     @Test
     void aSlopeUsesTheTimeOfItsLastValue() {
         RuleBench bench = compute(
-                        "keep: {last: 0, then: 0}, set: {bar: temp * 1, slope: (bar - last) / (at - then), last: bar, then: at}")
+                        "keep: {last: 0, then: 0}, set: {bar: temp * 1, span: at - then, slope: (bar - last) / span, last: bar, then: at}")
                 .live(0, "{temp: 10, at: 1" + GOOD)
                 .live(1, "{at: 2" + BROKEN)
                 .live(2, "{temp: 30, at: 3" + GOOD);
 
-        assertThat(bench.take("slope")).containsExactly(10L, null, 10L);
+        // The last span includes the outage, so the broken reading has none.
+        assertThat(bench.take())
+                .extracting(output -> output.metadata().get("slope") + " in "
+                        + output.metadata().get("span"))
+                .containsExactly("10 in 1", "null in null", "10 in 2");
     }
 
     @Test
@@ -238,18 +241,23 @@ class FailedFieldsTest {
     }
 
     @Test
-    void aDifferenceToAHeldBackValueIsReportedOnce() {
-        String rule =
-                "keep: {last: 0, cost: 0, all: 0}, set: {made: parts - last, cost: cost + made * temp, last: parts";
-        for (boolean hasOtherTotal : List.of(false, true)) {
-            RuleBench bench = compute(rule + (hasOtherTotal ? ", all: all + made}" : "}"))
-                    .live(0, "{parts: 10, temp: 1" + GOOD)
-                    .live(1, "{parts: 20" + BROKEN)
-                    .live(2, "{parts: 30, temp: 1" + GOOD);
+    void anIntegralSkipsTheOutage() {
+        RuleBench bench = compute("keep: {last: 0, kwh: 0}, set: {hours: at - last, kwh: kwh + temp * hours, last: at}")
+                .live(0, "{at: 1, temp: 5" + GOOD)
+                .live(1, "{at: 10" + BROKEN)
+                .live(2, "{at: 11, temp: 100" + GOOD);
 
-            assertThat(bench.take("made"))
-                    .isEqualTo(hasOtherTotal ? List.of(10L, 10L, 10L) : Arrays.asList(10L, null, 20L));
-        }
+        assertThat(bench.take("kwh")).containsExactly(5L, null, 105L);
+    }
+
+    @Test
+    void aTotalThatIsOnlyAddedOrListedWithAFailedOneGoesOn() {
+        RuleBench bench = compute("keep: {a: 0, b: 0}, set: {a: a + temp, b: b + heat, both: a + b, "
+                        + "report: '[a, b]', cause: 'b > 25 ? 1 : a > 25 ? 2 : 0', valve: b < 25}")
+                .live(0, READING)
+                .live(1, READING);
+
+        assertThat(bench.take("valve")).containsExactly(true, false);
     }
 
     @Test
@@ -261,6 +269,16 @@ class FailedFieldsTest {
                 .live(2, "{order: B, temp: 10" + GOOD);
 
         assertThat(bench.take("mean")).containsExactly(100L, null, 10L);
+    }
+
+    @Test
+    void aTotalRecoversFromAKeptCopyOfAReadersNull() {
+        RuleBench bench = compute("keep: {last: 0, n: 0}, set: {n: 'up ? n + temp - last : n', last: temp}")
+                .live(0, "{up: false" + BROKEN)
+                .live(1, "{up: true, temp: 20" + GOOD)
+                .live(2, "{up: true, temp: 25" + GOOD);
+
+        assertThat(bench.take("n")).containsExactly(0L, null, 5L);
     }
 
     @Test
@@ -284,12 +302,18 @@ class FailedFieldsTest {
     }
 
     @Test
-    void anEdgeInARejectedReadingIsSeenInTheNextGoodOne() {
-        RuleBench bench = compute(
-                "keep: {was: false}, set: {hot: temp > 200, edge: jam and $not(was), was: jam}, key: \"hot ? 'a' : 'b'\"");
-        assertThatThrownBy(() -> bench.live(0, "{jam: true" + BROKEN)).isInstanceOf(RuleRefusalException.class);
+    void aRejectedReadingResetsASequenceAndStoresItsBooleans() {
+        RuleBench bench = compute("keep: {step: 0, high: false}, key: \"hot ? 'a' : 'b'\", set: {hot: temp > 200, "
+                + "step: 'stop ? 0 : step + 1', high: 'heat > 10 - (high ? 3 : 0)'}");
+        bench.live(0, "{stop: false, heat: 1, temp: 20" + GOOD);
+        assertThatThrownBy(() -> bench.live(1, "{stop: true, heat: 12" + BROKEN))
+                .isInstanceOf(RuleRefusalException.class);
 
-        assertThat(bench.live(1, "{jam: true, temp: 20" + GOOD).take("edge")).containsExactly(true);
+        assertThat(bench.live(2, "{stop: false, heat: 9, temp: 20" + GOOD)
+                        .take()
+                        .getLast()
+                        .metadata())
+                .containsAllEntriesOf(RuleBench.json("{step: 1, high: true}"));
     }
 
     @Test

@@ -110,8 +110,9 @@ class SafeValueWarningsTest {
         String line = lineToPaste(warnings(TAGS, WRITER, rule.formatted("tripped: tripped or $not(ok)"))
                 .getFirst());
 
-        assertThat(line).isEqualTo("tripped: \"ok = null or (tripped or $not(ok))\"");
-        assertThat(warnings(TAGS, WRITER, rule.formatted(line))).isEmpty();
+        assertThat(line).isEqualTo("tripped: \"ok = null ? SAFE : (tripped or $not(ok))\"");
+        assertThat(warnings(TAGS, WRITER, rule.formatted(line.replace("SAFE", "true"))))
+                .isEmpty();
     }
 
     @Test
@@ -130,7 +131,7 @@ class SafeValueWarningsTest {
         assertThat(warnings(TAGS, WRITER, "compute: {set: {ok: temp < 200}, key: \"ok ? 'default' : 'stop'\"}"))
                 .singleElement()
                 .asString()
-                .contains("'key' of 'r0'", "dead-letter queue", "keeps its last values");
+                .contains("'key' of 'r0'", "dead-letter queue", "keeps its last values", "ok = null ? SAFE");
     }
 
     @Test

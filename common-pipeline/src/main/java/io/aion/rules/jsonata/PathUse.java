@@ -1,7 +1,6 @@
 package io.aion.rules.jsonata;
 
 import com.dashjoin.jsonata.Parser.Symbol;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,43 +8,30 @@ import java.util.stream.Collectors;
 /**
  * The paths that an expression may read. A path ends before its first index or filter.
  *
- * @param calculated the paths that are part of a calculation or are inverted, as opposed to chosen or compared
- * @param groups the paths that are read together. Each operand of {@code and} and {@code or} has its own group, because
- *     it can decide alone. The first group has the rest
+ * @param calculated the paths that are part of a calculation, as opposed to chosen or tested
+ * @param related for each difference, product, ratio and comparison of size, the paths in it. The terms of a sum and the
+ *     members of a list are not related, because each is right without the other
  */
-public record PathUse(Set<String> all, Set<String> calculated, List<Set<String>> groups) {
+public record PathUse(Set<String> all, Set<String> calculated, List<Set<String>> related) {
 
     /** Analyzes the syntax tree of an expression. */
     public static PathUse of(Symbol root) {
         Set<Symbol> nodes = SyntaxTree.subtree(root);
         List<Symbol> calculations = nodes.stream()
-                .filter(node -> SyntaxTree.operator(node).matches("[-+*/%&]")
-                        || Set.of("sum", "append").contains(SyntaxTree.calledName(node))
-                        || (SyntaxTree.calledName(node).equals("not")
-                                && SyntaxTree.children(node, "arguments").stream()
-                                        .anyMatch(operand ->
-                                                SyntaxTree.type(operand).equals("path"))))
+                .filter(node -> SyntaxTree.operator(node).matches("[-+*/%]")
+                        || SyntaxTree.calledName(node).equals("sum"))
                 .toList();
-        List<Set<String>> groups = new ArrayList<>(List.of(groupOf(root)));
-        operandsIn(root).forEach(operand -> groups.add(groupOf(operand)));
-        return new PathUse(pathsOf(nodes), pathsOf(SyntaxTree.subtree(calculations)), groups);
+        return new PathUse(
+                pathsIn(root),
+                pathsIn(calculations),
+                nodes.stream()
+                        .filter(node -> SyntaxTree.operator(node).matches("[-*/%]|[<>]=?"))
+                        .map(PathUse::pathsIn)
+                        .toList());
     }
 
-    private static Set<String> groupOf(Symbol node) {
-        Set<Symbol> own = SyntaxTree.subtree(node);
-        own.removeAll(SyntaxTree.subtree(operandsIn(node)));
-        return pathsOf(own);
-    }
-
-    private static List<Symbol> operandsIn(Symbol root) {
-        return SyntaxTree.subtree(root).stream()
-                .filter(node -> SyntaxTree.operator(node).matches("and|or"))
-                .flatMap(node -> SyntaxTree.children(node, "lhs", "rhs").stream())
-                .toList();
-    }
-
-    private static Set<String> pathsOf(Set<Symbol> nodes) {
-        return nodes.stream()
+    private static Set<String> pathsIn(Object nodes) {
+        return SyntaxTree.subtree(nodes).stream()
                 .map(SyntaxTree::leadingPath)
                 .filter(path -> !path.isEmpty())
                 .collect(Collectors.toSet());
