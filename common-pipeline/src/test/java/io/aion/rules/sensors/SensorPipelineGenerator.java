@@ -31,7 +31,7 @@ final class SensorPipelineGenerator {
     private final Set<String> derived = new HashSet<>(Set.of(TAG));
 
     /**
-     * The objects that one expression has computed. No rule replaces or aggregates one of their members, because such an
+     * The objects that one expression has computed, or that a rule keeps. No rule replaces or aggregates one of their members, because such an
      * object may fail as a whole, and has only one entry in {@code machine.faults}.
      */
     private final Set<String> wholeObjects = new HashSet<>();
@@ -86,6 +86,7 @@ final class SensorPipelineGenerator {
         if (takesOrders) {
             terms.define("order", constant(number()));
             stage.carried.putAll(terms.fields);
+            wholeObjects.addAll(terms.paths(OBJECT));
         }
         if (random.nextInt(6) == 0) {
             stage.where = filter();
