@@ -48,15 +48,10 @@ final class BadValues {
     /** Returns the reason why a field or a part of it is bad, or null if the field is good. The reason may be empty. */
     static @Nullable Object reasonOf(Map<String, @Nullable Object> metadata, String field) {
         return all(metadata).entrySet().stream()
-                .filter(bad -> overlap(bad.getKey(), field))
+                .filter(bad -> Metadata.overlap(bad.getKey(), field))
                 .findFirst()
                 .map(Map.Entry::getValue)
                 .orElse(null);
-    }
-
-    /** Returns whether two paths are equal, or one leads into the other. */
-    static boolean overlap(String path, String other) {
-        return (path + ".").startsWith(other + ".") || other.startsWith(path + ".");
     }
 
     /** Returns whether the path leads into an array or a structure that is null, because it can't be read as a whole. */

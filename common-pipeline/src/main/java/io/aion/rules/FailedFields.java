@@ -50,13 +50,13 @@ final class FailedFields {
 
     /** Returns whether the field, a part of it or the object around it has failed. */
     boolean contains(String field) {
-        return paths().stream().anyMatch(path -> BadValues.overlap(path, field));
+        return paths().stream().anyMatch(path -> Metadata.overlap(path, field));
     }
 
     /** Returns the failed paths of a field: its own, or those of its members. */
     List<String> within(String field) {
         return paths().stream()
-                .filter(path -> BadValues.overlap(path, field))
+                .filter(path -> Metadata.overlap(path, field))
                 .map(path -> path.length() > field.length() ? path : field)
                 .distinct()
                 .toList();

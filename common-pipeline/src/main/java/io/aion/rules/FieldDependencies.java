@@ -129,6 +129,6 @@ final class FieldDependencies {
     }
 
     private static boolean overlap(Collection<String> paths, String field) {
-        return paths.stream().anyMatch(path -> BadValues.overlap(path, field));
+        return paths.stream().anyMatch(path -> Metadata.overlap(path, field));
     }
 }

@@ -132,7 +132,7 @@ final class KeptChanges {
         return heldBack;
     }
 
-    /** Stores an object with the last values of its failed members. Without those, a total in it would stay null. */
+    /** Stores an object with the last values of its failed members. Stores nothing if a member has no last value. */
     private static void storeGoodMembers(
             Map<String, @Nullable Object> keptValues,
             String field,

@@ -68,6 +68,11 @@ public final class Metadata {
         return value;
     }
 
+    /** Returns whether two paths are equal, or one leads into the other. */
+    public static boolean overlap(String path, String other) {
+        return (path + ".").startsWith(other + ".") || other.startsWith(path + ".");
+    }
+
     static String missingFieldMessage(String path) {
         return "the kanban has no field " + path;
     }

@@ -95,7 +95,10 @@ final class WindowCounters {
         }
     }
 
-    /** Returns whether the only counter goes on under a new name, as with a product in its topic or a moved tool. */
+    /**
+     * Returns whether a reading from a new origin continues the only counter of the series. For example, the origin of
+     * {@code line1/{product}/count} changes with the product, but the counter is the same.
+     */
     private boolean continuesOnlyCounter(Reading reading) {
         String field = reading.field();
         return !part(INACTIVE).containsKey(field)

@@ -47,7 +47,7 @@ final class SafeValueWarnings {
     /** A warning in whose message {@code %s} stands for the fields to test. */
     private record Finding(Setting setting, String message, String safeValue) {}
 
-    /** Stands for the safe value where no guess is harmless: in a route, a filter or a kept field. */
+    /** Replaces the suggested value in a route, a filter or a kept field, where a wrong guess can start a machine. */
     private static final String PLACEHOLDER = "SAFE";
 
     private static final String NO_VALUE = "has no value while %s can't be computed from a broken sensor. ";
@@ -207,7 +207,7 @@ final class SafeValueWarnings {
             report(
                     decision,
                     "passes a reading while %s is unreadable, because its null counts as false. " + writes
-                            + "its values",
+                            + "the values of that reading",
                     "false");
         }
         checkDecision(decision, "the machine of '" + writer.name() + "' keeps its last values");
@@ -237,7 +237,7 @@ final class SafeValueWarnings {
                         .orElse(field);
                 report(
                         first,
-                        "takes the null for false while %s is unreadable, so '" + name + "' can become true. " + writes
+                        "counts %s as false while the tag is unreadable, so '" + name + "' can become true. " + writes
                                 + "this value to the machine",
                         first.effects().contains(Effect.TRUE_BY_NULL) ? off : "true");
             }

@@ -7,6 +7,7 @@ import static io.aion.services.OriginSettings.syntaxOf;
 
 import com.dashjoin.jsonata.Parser.Symbol;
 import io.aion.catalog.Trait;
+import io.aion.rules.Metadata;
 import io.aion.rules.jsonata.SyntaxTree;
 import java.util.HashSet;
 import java.util.List;
@@ -110,6 +111,6 @@ record SplitElements(Set<String> paths) {
 
     /** Returns whether the field differs between the elements. */
     boolean varies(String field) {
-        return paths.stream().anyMatch(path -> (field + ".").startsWith(path + ".") || path.startsWith(field + "."));
+        return paths.stream().anyMatch(path -> Metadata.overlap(path, field));
     }
 }
