@@ -42,8 +42,8 @@ final class FieldDependencies {
         return useByField.containsKey(field) || overlap(useByField.keySet(), field);
     }
 
-    boolean isLatch(String field) {
-        return reads(field, field, PathUse::all) && !isTotal(field);
+    boolean readsItself(String field) {
+        return reads(field, field, PathUse::all);
     }
 
     boolean isTotal(String field) {
@@ -67,7 +67,7 @@ final class FieldDependencies {
                     .toList());
         }
         held.addAll(candidates.stream()
-                .filter(field -> !reads(field, field, PathUse::all) && isRelated(field, held))
+                .filter(field -> !readsItself(field) && isRelated(field, held))
                 // A route, or a kept field that still works, needs the previous value of each reading.
                 .filter(field -> !overlap(decisionInputs, field)
                         && others.stream()

@@ -115,6 +115,7 @@ final class KeptChanges {
         List<String> others = computed.getOrDefault(false, List.of());
         List<String> candidates = others.stream()
                 .filter(field -> !(Metadata.get(output, field) instanceof Boolean))
+                .filter(field -> !isReset(field, Metadata.get(output, field)))
                 .toList();
         Set<String> heldBack = spoilt.isEmpty() ? Set.of() : keeper.dependencies.heldBackBy(spoilt, others, candidates);
         for (String field : present) {
@@ -123,9 +124,10 @@ final class KeptChanges {
             if (spoilt.contains(field) && !brokenFields.contains(field)) {
                 storeGoodMembers(keptValues, field, output, failed.within(field));
             } else if (!spoilt.contains(field) && !heldBack.contains(field) && !isCopiedNull) {
-                // A total that 'set' computes from its own last value would stay bad forever. A null needs its
+                // A total that 'set' computes from its own last value would stay bad forever. A copied null needs its
                 // reason, or a calculation with it would reject every later kanban.
-                boolean isGood = keeper.computedFields.contains(field) && Metadata.get(output, field) != null;
+                boolean isGood = keeper.computedFields.contains(field)
+                        && (Metadata.get(output, field) != null || keeper.dependencies.readsItself(field));
                 store(keptValues, field, output, isGood ? null : reason, failed);
             }
         }
@@ -146,20 +148,28 @@ final class KeptChanges {
         }
     }
 
-    /** Undoes the results of {@code set}, except booleans, latches, resets, and fields that the input itself has. */
+    /** Undoes the changes to totals and previous values, except to booleans, resets, and fields that the input has. */
     void undoCounting(RuleInput input) {
+        FieldDependencies dependencies = keeper.dependencies;
         valuesByEntry.forEach((name, keptValues) -> {
             Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
-            keeper.initialValues.forEach((field, initial) -> {
-                boolean isReset = keeper.dependencies.isTotal(field)
-                        && List.of("0", String.valueOf(initial)).contains(String.valueOf(keptValues.get(field)));
-                if (keeper.dependencies.isComputed(field)
-                        && !(keptValues.get(field) instanceof Boolean || keeper.dependencies.isLatch(field) || isReset)
-                        && !Metadata.has(input.metadata(), field)) {
+            for (String field : keeper.initialValues.keySet()) {
+                Object value = keptValues.get(field);
+                boolean isUndone = dependencies.readsItself(field)
+                        ? value instanceof Number && dependencies.isTotal(field) && !isReset(field, value)
+                        : dependencies.isComputed(field) && !(value instanceof Boolean);
+                if (isUndone && !Metadata.has(input.metadata(), field)) {
                     keptValues.put(field, previous.get(field));
+                    keptValues.compute(FAULT_PREFIX + field, (key, _) -> previous.get(key));
                 }
-            });
+            }
         });
+    }
+
+    /** Returns whether a total is at 0 or its initial value. A reset is always stored, because it may be a stop command. */
+    private boolean isReset(String field, @Nullable Object value) {
+        return keeper.dependencies.isTotal(field)
+                && List.of("0", String.valueOf(keeper.initialValues.get(field))).contains(String.valueOf(value));
     }
 
     private static void store(

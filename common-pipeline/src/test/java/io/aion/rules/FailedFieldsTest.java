@@ -252,12 +252,32 @@ class FailedFieldsTest {
 
     @Test
     void aTotalThatIsOnlyAddedOrListedWithAFailedOneGoesOn() {
-        RuleBench bench = compute("keep: {a: 0, b: 0}, set: {a: a + temp, b: b + heat, both: a + b, "
+        RuleBench bench = compute("keep: {a: 0, b: 0}, set: {a: a + temp, b: b + heat, m3: (a + b) / 1000, "
                         + "report: '[a, b]', cause: 'b > 25 ? 1 : a > 25 ? 2 : 0', valve: b < 25}")
                 .live(0, READING)
                 .live(1, READING);
 
         assertThat(bench.take("valve")).containsExactly(true, false);
+    }
+
+    @Test
+    void aStopResetsAHeldBackSequence() {
+        RuleBench bench = compute(
+                        "keep: {step: 0, kg: 0}, set: {kg: kg + temp, step: 'stop ? 0 : step + 1', due: kg > step}")
+                .live(0, "{stop: false, temp: 1" + GOOD)
+                .live(1, "{stop: true" + BROKEN)
+                .live(2, "{stop: false, temp: 1" + GOOD);
+
+        assertThat(bench.take("step")).containsExactly(1L, 0L, 1L);
+    }
+
+    @Test
+    void aLatchThatIsNullIsGoodAgainAfterTheSensorRecovers() {
+        RuleBench bench = compute("keep: {cause: null}, set: {cause: 'cause != null ? cause : guard ? 1 : null'}")
+                .live(0, READING)
+                .live(1, "{guard: false" + GOOD);
+
+        assertThat(BadValues.recorded(bench.take().getLast().metadata())).isEmpty();
     }
 
     @Test

@@ -26,6 +26,9 @@ public record PathUse(Set<String> all, Set<String> calculated, List<Set<String>>
                 pathsIn(calculations),
                 nodes.stream()
                         .filter(node -> SyntaxTree.operator(node).matches("[-*/%]|[<>]=?"))
+                        // A constant, as in (a + b) / 1000, relates nothing.
+                        .filter(node ->
+                                SyntaxTree.children(node, "lhs", "rhs").stream().noneMatch(ExpressionLinter::isLiteral))
                         .map(PathUse::pathsIn)
                         .toList());
     }
