@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,11 @@ final class Expression {
 
     PathUse pathUse() {
         return PathUse.of(SyntaxTree.root(jsonata, null));
+    }
+
+    /** See {@link PathUse#onlyAddsTo}. */
+    boolean onlyAddsTo(String path, Predicate<Set<String>> dependsOnPath) {
+        return PathUse.onlyAddsTo(path, SyntaxTree.root(jsonata, null), dependsOnPath);
     }
 
     /** Returns the paths without whose values the result is not trustworthy. A path ends before its first index. */

@@ -26,9 +26,13 @@ final class FieldDependencies {
     private final Map<String, PathUse> useByField = new LinkedHashMap<>();
     private final List<Set<String>> groups = new ArrayList<>();
     private final Set<String> decisionInputs = new HashSet<>();
+    private final Set<String> plainSums = new HashSet<>();
 
     /** Adds the next expression of {@code set}. */
     void add(String field, Expression expression) {
+        if (expression.onlyAddsTo(field, paths -> overlap(union(paths, inputsOf(paths, PathUse::all)), field))) {
+            plainSums.add(field);
+        }
         useByField.put(field, resolve(expression));
     }
 
@@ -48,6 +52,11 @@ final class FieldDependencies {
 
     boolean isTotal(String field) {
         return reads(field, field, PathUse::calculated);
+    }
+
+    /** Returns whether the field is a total that does more than count, such as a peak or a lockout. */
+    boolean isDecidingTotal(String field) {
+        return isTotal(field) && !plainSums.contains(field);
     }
 
     /**

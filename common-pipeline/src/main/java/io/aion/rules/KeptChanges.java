@@ -148,11 +148,20 @@ final class KeptChanges {
         }
     }
 
-    /** Undoes the changes to totals and previous values, except to booleans, resets, and fields that the input has. */
+    /**
+     * Undoes the changes to totals and previous values, except to booleans, resets, and fields that the input has.
+     * Undoes nothing if a peak or a lockout has changed: that may be a trip, and the totals must stay in step with it.
+     */
     void undoCounting(RuleInput input) {
         FieldDependencies dependencies = keeper.dependencies;
         valuesByEntry.forEach((name, keptValues) -> {
             Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
+            if (keeper.initialValues.keySet().stream()
+                    .anyMatch(field -> keptValues.get(field) instanceof Number value
+                            && dependencies.isDecidingTotal(field)
+                            && !value.equals(previous.get(field)))) {
+                return;
+            }
             for (String field : keeper.initialValues.keySet()) {
                 Object value = keptValues.get(field);
                 boolean isUndone = dependencies.readsItself(field)

@@ -197,6 +197,27 @@ class FailedFieldsTest {
     }
 
     @Test
+    void aRejectedReadingStillTripsAPeakOrALockout() {
+        for (String trip : List.of(
+                "over: bar - level, level: 'over > 0 ? bar : level'",
+                "over: bar - level, level: 'over > 0 ? level + over : level'",
+                "level: 'bar > 10 ? 13 : $max([level - 1, 0])'",
+                "level: 'bar > 10 ? 13 : level - 1'",
+                "level: 'level + $max([bar - level, 0])'")) {
+            RuleBench bench = compute("keep: {level: 0, n: 0}, key: \"hot ? 'a' : 'b'\", "
+                    + "set: {hot: temp > 200, n: n + 1, " + trip + ", run: level < 10}");
+            assertThatThrownBy(() -> bench.live(0, "{bar: 12" + BROKEN)).isInstanceOf(RuleRefusalException.class);
+
+            assertThat(bench.live(1, "{temp: 20, bar: 1" + GOOD)
+                            .take()
+                            .getFirst()
+                            .metadata())
+                    .as(trip)
+                    .containsAllEntriesOf(RuleBench.json("{run: false, level: 12, n: 2}"));
+        }
+    }
+
+    @Test
     void aFailedTotalHoldsBackTheNumbersThatAreReadWithIt() {
         RuleBench bench = compute("keep: {parts: 0, sum: 0, good: 0, strokes: 0, full: false}, set: {"
                 + "parts: parts + 1, sum: sum + temp, good: good + 1, strokes: strokes + 1, half: sum / 2, "

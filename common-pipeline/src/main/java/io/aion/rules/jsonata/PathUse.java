@@ -3,6 +3,7 @@ package io.aion.rules.jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +32,25 @@ public record PathUse(Set<String> all, Set<String> calculated, List<Set<String>>
                                 SyntaxTree.children(node, "lhs", "rhs").stream().noneMatch(ExpressionLinter::isLiteral))
                         .map(PathUse::pathsIn)
                         .toList());
+    }
+
+    /**
+     * Returns whether an expression only adds to the path or resets it to 0, whatever its value is.
+     *
+     * @param dependsOnPath tells whether any of these paths has a value that depends on the path
+     */
+    public static boolean onlyAddsTo(String path, Symbol node, Predicate<Set<String>> dependsOnPath) {
+        List<Symbol> results = SyntaxTree.children(node, "then", "_else", "expressions");
+        List<Symbol> others = SyntaxTree.children(node, "condition");
+        if (SyntaxTree.operator(node).matches("[-+]")) {
+            others = SyntaxTree.children(node, "lhs", "rhs");
+            results.add(others.remove(dependsOnPath.test(pathsIn(others.getFirst())) ? 0 : 1));
+        }
+        return results.isEmpty()
+                ? SyntaxTree.leadingPath(node).equals(path)
+                        || SyntaxTree.value(node).equals("0")
+                : !dependsOnPath.test(pathsIn(others))
+                        && results.stream().allMatch(result -> onlyAddsTo(path, result, dependsOnPath));
     }
 
     private static Set<String> pathsIn(Object nodes) {
