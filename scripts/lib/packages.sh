@@ -143,6 +143,8 @@ rabbitmq_package_start() {
   export RABBITMQ_CONFIG_FILES="$state/rabbitmq/conf.d/*.conf"
   export RABBITMQ_ENABLED_PLUGINS_FILE=$project/config/rabbitmq/enabled_plugins
   export RABBITMQ_PID_FILE=$state/run/beam.pid
+  # By default, a crash leaves an image of RabbitMQ's memory, with kanban in it, in the current folder.
+  export ERL_CRASH_DUMP=${ERL_CRASH_DUMP:-/dev/null}
   export RABBITMQ_DIST_PORT ERL_EPMD_PORT ERL_EPMD_ADDRESS=127.0.0.1
   RABBITMQ_DIST_PORT=$(port distribution)
   ERL_EPMD_PORT=$(port epmd)
