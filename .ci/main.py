@@ -1,4 +1,4 @@
-"""Runs the suites in suites.toml that fit the time budget, and reports which passed, failed or were skipped."""
+"""Runs the suites for every change, and then the affected nightly suites that fit the time budget. Lists the affected suites that did not run."""
 
 import argparse
 import os
@@ -9,7 +9,7 @@ import tomllib
 
 from execution import PROJECT, git, log, repeat_failure, run_suite
 from gate import run_named
-from plan import Choice, Suite, TimeLimits, plan, rotation_number
+from plan import RELEASE, Suite, TimeLimits, plan
 from results import FAILED, LEFT_OUT, PASSED, Result
 
 # CI tests a series of commits at once, but is not told where the series starts. It assumes that a series spans at most this time.
@@ -28,12 +28,11 @@ def changed_since(commit: str) -> list[str]:
     return [*tracked.split("\0"), *git("ls-files", "-z", "--others", "--exclude-standard").split("\0")]
 
 
-def choose_suites(suites: list[Suite], limits: TimeLimits, since: str | None) -> list[Choice]:
-    """Plans which suites to run for the current state of this clone."""
-    base = since or commit_before(SERIES_SECONDS)
-    log(f"changes count since {git('log', '-1', '--format=%h (%s)', base) if base else 'the beginning'}")
-    commit_times = [int(line) for line in git("log", "--format=%ct").split()]
-    return plan(suites, limits, changed_since(base), rotation_number(commit_times, SERIES_SECONDS))
+def log_not_run(affected: list[Suite], ran: list[str]) -> int:
+    """Prints the affected suites that are not in `ran`, as arguments for `.ci/run`. Returns their number."""
+    missing = [suite.name for suite in affected if suite.name not in ran]
+    log(f"affected by the change, but not run: {' '.join(missing) or 'none'}")
+    return len(missing)
 
 
 def main() -> int:
@@ -43,34 +42,40 @@ def main() -> int:
     limits, suites = TimeLimits(**config["times"]), {name: Suite(name, **fields) for name, fields in config["suites"].items()}
     parser = argparse.ArgumentParser(prog=".ci/run", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=f"runs only these, of: {', '.join(suites)}")
+    parser.add_argument("--nightly", action="store_true", help="like --all, but without the tier `release`")
     parser.add_argument("--all", action="store_true", help="runs every suite that has not yet passed on this commit, which takes hours")
     parser.add_argument("--plan", action="store_true", help="prints what would run, and runs nothing")
     parser.add_argument("--since", metavar="COMMIT", help="where the changes begin. Default: the last commit 4 hours or more before HEAD")
     args = parser.parse_args()
     if unknown := [name for name in args.names if name not in suites]:
         parser.error(f"there is no suite {', '.join(unknown)}. There are: {', '.join(suites)}")
-    names = list(suites) if args.all else args.names
-    choices = [Choice(suites[name], True, "named") for name in names] or choose_suites(list(suites.values()), limits, args.since)
-    for choice in choices:
-        log(f"{'runs' if choice.runs else 'waits':6}{choice.suite.name:17}{choice.suite.seconds:5} s  {choice.reason}")
-    log(f"planned: {sum(choice.suite.seconds for choice in choices if choice.runs)} s")
+    base = args.since or commit_before(SERIES_SECONDS)
+    log(f"changes count since {git('log', '-1', '--format=%h (%s)', base) if base else 'the beginning'}")
+    changed_files = changed_since(base)
+    affected = [suite for suite in suites.values() if suite.is_affected_by(changed_files)]
+    tier_names = [name for name, suite in suites.items() if args.all or (args.nightly and suite.tier != RELEASE)]
+    names = tier_names + [name for name in args.names if name not in tier_names]
+    chosen = [suites[name] for name in names] or plan(affected, limits.budget)
+    for suite in chosen:
+        log(f"runs  {suite.name:17}{suite.seconds:5} s  {suite.tier}")
+    log(f"planned: {sum(suite.seconds for suite in chosen)} s")
     if args.plan:
+        log_not_run(affected, [suite.name for suite in chosen])
         return 0
 
-    chosen = [choice.suite for choice in choices if choice.runs]
-    results = run_named(chosen, limits, resume=args.all) if names else {}
+    results = run_named(chosen, limits, resume=args.all or args.nightly) if names else {}
     for suite in [] if names else chosen:
-        fits = limits.fits(suite, time.monotonic() - budget_start)
-        results[suite.name] = run_suite(suite, limits, budget_start) if fits else Result(LEFT_OUT, "this machine is slower than planned")
-    results |= {choice.suite.name: Result(LEFT_OUT, choice.reason) for choice in choices if not choice.runs}
+        in_time = limits.may_start(suite, time.monotonic() - budget_start)
+        results[suite.name] = run_suite(suite, limits, budget_start) if in_time else Result(LEFT_OUT, "this machine is slower than planned")
     for name in (name for name, result in results.items() if result.outcome == FAILED):
         repeat_failure(name)
     log(f"after {time.monotonic() - budget_start:.0f} s. `.ci/run SUITE` runs one alone:")
     for name, result in results.items():
         log(result.row(name))
     log(f"all suites together took {sum(result.seconds for result in results.values())} s")
+    skipped = log_not_run(affected, [name for name, result in results.items() if result.outcome != LEFT_OUT])
     outcomes = [result.outcome for result in results.values()]
-    print(f"suites: {outcomes.count(PASSED)} passed, {outcomes.count(FAILED)} failed, {outcomes.count(LEFT_OUT)} skipped")
+    print(f"suites: {outcomes.count(PASSED)} passed, {outcomes.count(FAILED)} failed, {skipped} skipped")
     return int(FAILED in outcomes)
 
 

@@ -9,56 +9,49 @@ import unittest
 import zlib
 from pathlib import Path
 
-from plan import Suite, TimeLimits, plan, rotation_number, stages
+from plan import EVERY_CHANGE, NIGHTLY, RELEASE, Suite, TimeLimits, plan, stages
 
 HERE = Path(__file__).resolve().parent
 # All times are in seconds. The suites that a run chooses must fit into the budget.
-TIMES = TimeLimits(budget=100, whole_run=250, slack=5)
-# Each suite has a name, a command and an expected duration. Suites without `always` take turns: this is the rotation.
+TIMES = TimeLimits(budget=100, latest_end=200, whole_run=250, slack=5)
+# Each suite has a name, a command, an expected duration and a tier.
 SUITES = [
-    Suite("unit", "", 40, always=True),
-    Suite("go", "", 30, paths=["go/*"]),
-    Suite("page", "", 40, paths=["page/*"]),
-    Suite("package", "", 20, paths=["package/*", "run"]),
+    Suite("unit", "", 40, EVERY_CHANGE),
+    Suite("go", "", 30, NIGHTLY, paths=["go/*"]),
+    Suite("page", "", 40, NIGHTLY, paths=["page/*"]),
+    Suite("package", "", 20, NIGHTLY, paths=["package/*", "run"]),
+    Suite("arm", "", 1, RELEASE, paths=["package/*"]),
 ]
 
 
-def planned_suites(changed=(), turn=0, suites=SUITES, times=TIMES):
-    """Returns the names of the suites that run for the changed files, in order. `turn` indexes the rotation: go, page, package."""
-    return [choice.suite.name for choice in plan(suites, times, changed, turn) if choice.runs]
+def planned_suites(changed=(), suites=SUITES, budget=TIMES.budget):
+    """Returns the names of the suites that run for the changed files, in order."""
+    return [suite.name for suite in plan([suite for suite in suites if suite.is_affected_by(changed)], budget)]
 
 
 class Plan(unittest.TestCase):
-    def test_suite_in_rotation_is_scheduled_before_changed_suites(self):
-        # 40 + 40 + 20 s use up the budget, so `go` is left out although it has changed.
-        self.assertEqual(planned_suites(["run", "go/a"], turn=1), ["unit", "page", "package"])
+    def test_only_the_first_tier_runs_if_no_other_suite_is_affected(self):
+        self.assertEqual(planned_suites(["docs/go.md"]), ["unit"])
 
-    def test_changed_suites_are_scheduled_in_table_order(self):
-        # After `unit` and `package`, either changed suite would fit, but not both.
-        self.assertEqual(planned_suites(["page/a", "go/a"], turn=2), ["unit", "package", "go"])
+    def test_affected_suites_get_the_time_in_table_order(self):
+        # After `unit` and `go`, 30 s are left. That is too little for `page`, but enough for `package`.
+        self.assertEqual(planned_suites(["run", "page/a", "go/a"]), ["unit", "go", "package"])
 
-    def test_most_specific_suite_is_scheduled_first(self):
-        # The change matches both `go` and `go-cache`, and only one of them fits.
-        suites = [*SUITES, Suite("go-cache", "", 40, paths=["go/cache/*"])]
-        self.assertEqual(planned_suites(["go/cache/a", "docs/go.md"], turn=2, suites=suites), ["unit", "package", "go-cache"])
+    def test_release_suite_does_not_run_although_it_is_affected_and_fits(self):
+        self.assertEqual(planned_suites(["package/a"]), ["unit", "package"])
 
-    def test_rotation_advances_by_one_per_submission_regardless_of_size_and_pause(self):
-        # A submission is a series of commits within 10 s. These are their commit times, in seconds.
-        submissions = [[100], [110, 111, 112, 119], [5000, 5009], [5012, 5013, 5014]]
-        self.assertEqual([rotation_number([time for times in submissions[:count] for time in times], 10) for count in range(5)], [0, 1, 2, 3, 4])
-
-    def test_always_suite_runs_even_without_remaining_budget(self):
-        self.assertEqual(planned_suites(times=TimeLimits(1, 1, 1)), ["unit"])
-        # After 80 of the 100 s, only the `always` suite and the 20 s suite may start.
-        self.assertEqual([TIMES.fits(suite, 80) for suite in SUITES], [True, False, False, True])
+    def test_first_tier_runs_even_without_remaining_time(self):
+        self.assertEqual(planned_suites(["go/a"], budget=1), ["unit"])
+        # After 180 of the 200 s, only `unit` and the suites of up to 20 s may start.
+        self.assertEqual([TIMES.may_start(suite, 180) for suite in SUITES[:4]], [True, False, False, True])
 
     def test_time_limit_grows_with_the_number_of_lanes(self):
         # Three times the 40 s of `unit`, plus 5 s of slack.
-        self.assertEqual([TimeLimits(100, 250, 5, lanes).timeout_for(SUITES[0], 0) for lanes in (1, 3)], [125, 375])
+        self.assertEqual([TimeLimits(100, 200, 250, 5, lanes).timeout_for(SUITES[0], 0) for lanes in (1, 3)], [125, 375])
 
-    def test_always_and_alone_suites_run_before_the_lanes(self):
-        unit, go, page, _ = SUITES
-        cluster, browser = Suite("cluster", "", 10, lane="cluster"), Suite("browser", "", 10, alone=True)
+    def test_first_tier_and_alone_suites_run_before_the_lanes(self):
+        unit, go, page = SUITES[:3]
+        cluster, browser = Suite("cluster", "", 10, RELEASE, lane="cluster"), Suite("browser", "", 10, NIGHTLY, alone=True)
         self.assertEqual(stages([go, cluster, unit, page, browser]), [{"main": [unit, browser]}, {"main": [go, page], "cluster": [cluster]}])
 
 
@@ -72,7 +65,7 @@ class Table(unittest.TestCase):
 
     def test_each_path_pattern_matches_a_file(self):
         paths = {path for suite in self.suites for path in suite.paths}
-        self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).is_affected_by(self.files)], [])
+        self.assertEqual([path for path in paths if not Suite("", "", 0, NIGHTLY, paths=[path]).is_affected_by(self.files)], [])
 
     def test_single_changed_file_selects_its_suite(self):
         for file, name in {
@@ -81,39 +74,45 @@ class Table(unittest.TestCase):
             "status-kanban/src/main/java/A.java": "more",
             "scripts/lint": "scripts",
             "avis-frontend/src/main.tsx": "web-page",
-            "avis-backend/src/main/java/io/aion/avis/userpages/PageShow.java": "web-page",
-            "clients/web/src/page.js": "web-page",
+            "status-kanban/src/main/java/B.java": "endurance",
+            "clients/web/src/page.js": "clients",
             "package/debian/postinst": "package",
             "microservices/sql/main.py": "ready-mades",
             "k8s/base/kustomization.yaml": "cluster",
         }.items():
-            self.assertIn(name, planned_suites([file], suites=self.suites, times=self.times))
+            self.assertIn(name, planned_suites([file], self.suites, self.times.budget))
 
-    def test_the_rotation_reaches_every_suite_even_if_every_submission_changes_all_of_them(self):
-        changed = {path for suite in self.suites for path in suite.paths}
-        chosen = {name for turn in range(len(self.suites)) for name in planned_suites(changed, turn, self.suites, self.times)}
-        self.assertEqual(chosen, {suite.name for suite in self.suites})
+    def test_each_suite_has_a_tier_and_some_change_affects_it(self):
+        self.assertEqual({suite.tier for suite in self.suites}, {EVERY_CHANGE, NIGHTLY, RELEASE})
+        self.assertEqual([suite.name for suite in self.suites if not suite.is_affected_by(self.files)], [])
 
-    def test_a_plan_leaves_a_margin_below_the_cut_off(self):
-        self.assertLessEqual(self.times.budget, 0.85 * self.times.whole_run)
+    def test_every_change_is_linted_built_and_tested(self):
+        self.assertEqual(planned_suites([], self.suites, self.times.budget)[:3], ["lint", "build", "test"])
+
+    def test_each_nightly_suite_fits_beside_the_first_tier(self):
+        first = [suite for suite in self.suites if suite.tier == EVERY_CHANGE]
+        self.assertEqual([suite.name for suite in self.suites if suite.tier == NIGHTLY and suite not in plan([*first, suite], self.times.budget)], [])
+
+    def test_a_run_leaves_a_margin_below_the_cut_off(self):
+        self.assertLessEqual(self.times.latest_end, 0.85 * self.times.whole_run)
 
 
 class Run(unittest.TestCase):
-    """Runs .ci/run on a small project with two commits, a day apart. The second changes `page`, which is also next in the rotation.
+    """Runs .ci/run on a small project with two commits, a day apart. The second changes `page`.
 
     The gate is `.ci/run --all`, which requires every suite to pass. A suite exits with 77 if the machine cannot run it.
     """
 
-    def run_ci(self, go, page, *arguments):
+    def run_ci(self, go, page, *arguments, page_tier=NIGHTLY, page_seconds=1):
         """Creates the project and runs CI. `go` and `page` are the TOML fields of its two suites. Returns the exit code and output."""
         self.project = project = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(HERE, project / ".ci")
         # The installer fails for a suite that needs "gpu", so the machine cannot run that suite.
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
         (project / ".ci/suites.toml").write_text(f"""
-            times = {{budget = 500, whole_run = 600, slack = 2}}
-            suites.page = {{seconds = 1, paths = ["page"], {page}}}
-            suites.go = {{seconds = 1, paths = ["go"], {go}}}""")
+            times = {{budget = 100, latest_end = 500, whole_run = 600, slack = 2}}
+            suites.page = {{seconds = {page_seconds}, tier = "{page_tier}", paths = ["page"], {page}}}
+            suites.go = {{seconds = 1, tier = "nightly", paths = ["go"], {go}}}""")
         (project / "scripts").mkdir()
         (project / "scripts/build").write_text("#!/bin/sh\ntest ! -e .run/ci/broken-build\n")
         (project / "scripts/build").chmod(0o755)
@@ -129,10 +128,22 @@ class Run(unittest.TestCase):
         done = subprocess.run(["bash", self.project / ".ci/run", *arguments], capture_output=True, text=True, timeout=300, check=False)
         return done.returncode, " ".join(done.stdout.split())
 
-    def test_changed_suites_run_and_the_others_are_listed(self):
+    def test_only_the_affected_suite_runs(self):
         code, output = self.run_ci('command = "false"', 'command = "true"')
         self.assertEqual(code, 0, output)
-        self.assertRegex(output, r"passed page \d+ s .* left out go its paths have not changed.* 1 passed, 0 failed, 1 skipped$")
+        self.assertRegex(output, r"passed page \d+ s .* but not run: none suites: 1 passed, 0 failed, 0 skipped$")
+
+    def test_every_kind_of_run_ends_with_the_affected_suites_that_it_did_not_run(self):
+        # `page` exceeds the budget of 100 s.
+        self.assertRegex(self.run_ci('command = "true"', 'command = "false"', page_seconds=101)[1], "but not run: page suites: 0 passed, 0 failed")
+        self.assertRegex(self.run_again("go")[1], "but not run: page suites: 1 passed, 0 failed, 1 skipped$")
+        self.assertRegex(self.run_again("--plan")[1], "but not run: page$")
+
+    def test_the_nightly_run_has_unaffected_suites_and_leaves_the_release_tier_to_the_gate(self):
+        code, output = self.run_ci('command = "true"', 'command = "exit 7"', "--nightly", page_tier=RELEASE)
+        self.assertEqual(code, 0, output)
+        self.assertRegex(output, "passed go .* but not run: page suites: 1 passed")
+        self.assertIn("FAILED page ended with 7", self.run_again("--all")[1])
 
     def test_failing_suite_fails_the_run_and_the_next_suite_still_runs(self):
         code, output = self.run_ci('command = "true"', 'command = "exit 7"', "--all")
@@ -150,9 +161,9 @@ class Run(unittest.TestCase):
         self.assertIn("FAILED page cut off", output)
 
     def test_a_suite_that_the_machine_cannot_run_is_listed_as_left_out(self):
-        code, output = self.run_ci('command = "true"', 'command = "false", needs = ["gpu"], always = true')
+        code, output = self.run_ci('command = "true"', 'command = "false", needs = ["gpu"]', page_tier=EVERY_CHANGE)
         self.assertEqual(code, 0, output)
-        self.assertIn("left out page this machine can't run it", output)
+        self.assertRegex(output, "left out page this machine can't run it.* but not run: page ")
 
     def test_a_suite_that_cannot_run_fails_only_if_an_argument_requests_it(self):
         for page in ('command = "true", needs = ["gpu"]', 'command = "exit 77"'):

@@ -4,7 +4,8 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: "17 1 * * *" # every suite
+    - cron: "17 1 * * *" # the nightly tier
+  workflow_dispatch: # the release tier: every suite
 permissions:
   contents: read
 jobs:
@@ -21,13 +22,15 @@ jobs:
       - id: plan
         shell: bash
         run: |
-          planned=$(.ci/run --plan ${NIGHTLY:+--all} ${BASE:+--since "$BASE"} | awk '$2 == "runs" { print $3 }')
+          plan=$(.ci/run --plan ${TIER:+"$TIER"} ${BASE:+--since "$BASE"})
+          planned=$(awk '$2 == "runs" { print $3 }' <<<"$plan")
+          echo "::notice::$(tail -n 1 <<<"$plan")"
           echo "suites=$(grep -Evx "$NOT_ON_KIND" <<<"$planned" | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
           if left_out=$(grep -Ex "$NOT_ON_KIND" <<<"$planned"); then echo "::notice::Left out, because kind can't run them: ${left_out//$'\n'/ }"; fi
         env:
           NOT_ON_KIND: cluster-(git|builds|failover|folder)
           BASE: ${{ github.event.pull_request.base.sha }}
-          NIGHTLY: ${{ github.event.schedule }}
+          TIER: ${{ github.event_name == 'schedule' && '--nightly' || github.event_name == 'workflow_dispatch' && '--all' || '' }}
   suite:
     needs: plan
     name: ${{ matrix.suite }}
