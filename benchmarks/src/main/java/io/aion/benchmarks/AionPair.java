@@ -78,7 +78,9 @@ final class AionPair implements ClientPair {
                 Path.of(System.getProperty("java.io.tmpdir")),
                 "",
                 CacheSettings.NONE,
-                cycle);
+                cycle,
+                Map.of(),
+                false);
     }
 
     @Override

@@ -106,7 +106,10 @@ final class LossBenchmark {
                         false,
                         Path.of(System.getProperty("java.io.tmpdir")),
                         "",
-                        CacheSettings.NONE),
+                        CacheSettings.NONE,
+                        Duration.ZERO,
+                        Map.of(),
+                        false),
                 SenderSettings.DEFAULT,
                 Clock.systemUTC());
     }

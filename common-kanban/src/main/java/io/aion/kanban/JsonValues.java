@@ -88,10 +88,4 @@ public final class JsonValues {
             throw new BadKanban("the value is not valid JSON");
         }
     }
-
-    /** @deprecated Use {@link #mapLeaves}. */
-    @Deprecated
-    public static @Nullable Object replace(@Nullable Object value, Function<Object, @Nullable Object> mapper) {
-        return mapLeaves(value, mapper);
-    }
 }

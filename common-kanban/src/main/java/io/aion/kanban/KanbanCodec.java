@@ -28,7 +28,7 @@ public final class KanbanCodec {
      * @param kanban the kanban; a foreign body appears in its metadata
      * @param foreign whether the body is not a kanban in either encoding. AION forwards such a body unchanged
      */
-    public record DecodedBody(Kanban kanban, boolean foreign) implements Decoded {}
+    public record DecodedBody(Kanban kanban, boolean foreign) {}
 
     /** Encodes a kanban as JSON. Throws {@link BadKanban} if it exceeds {@link KanbanLimits#STANDARD}. */
     public static byte[] toJson(Kanban kanban) {
@@ -139,35 +139,5 @@ public final class KanbanCodec {
         int semicolon = contentType.indexOf(';');
         String type = semicolon < 0 ? contentType : contentType.substring(0, semicolon);
         return type.strip().toLowerCase(Locale.ROOT);
-    }
-
-    /** @deprecated Use {@link #JSON_CONTENT_TYPE}. */
-    @Deprecated
-    public static final String JSON = JSON_CONTENT_TYPE;
-
-    /** @deprecated Use {@link #PROTOBUF_CONTENT_TYPE}. */
-    @Deprecated
-    public static final String PROTOBUF = PROTOBUF_CONTENT_TYPE;
-
-    /** @deprecated Use {@link #findKeyRoundedByGrpc}. */
-    @Deprecated
-    public static @Nullable String roundedByGrpc(Kanban kanban) {
-        return findKeyRoundedByGrpc(kanban);
-    }
-
-    /** @deprecated Use {@link #checkGrpcNesting}. */
-    @Deprecated
-    public static void checkForGrpc(Kanban kanban) {
-        checkGrpcNesting(kanban);
-    }
-
-    /** @deprecated Use {@link DecodedBody}. */
-    @Deprecated
-    public interface Decoded {
-        /** Returns the kanban. */
-        Kanban kanban();
-
-        /** Returns whether the body is not a kanban. */
-        boolean foreign();
     }
 }

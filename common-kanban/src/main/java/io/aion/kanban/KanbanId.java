@@ -68,22 +68,4 @@ public final class KanbanId {
             throw new IllegalStateException("every Java runtime has SHA-256", e);
         }
     }
-
-    /** @deprecated Use {@link #derive}. */
-    @Deprecated
-    public static String derived(String parent, String service, int number, int index) {
-        return derive(parent, service, number, index);
-    }
-
-    /** @deprecated Use {@link #newFlowId}. */
-    @Deprecated
-    public static String first(Clock clock) {
-        return newFlowId(clock);
-    }
-
-    /** @deprecated Use {@link #timestampMillis}. */
-    @Deprecated
-    public static OptionalLong time(String id) {
-        return timestampMillis(id);
-    }
 }

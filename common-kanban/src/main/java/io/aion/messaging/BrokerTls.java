@@ -100,10 +100,4 @@ public final class BrokerTls {
         }
         return store;
     }
-
-    /** @deprecated Use {@link #createSslContext}. */
-    @Deprecated
-    public static SSLContext context(URI address) throws IOException {
-        return createSslContext(address);
-    }
 }

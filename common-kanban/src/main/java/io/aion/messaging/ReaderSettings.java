@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxPrefetch the maximum number of unacknowledged kanban, which may be redelivered after a crash. The default
  *     is 64, as in AION's gRPC gateway. A lower value makes a fast handler wait for the confirms of its outputs
- * @param firstPrefetch has no effect, and remains for compatibility
  * @param deviceName the value to set as each kanban's {@code nextDeviceName}; empty leaves it unchanged
  * @param service the microservice to name in dead letters; empty derives it from the queue name
  * @param number the instance number; 0 derives it from the queue name
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReaderSettings(
         int maxPrefetch,
-        int firstPrefetch,
         String deviceName,
         String service,
         int number,
@@ -38,16 +36,12 @@ public record ReaderSettings(
 
     /** The default settings. */
     public static final ReaderSettings DEFAULT = new ReaderSettings(
-            64, 1, "", "", 0, 10_000, Duration.ofSeconds(10), Duration.ofSeconds(5), KanbanLimits.GRPC, null);
+            64, "", "", 0, 10_000, Duration.ofSeconds(10), Duration.ofSeconds(5), KanbanLimits.GRPC, null);
 
     public ReaderSettings {
         if (maxPrefetch < 1 || maxPrefetch > 2_000) {
             // A quorum queue delivers at most 2,000 unacknowledged messages to a consumer.
             throw new IllegalArgumentException("the prefetch must be 1 to 2000, not " + maxPrefetch);
-        }
-        if (firstPrefetch < 1 || firstPrefetch > maxPrefetch) {
-            throw new IllegalArgumentException(
-                    "the reader setting firstPrefetch must be 1 to " + maxPrefetch + ", not " + firstPrefetch);
         }
         if (number < 0 || remembered < 0) {
             throw new IllegalArgumentException("the reader settings 'number' (" + number + ") and 'remembered' ("
@@ -55,49 +49,20 @@ public record ReaderSettings(
         }
     }
 
-    /** Creates settings without a folder. */
-    public ReaderSettings(
-            int maxPrefetch,
-            int firstPrefetch,
-            String deviceName,
-            String service,
-            int number,
-            int remembered,
-            Duration stopWait,
-            Duration longestPause,
-            KanbanLimits limits) {
-        this(maxPrefetch, firstPrefetch, deviceName, service, number, remembered, stopWait, longestPause, limits, null);
-    }
-
     public ReaderSettings withMaxPrefetch(int prefetch) {
         return new ReaderSettings(
-                prefetch,
-                firstPrefetch,
-                deviceName,
-                service,
-                number,
-                remembered,
-                stopWait,
-                longestPause,
-                limits,
-                folder);
-    }
-
-    public ReaderSettings withFirstPrefetch(int prefetch) {
-        return new ReaderSettings(
-                maxPrefetch, prefetch, deviceName, service, number, remembered, stopWait, longestPause, limits, folder);
+                prefetch, deviceName, service, number, remembered, stopWait, longestPause, limits, folder);
     }
 
     public ReaderSettings withDeviceName(String name) {
         return new ReaderSettings(
-                maxPrefetch, firstPrefetch, name, service, number, remembered, stopWait, longestPause, limits, folder);
+                maxPrefetch, name, service, number, remembered, stopWait, longestPause, limits, folder);
     }
 
     /** Returns a copy that names the instance, for a queue whose name does not identify it. */
     public ReaderSettings withInstance(String serviceName, int instanceNumber) {
         return new ReaderSettings(
                 maxPrefetch,
-                firstPrefetch,
                 deviceName,
                 serviceName,
                 instanceNumber,
@@ -110,57 +75,21 @@ public record ReaderSettings(
 
     public ReaderSettings withRemembered(int idCount) {
         return new ReaderSettings(
-                maxPrefetch,
-                firstPrefetch,
-                deviceName,
-                service,
-                number,
-                idCount,
-                stopWait,
-                longestPause,
-                limits,
-                folder);
+                maxPrefetch, deviceName, service, number, idCount, stopWait, longestPause, limits, folder);
     }
 
     public ReaderSettings withStopWait(Duration timeout) {
         return new ReaderSettings(
-                maxPrefetch,
-                firstPrefetch,
-                deviceName,
-                service,
-                number,
-                remembered,
-                timeout,
-                longestPause,
-                limits,
-                folder);
+                maxPrefetch, deviceName, service, number, remembered, timeout, longestPause, limits, folder);
     }
 
     public ReaderSettings withLimits(KanbanLimits kanbanLimits) {
         return new ReaderSettings(
-                maxPrefetch,
-                firstPrefetch,
-                deviceName,
-                service,
-                number,
-                remembered,
-                stopWait,
-                longestPause,
-                kanbanLimits,
-                folder);
+                maxPrefetch, deviceName, service, number, remembered, stopWait, longestPause, kanbanLimits, folder);
     }
 
     public ReaderSettings withFolder(Path path) {
         return new ReaderSettings(
-                maxPrefetch,
-                firstPrefetch,
-                deviceName,
-                service,
-                number,
-                remembered,
-                stopWait,
-                longestPause,
-                limits,
-                path);
+                maxPrefetch, deviceName, service, number, remembered, stopWait, longestPause, limits, path);
     }
 }

@@ -81,28 +81,4 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
                                 key.connectionKey(), entries.getOrDefault(Kanban.DEFAULT_KEY, false)))
                         .orElse(false);
     }
-
-    /** @deprecated Use {@link #parse}. */
-    @Deprecated
-    public static InMemoryKeys read(String value) {
-        return parse(value);
-    }
-
-    /** @deprecated Use {@link #toJson}. */
-    @Deprecated
-    public String write() {
-        return toJson();
-    }
-
-    /** @deprecated Use {@link #usesMemory}. */
-    @Deprecated
-    public boolean applies() {
-        return usesMemory();
-    }
-
-    /** @deprecated Use {@link #isInMemory}. */
-    @Deprecated
-    public boolean covers(String routingKey) {
-        return isInMemory(routingKey);
-    }
 }

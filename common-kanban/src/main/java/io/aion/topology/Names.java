@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A batch is one message with many kanban. A batch of machine readings goes to receivers through {@link #BATCH_EXCHANGE}. A
  * batch of log copies has the {@link #batchKey}, and goes only to the log.
  */
-public final class Names extends FormerNames {
+public final class Names {
 
     /** The stream that holds the kanban log: a copy of every kanban that a microservice has sent as an output. */
     public static final String LOG_STREAM = "kanban.log";

@@ -36,12 +36,4 @@ public record StuckQueue(
     public StuckQueue withOutage(String text) {
         return new StuckQueue(service, number, idleMs, limitMs, waiting, held, kanban, flow, text);
     }
-
-    /** @deprecated Use {@link #CANNOT_JUDGE_PREFIX}. */
-    @Deprecated
-    public static final String CANT_JUDGE = CANNOT_JUDGE_PREFIX;
-
-    /** @deprecated Use {@link #NEXT_QUEUE_FULL}. */
-    @Deprecated
-    public static final String NEXT_FULL = NEXT_QUEUE_FULL;
 }

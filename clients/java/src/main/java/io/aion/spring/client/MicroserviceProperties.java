@@ -3,7 +3,6 @@ package io.aion.spring.client;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -29,13 +28,6 @@ public record MicroserviceProperties(
         @DefaultValue("0s") Duration endWhenIdle,
         @DefaultValue List<String> outageExceptions) {
 
-    /** Creates properties without outage exceptions. */
-    public MicroserviceProperties(
-            int attempts, Duration firstPause, Duration longestPause, Duration stopWait, Duration endWhenIdle) {
-        this(attempts, firstPause, longestPause, stopWait, endWhenIdle, List.of());
-    }
-
-    @ConstructorBinding
     public MicroserviceProperties {
         // Source code writes a nested class as Outer.Inner, but its name is Outer$Inner.
         outageExceptions = outageExceptions.stream()
