@@ -158,7 +158,7 @@ export interface TrustInvite { address?: string | null; allow?: string[] | null;
 export interface TrustInvited { code: string }
 export interface TrustJoin { allow?: string[] | null; code?: string | null; manage?: boolean | null }
 export interface TrustRemovalResponse { unconfirmed: string[] | null }
-export interface TrustTrusted { allowed: string[]; connected: boolean; manages: boolean; masterFault: string; name: string; seen: string | null }
+export interface TrustTrusted { allowed: string[]; connected: boolean; manages: boolean; masterFault: string; name: string; seen: string | null; version: string }
 export interface UpgradeFailure { id: string; reason: string }
 export interface UploadWantedFiles { folder: string; paths: string[] }
 export interface UserPagesState { name: string; port: number; problem: string }

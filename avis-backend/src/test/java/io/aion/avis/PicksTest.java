@@ -17,6 +17,7 @@ import io.aion.testing.TestMongo;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -29,7 +30,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -310,6 +313,7 @@ class PicksTest {
                         .intValue())
                 .isEqualTo(5);
         assertThat(home.resolve("config/avis-rules.yml")).doesNotExist();
+        // If-Match is optional.
         assertThat(send("PUT", "/api/picks/rules", rules).statusCode()).isEqualTo(200);
         assertThat(Files.readString(home.resolve("config/avis-rules.yml"))).isEqualTo(rules);
         write("press", 1, "pressure 8");
@@ -320,6 +324,32 @@ class PicksTest {
                         .path("text")
                         .stringValue())
                 .isEqualTo(rules);
+    }
+
+    @Test
+    void onlyOneOfSeveralSimultaneousSavesOfTheSameVersionSucceeds() throws Exception {
+        Path file = home.resolve("config/avis-rules.yml");
+        String etag =
+                service.get("/api/picks/rules").headers().firstValue("ETag").orElseThrow();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            String token = service.token();
+            List<CompletableFuture<HttpResponse<String>>> saves = IntStream.range(0, 4)
+                    .mapToObj(editor -> service.request("/api/picks/rules")
+                            .header("Authorization", "Bearer " + token)
+                            .header("Content-Type", "application/yaml")
+                            .header("If-Match", etag)
+                            .PUT(BodyPublishers.ofString("rules: [] # editor " + editor))
+                            .build())
+                    .map(request -> client.sendAsync(request, BodyHandlers.ofString()))
+                    .toList();
+            List<Integer> statuses =
+                    saves.stream().map(save -> save.join().statusCode()).toList();
+            assertThat(statuses).containsExactlyInAnyOrder(200, 412, 412, 412);
+            assertThat(file).hasContent("rules: [] # editor " + statuses.indexOf(200));
+            assertProblem(saves.get(statuses.indexOf(412)).join(), 412, "somebody else has changed the log rules");
+        } finally {
+            Files.deleteIfExists(file);
+        }
     }
 
     @Test

@@ -72,6 +72,12 @@ class JoinedDevicesTest {
             assertThat(edge1.call(200, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"allow\":[\"siren\"]}"))
                     .contains("\"name\":\"edge-2\"", "\"allowed\":[\"siren\"]");
 
+            // Of two changes that are based on the same version of the permissions, only the first is saved.
+            String version = edge1.call(200, "GET", "/api/trust", "").replaceAll(".*\"version\":(\"\\w+\").*", "$1");
+            edge1.call(200, "PUT", "/api/trust/edge-2", "{\"allow\":[\"horn\"],\"only\":true}", "If-Match", version);
+            edge1.call(412, "PUT", "/api/trust/edge-2", "{\"allow\":[\"lamp\"],\"only\":true}", "If-Match", version);
+            assertThat(edge1.call(200, "GET", "/api/trust", "")).contains("\"allowed\":[\"horn\"]");
+
             // The invitation allowed none, so k0 is dead-lettered. Once "recorder" is allowed, k1 arrives with its
             // file.
             assertThat(devices.dead().reason())

@@ -55,19 +55,18 @@ final class RunningDevice implements AutoCloseable {
     }
 
     /** Calls the API with the token, checks the status, and returns the response body. */
-    String call(int status, String method, String path, String json) throws Exception {
+    String call(int status, String method, String path, String json, String... headers) throws Exception {
         String http = Objects.requireNonNull(context.getEnvironment().getProperty("local.server.port"));
-        HttpResponse<String> answer = HTTP.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + http + path))
-                        .header(
-                                "Authorization",
-                                "Bearer "
-                                        + Files.readString(home.resolve("token"))
-                                                .strip())
-                        .header("Content-Type", "application/json")
-                        .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json))
-                        .build(),
-                BodyHandlers.ofString());
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + http + path))
+                .header(
+                        "Authorization",
+                        "Bearer " + Files.readString(home.resolve("token")).strip())
+                .header("Content-Type", "application/json")
+                .method(method, json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        HttpResponse<String> answer = HTTP.send(request.build(), BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         return answer.body();
     }

@@ -2,6 +2,7 @@ package io.aion.avis.picks;
 
 import io.aion.avis.picks.rules.PickRule;
 import io.aion.avis.picks.rules.PickRulesFile;
+import io.aion.programs.ContentHash;
 import io.aion.services.Fault;
 import io.aion.spring.AionHome;
 import io.aion.spring.AtomicFile;
@@ -12,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
 
 /** Loads, reloads and replaces {@code avis-rules.yml}, the user's rules for picking important log lines. */
 public final class PickRules {
@@ -104,9 +107,14 @@ public final class PickRules {
     /**
      * Replaces the file, unless the new content has an error.
      *
+     * @param ifMatch the ETag that the stored file must still have, or {@code *} for any
      * @throws IOException if the file can't be written
      */
-    synchronized ReplaceResult replace(byte[] content) throws IOException {
+    synchronized ReplaceResult replace(byte[] content, String ifMatch) throws IOException {
+        if (!ifMatch.equals("*") && !ifMatch.contains(ContentHash.of(content().text()))) {
+            throw new ResponseStatusException(
+                    HttpStatus.PRECONDITION_FAILED, "somebody else has changed the log rules; read them again");
+        }
         PickRulesFile.ParseResult parsed = PickRulesFile.parse(content);
         String text = new String(content, StandardCharsets.UTF_8);
         if (parsed.rules().isPresent()) {

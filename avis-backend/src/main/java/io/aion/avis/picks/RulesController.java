@@ -1,6 +1,7 @@
 package io.aion.avis.picks;
 
 import io.aion.avis.picks.rules.PickRulesFile;
+import io.aion.programs.ContentHash;
 import io.aion.spring.ProblemException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -30,11 +32,12 @@ public final class RulesController {
         this.trial = trial;
     }
 
-    /** Returns the current rules file, with its errors and warnings. */
+    /** Returns the current rules file, with its errors and warnings. The response has an ETag for {@code If-Match}. */
     @GetMapping
-    PickRules.Content content() {
+    ResponseEntity<PickRules.Content> content() {
         try {
-            return rules.content();
+            PickRules.Content content = rules.content();
+            return ResponseEntity.ok().eTag(ContentHash.of(content.text())).body(content);
         } catch (IOException e) {
             LOG.warn("{} can't be read: {}", PickRulesFile.FILE_NAME, e.toString());
             throw ProblemException.unavailable(
@@ -42,11 +45,13 @@ public final class RulesController {
         }
     }
 
-    /** Replaces the rules file. An invalid file changes nothing. */
+    /** Replaces the rules file. An invalid file changes nothing. With {@code If-Match}, the request fails with status 412 if the file has changed since it was read. */
     @PutMapping
-    ResponseEntity<PickRules.Content> replace(@RequestBody(required = false) byte @Nullable [] content) {
+    ResponseEntity<PickRules.Content> replace(
+            @RequestBody(required = false) byte @Nullable [] content,
+            @RequestHeader(name = "If-Match", defaultValue = "*") String ifMatch) {
         try {
-            PickRules.ReplaceResult result = rules.replace(content == null ? new byte[0] : content);
+            PickRules.ReplaceResult result = rules.replace(content == null ? new byte[0] : content, ifMatch);
             return ResponseEntity.status(result.replaced() ? HttpStatus.OK : HttpStatus.UNPROCESSABLE_CONTENT)
                     .body(result.content());
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.aion.send.api;
 
 import io.aion.fleet.workers.MasterLink;
 import io.aion.fleet.workers.WorkerLinks;
+import io.aion.programs.ContentHash;
 import io.aion.send.trust.Admissions;
 import io.aion.send.trust.TrustedDevice;
 import io.aion.send.trust.TrustedDevices;
@@ -14,13 +15,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 /** HTTP API for joining devices (establishing mutual trust with an invitation code) and managing their permissions. */
 @RestController
@@ -64,6 +68,7 @@ public final class TrustController {
      * A trusted device.
      *
      * @param allowed the microservices that the device may send to, or {@code all}
+     * @param version identifies the list of allowed microservices, for {@code If-Match}
      * @param connected whether the device is connected now
      * @param seen the time of the device's last connection; null if never
      * @param manages whether the device may replace the local services.yml
@@ -73,6 +78,7 @@ public final class TrustController {
     record TrustedDeviceView(
             String name,
             List<String> allowed,
+            String version,
             boolean connected,
             @Nullable Instant seen,
             boolean manages,
@@ -194,9 +200,18 @@ public final class TrustController {
         });
     }
 
-    /** Changes a device's permissions. */
+    /** Changes a device's permissions. With the device's {@code version} in {@code If-Match}, the request fails with status 412 if they have changed since. */
     @PutMapping("/api/trust/{name}")
-    TrustedDeviceView allow(@PathVariable String name, @RequestBody AllowRequest request) {
+    synchronized TrustedDeviceView allow(
+            @PathVariable String name,
+            @RequestBody AllowRequest request,
+            @RequestHeader(name = "If-Match", defaultValue = "*") String ifMatch) {
+        if (!ifMatch.equals("*")
+                && trusted().stream().anyMatch(it -> it.name().equals(name) && !ifMatch.contains(it.version()))) {
+            throw new ResponseStatusException(
+                    HttpStatus.PRECONDITION_FAILED,
+                    "somebody else has changed the permissions of " + name + "; read them again");
+        }
         Set<String> allowedServices = validateNames(request.allow());
         TrustedDevices devices = sockets.devices();
         return applyChange(() -> {
@@ -235,6 +250,7 @@ public final class TrustController {
         return new TrustedDeviceView(
                 device.name(),
                 allowed.stream().sorted().toList(),
+                ContentHash.of(allowed.stream().sorted().toList().toString()),
                 sockets.isConnected(device.name()),
                 device.lastSeen(),
                 sockets.masterChoice().managingMaster().equals(name),
