@@ -101,26 +101,6 @@ test("shows a difference as a graph", async ({ page }) => {
   await expect(headline(page)).toContainText("This file is in effect.");
 });
 
-test("does not overwrite a concurrent change, and compares both texts", async ({ page, request }) => {
-  await signIn(page);
-  await page.goto("./#file/recorder");
-  await typeAfterLine(page, "recorder:", "\n  scale: 2");
-  await expect(changed(page, "recorder")).toBeVisible();
-  await put(request, original.replace("deviceName: press-line-2", "deviceName: press-line-3"));
-  // On a slow machine, the page has already noticed the change and disabled the button.
-  await button(page, "Apply").dispatchEvent("click");
-  await expect(page.getByRole("alert")).toContainText("Somebody else has changed the file meanwhile.");
-  await accessible(page);
-  await button(page, "Compare both texts").click();
-  await expect(page.locator(".cm-deletedChunk").first()).toContainText("press-line-3");
-  await button(page, "Take theirs").first().click();
-  await expect(field(page)).toContainText("press-line-3");
-  await button(page, "Apply").click();
-  await expect(page.getByText(/In effect since/)).toBeVisible();
-  // The file has both changes.
-  expect(readFileSync(onDevice, "utf8")).toMatch(/press-line-3[^]*recorder:\n {4}scale: 2/);
-});
-
 test("keeps the scroll position when the file changes", async ({ page, request }) => {
   await signIn(page);
   await page.goto("./#file");
@@ -166,6 +146,19 @@ test("rolls back", async ({ page, request }) => {
   await button(page, "Roll back").click();
   await expect(headline(page)).toContainText("This file is in effect.");
   expect(readFileSync(onDevice, "utf8")).toBe(original);
+});
+
+test("a rollback does not undo a change that the user has not seen", async ({ page, request }) => {
+  await signIn(page);
+  await put(request, original.replace("interval: 600000", "interval: 700000"));
+  await page.goto("./#file");
+  await page.locator(".revisions a").nth(1).click();
+  await button(page, "Roll back to this file").click();
+  await put(request, original.replace("interval: 600000", "interval: 800000"));
+  await expect(changed(page, "disk-report")).toContainText("800000");
+  await button(page, "Roll back").click();
+  await expect(page.getByRole("alert")).toContainText("changed");
+  expect(readFileSync(onDevice, "utf8")).toContain("interval: 800000");
 });
 
 test("hides secrets and buttons from a viewer", async ({ page, request }) => {

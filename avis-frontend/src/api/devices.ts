@@ -1,4 +1,5 @@
 import { sendChange, nullIfNotFound, fetchJson } from "./calls";
+import { ifMatch } from "./file";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -29,7 +30,7 @@ export type Traffic = View<Api.TransferListOneDevice, "device" | "why" | "queued
 }>;
 
 /** A device that has joined (paired with) this one. `seen` is the time of the last contact. */
-export type TrustedDevice = Pick<Api.TrustTrusted, "name" | "allowed" | "connected" | "seen">;
+export type TrustedDevice = Pick<Api.TrustTrusted, "name" | "allowed" | "connected" | "seen"> & Partial<Pick<Api.TrustTrusted, "version">>;
 
 /** A device that services.yml lists. */
 export type ListedDevice = Pick<Api.DeviceDeviceView, "name" | "addr">;
@@ -59,8 +60,8 @@ export const createInvitation = async (allow: readonly string[], address: string
 export const joinDevice = async (code: string, allow: readonly string[]) =>
   (await (await sendChange("api/trust", "POST", JSON.stringify({ code, allow }))).json()) as TrustedDevice;
 
-/** Replaces the list of microservices that a device may send to. */
-export const setAllowedServices = (device: string, services: readonly string[]): Promise<unknown> =>
-  sendChange(`api/trust/${encode(device)}`, "PUT", JSON.stringify({ allow: services, only: true }));
+/** Replaces the list of microservices that a device may send to, provided that the list still has this version. */
+export const setAllowedServices = (device: string, services: readonly string[], version?: string): Promise<unknown> =>
+  sendChange(`api/trust/${encode(device)}`, "PUT", JSON.stringify({ allow: services, only: true }), undefined, ifMatch(version && `"${version}"`));
 
 export const removeDevice = (device: string): Promise<unknown> => sendChange(`api/trust/${encode(device)}`, "DELETE");

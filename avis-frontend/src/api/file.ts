@@ -75,9 +75,12 @@ export const compareFile = (text: string, isRollback = false) => differenceOf(se
 /** Returns whether saving failed because somebody else has changed the file. */
 export const isEditConflict = (error: unknown) => error instanceof RequestError && error.status === 412;
 
+/** Builds the request option that makes a change depend on a version. A worker on an earlier release sends no version. */
+export const ifMatch = (version?: string | null) => ({ headers: { "If-Match": version ?? "*" } });
+
 /** Applies the text, provided that the stored file still has this version. */
 export const applyFile = (text: string, version: string, isRollback = false) =>
-  differenceOf(sendChange(`api/file${rollbackQuery(isRollback)}`, "PUT", text, YAML_TYPE, { headers: { "If-Match": version } }));
+  differenceOf(sendChange(`api/file${rollbackQuery(isRollback)}`, "PUT", text, YAML_TYPE, ifMatch(version)));
 
 /** Fetches the revisions, newest first. The first is the one in effect. */
 export const fetchRevisions = () => fetchJson<Revision[]>("api/file/revisions");

@@ -1,4 +1,5 @@
-import { RequestError, sendChange, fetchJson } from "./calls";
+import { RequestError, sendChange, sendRequest, fetchJson } from "./calls";
+import { ifMatch, type StoredFile } from "./file";
 import type { Picks, RuleFault } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -42,7 +43,10 @@ export type Rules = View<Api.PickRulesContent, "text", {
 /** The result of a dry run of the rules: the picks that they would have produced, and their errors. */
 export type RuleTrial = Omit<Picks, "other"> & Pick<Rules, "faults">;
 
-export const fetchRules = () => fetchJson<Rules>("api/picks/rules");
+export async function fetchRules(): Promise<Rules & StoredFile> {
+  const response = await sendRequest("api/picks/rules");
+  return { ...((await response.json()) as Rules), version: response.headers.get("etag") };
+}
 
 /** Fetches the picks that the rules would have produced. Invalid rules return only their errors. */
 export async function tryRules(text: string): Promise<RuleTrial> {
@@ -50,10 +54,10 @@ export async function tryRules(text: string): Promise<RuleTrial> {
   return { ...trial, until: new Date().toISOString() };
 }
 
-/** Saves the rules unless they have an error. Saved rules may still have warnings. */
-export async function saveRules(text: string): Promise<Rules & { saved: boolean }> {
+/** Saves the rules unless they have an error, or the stored rules no longer have this version. Saved rules may still have warnings. */
+export async function saveRules(text: string, version: string | null): Promise<Rules & { saved: boolean }> {
   try {
-    return { ...((await (await sendChange("api/picks/rules", "PUT", text, YAML_TYPE)).json()) as Rules), saved: true };
+    return { ...((await (await sendChange("api/picks/rules", "PUT", text, YAML_TYPE, ifMatch(version))).json()) as Rules), saved: true };
   } catch (error) {
     if (error instanceof RequestError && error.status === 422) return { ...(error.responseBody as Rules), saved: false };
     throw error;

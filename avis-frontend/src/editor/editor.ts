@@ -23,32 +23,11 @@ export interface EditorSettings {
   wrapsLines: boolean;
 }
 
-/**
- * A text to compare with the editor's text. If `buttons` is set, each difference gets two buttons with these labels: `keep` keeps the
- * editor's text, and `take` takes the compared text.
- */
-export interface ComparedText {
-  text: string;
-  buttons: { keep: string; take: string } | null;
-}
-
 /** Handles Esc: closes the completion list, or else leaves the editor. Tab indents, so keyboard users would otherwise be trapped. */
 function handleEscape(view: EditorView): boolean {
   if (completionStatus(view.state) === "active") return closeCompletion(view);
   view.contentDOM.blur();
   return true;
-}
-
-function diffExtension({ text, buttons }: ComparedText) {
-  const button = (type: "reject" | "accept", action: (event: MouseEvent) => void) => {
-    const element = document.createElement("button");
-    element.textContent = buttons ? (type === "accept" ? buttons.keep : buttons.take) : "";
-    element.onmousedown = action;
-    // Keyboard activation causes a click without a mousedown.
-    element.onclick = (event) => event.detail === 0 && action(event);
-    return element;
-  };
-  return unifiedMergeView({ original: text, mergeControls: buttons ? button : false, ...(!buttons && { collapseUnchanged: {} }) });
 }
 
 /** A YAML editor. It uses a shadow root, because elsewhere CodeMirror injects inline styles, which the Content Security Policy forbids. */
@@ -115,8 +94,8 @@ export class Editor {
   }
 
   /** Shows the differences to another text, and goes to the first one. */
-  compareWith(other: ComparedText | null) {
-    this.view.dispatch({ effects: this.diffCompartment.reconfigure(other ? diffExtension(other) : []) });
+  compareWith(other: string | null) {
+    this.view.dispatch({ effects: this.diffCompartment.reconfigure(other === null ? [] : unifiedMergeView({ original: other, mergeControls: false, collapseUnchanged: {} })) });
     const [first] = getChunks(this.view.state)?.chunks ?? [];
     if (!first) return;
     const from = Math.min(first.fromB, this.view.state.doc.length);

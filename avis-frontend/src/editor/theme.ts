@@ -48,9 +48,6 @@ const theme = EditorView.theme({
   ".cm-deletedChunk": { position: "relative", paddingLeft: "8px", backgroundColor: "color-mix(in srgb, var(--ink) 7%, transparent) !important" },
   ".cm-deletedLine, .cm-deletedText": { color: "var(--ink-2)", background: "none !important" },
   ".cm-deletedLine::before": { content: "'−'", position: "absolute", left: "0", color: "var(--ink)" },
-  // The buttons get their own row and stick to the left, because lines may be wider than the screen.
-  ".cm-deletedChunk .cm-chunkButtons": { position: "sticky !important", insetInlineEnd: "auto", left: "96px", display: "flex", gap: "8px", width: "max-content", padding: "4px 0" },
-  ".cm-chunkButtons button": { padding: "2px 8px", border: "1px solid var(--line)", borderRadius: "4px", font: "13px var(--sans)", color: "var(--ink)", background: "var(--surface)", cursor: "pointer" },
   ".cm-changeGutter": { width: "3px" },
   ".cm-changedLineGutter": { backgroundColor: "var(--accent) !important" },
   ".cm-deletedLineGutter": { backgroundColor: "var(--line) !important" },

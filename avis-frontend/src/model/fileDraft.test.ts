@@ -3,28 +3,35 @@ import { en } from "../words/en";
 import { fileHeadline, draftOf, rebase } from "./fileDraft";
 
 // Tests the editor's draft of services.yml. A draft has the stored file that it is based on, the edited text, and
-// an `edition` that increases when the text is replaced. `rebase` takes the draft, the newly fetched file and a
-// text normalizer.
+// an `edition` that increases when the text is replaced. `rebase` takes the draft and the newly fetched file.
 
 const file = (text: string, version = text) => ({ text, version });
-const same = (text: string) => text;
 
 describe("a draft, when the file on the device changes", () => {
   const typed = { ...draftOf(file("a"), "a"), text: "a mine" };
 
   it("follows the file if the user has typed nothing", () => {
     const before = draftOf(file("a"), "a");
-    expect(rebase(before, file("b"), same)).toEqual({ base: file("b"), text: "b", edition: before.edition + 1 });
+    expect(rebase(before, file("b"))).toEqual({ base: file("b"), text: "b", edition: before.edition + 1 });
   });
 
   it("is kept if it was applied, or if only the version differs", () => {
-    expect(rebase(typed, file("a mine"), same)).toEqual({ ...typed, base: file("a mine") });
-    expect(rebase(typed, file("a", "2"), same)).toEqual({ ...typed, base: file("a", "2") });
-    expect(rebase(typed, typed.base, same)).toBe(typed);
+    expect(rebase(typed, file("a mine"))).toEqual({ ...typed, base: file("a mine") });
+    expect(rebase(typed, file("a", "2"))).toEqual({ ...typed, base: file("a", "2") });
+    expect(rebase(typed, typed.base)).toBe(typed);
   });
 
-  it("is in conflict if both have changed", () => {
-    expect(rebase(typed, file("a theirs"), same)).toBe("conflict");
+  it("keeps what the user has typed while saving", () => {
+    expect(rebase({ ...typed, sent: "a mi" }, file("a mi"))).toEqual({ ...typed, base: file("a mi") });
+  });
+
+  it("takes in a change of another line, whatever the line endings", () => {
+    const stored = file("a\r\nb\r\nc theirs");
+    expect(rebase(draftOf(file("a\nb\nc"), "a mine\nb\nc"), stored)).toEqual({ base: stored, text: "a mine\nb\nc theirs", edition: 2, isMerged: true });
+  });
+
+  it("is in conflict if both have changed the same line", () => {
+    expect(rebase(typed, file("a theirs"))).toEqual([{ mine: ["a mine"], theirs: ["a theirs"] }]);
   });
 });
 

@@ -1,6 +1,8 @@
 import type { FileFault, StoredFile } from "../api/file";
 import type { Words } from "../words/words";
 import type { Headline } from "./headline";
+import { toEditorText } from "./lineEndings";
+import { isConflict, merge, type MergePart } from "./merge";
 
 /** An edited text, and the stored file on which it is based. */
 export interface Draft {
@@ -8,20 +10,23 @@ export interface Draft {
   text: string;
   /** Increases whenever the text is replaced other than by typing. */
   edition: number;
+  /** The text that the user has last tried to save. */
+  sent?: string;
+  /** Whether another user's changes were merged into the text. */
+  isMerged?: boolean;
 }
 
-export const draftOf = (base: StoredFile, text: string, previous?: Draft): Draft => ({ base, text, edition: (previous?.edition ?? 0) + 1 });
+export const draftOf = (base: StoredFile, text = toEditorText(base.text).text, previous?: Draft): Draft => ({ base, text, edition: (previous?.edition ?? 0) + 1 });
 
-/**
- * Rebases a draft on a newly fetched file. Returns "conflict" if the draft and the file have changed in different ways. `normalize`
- * converts stored text to editor text.
- */
-export function rebase(draft: Draft, stored: StoredFile, normalize: (stored: string) => string): Draft | "conflict" {
+/** Rebases a draft on a newly fetched file, and merges the changes of both. Returns the parts of the merge if it has conflicts. */
+export function rebase(draft: Draft, stored: StoredFile): Draft | MergePart[] {
   if (stored === draft.base) return draft;
-  const [baseText, storedText] = [normalize(draft.base.text), normalize(stored.text)];
+  const [baseText, storedText] = [toEditorText(draft.base.text).text, toEditorText(stored.text).text];
+  if (storedText === baseText) return { ...draft, base: stored };
+  if (storedText === draft.text || storedText === draft.sent) return { base: stored, text: draft.text, edition: draft.edition };
   if (draft.text === baseText) return draftOf(stored, storedText, draft);
-  if (draft.text === storedText || baseText === storedText) return { ...draft, base: stored };
-  return "conflict";
+  const parts = merge(draft.text, baseText, storedText);
+  return parts.some(isConflict) ? parts : { ...draftOf(stored, (parts as string[][]).flat().join("\n"), draft), isMerged: true };
 }
 
 interface EditorStatus {

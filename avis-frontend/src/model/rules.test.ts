@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
-import { ensureDraft, relocateFaults } from "./rules";
+import { relocateFaults } from "./rules";
 
-// Tests the editor for log rules. Errors ("faults") refer to lines of the text that was last validated, `checked`. A
-// draft's `known` is the stored text on which it is based.
+// Tests the editor for log rules. Errors ("faults") refer to lines of the text that was last validated, `checked`.
 
 const checked = "one\ntwo\nthree\nfour";
 const faults = [1, 2, 4].map((line) => ({ line, message: `fault ${line}` }));
@@ -18,9 +17,4 @@ it("moves errors with their lines when other lines are edited", () => {
 it("drops the errors of edited lines", () => {
   expect(linesIn("one\ntwo!\nthree\nfour")).toEqual(["1 fault 1", "4 fault 4"]);
   expect(linesIn("")).toEqual([]);
-});
-
-it("remembers a draft's base text, so that another user's rules are not overwritten silently", () => {
-  expect(ensureDraft({ text: "mine", known: "old" }, "theirs")).toEqual({ text: "mine", known: "old" });
-  expect(ensureDraft(null, "theirs")).toEqual({ text: "theirs", known: "theirs" });
 });

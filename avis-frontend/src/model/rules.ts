@@ -1,15 +1,5 @@
 import type { RuleFault } from "../api/records";
 
-/** Edited rules for picking important log lines. */
-export interface RulesDraft {
-  text: string;
-  /** The base text: the stored rules at the time when editing started. */
-  known: string;
-}
-
-/** Returns the existing draft or starts one. A draft keeps its base, so that another user's save is not silently overwritten. */
-export const ensureDraft = (draft: RulesDraft | null, stored: string): RulesDraft => draft ?? { text: stored, known: stored };
-
 /** Moves the errors of a validated text to their lines in the current text. Drops errors in edited lines until the next validation. */
 export function relocateFaults<F extends RuleFault>(faults: readonly F[], validatedText: string, currentText: string): F[] {
   if (faults.length === 0) return [];

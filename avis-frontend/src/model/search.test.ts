@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { payloadsOf, metadataRowsOf, summarizeMetadata } from "./metadata";
-import { isEmptySearch, fromDateTimeInput, isKanbanId, matchingNames, toSearchQuery, parseKanbanSearch, toDateTimeInput } from "./search";
+import { isEmptySearch, fromDateTimeInput, isKanbanId, matchingNames, toApiQuery, toSearchQuery, parseKanbanSearch, toDateTimeInput } from "./search";
 
 // Tests the search for kanban (messages), and the display of their JSON metadata. "aion-payloads" lists a message's
 // binary attachments.
@@ -53,4 +53,18 @@ describe("metadata", () => {
 it("finds a service by its whole name before those whose names contain it", () => {
   expect(matchingNames(" Press", ["compress", "press-2", "camera", "press"])).toEqual(["press", "press-2", "compress"]);
   expect(matchingNames("", ["press"])).toEqual([]);
+});
+
+describe("a range such as the last 15 minutes", () => {
+  it("counts back from the end time", () => {
+    expect(decodeURIComponent(toApiQuery({ from: "15m", to: "2026-12-20T09:15:00.000Z" }))).toBe("from=2026-12-20T09:00:00.000Z&to=2026-12-20T09:15:00.000Z");
+  });
+
+  it.each([{ from: "15m" }, { from: "2h", to: "1h" }, { from: "yesterday", to: "2026-12-20T09:15:00Z" }, { to: "2026-12-20T09:15:00Z" }])("is left to AION in %o", (search) => {
+    expect(toApiQuery(search)).toBe(toSearchQuery(search));
+  });
+
+  it.each(["15m", "1h", "24h", "7d"])("leaves the field for the start time empty: %s", (range) => {
+    expect(toDateTimeInput(range)).toBe("");
+  });
 });

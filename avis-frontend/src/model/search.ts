@@ -39,17 +39,27 @@ export function toSearchQuery(search: Conditions): string {
 
 export const isEmptySearch = (search: Conditions) => toSearchQuery(search) === "";
 
-/** Converts a UTC time from the URL to the value of an `<input type="datetime-local">`, in the plant's time zone. */
-export function toDateTimeInput(iso: string): string {
-  const at = new Date(iso);
-  if (Number.isNaN(at.getTime())) return "";
-  return toPlantIso(at.getTime()).slice(0, 16);
+const UNIT_MS: Record<string, number> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/** Converts an age such as `15m` to milliseconds. Returns NaN for any other text. */
+export const ageMs = (age: string) => Number(age.slice(0, -1)) * (UNIT_MS[age.slice(-1)] ?? NaN);
+
+/** Builds the query string for the API. The API counts an age back from now, but the form counts it back from `to`. */
+export function toApiQuery(search: Conditions): string {
+  const from = new Date(Date.parse(search.to ?? "") - ageMs(search.from ?? ""));
+  return toSearchQuery(Number.isNaN(from.getTime()) ? search : { ...search, from: from.toISOString() });
 }
 
-export function fromDateTimeInput(local: string): string {
-  const at = new Date(parseLocalInput(local));
-  return Number.isNaN(at.getTime()) ? "" : at.toISOString();
+const isDateTimeInput = (value: string) => /^\d{4}-\d\d-\d\dT\d\d:\d\d$/.test(value);
+
+/** Converts a time from the URL to the value of an `<input type="datetime-local">`, in the plant's time zone. Keeps a typed value. */
+export function toDateTimeInput(time: string): string {
+  if (isDateTimeInput(time)) return time;
+  return Number.isNaN(Date.parse(time)) ? "" : toPlantIso(Date.parse(time)).slice(0, 16);
 }
+
+/** Converts a typed time to UTC, and keeps any other value. In an hour that occurs twice, the end of a range is the later time. */
+export const fromDateTimeInput = (value: string, isEnd = false) => (isDateTimeInput(value) ? new Date(parseLocalInput(value, isEnd)).toISOString() : value);
 
 /** Returns whether the text is a kanban id, which is opened directly instead of being searched for. */
 export const isKanbanId = (text: string) => /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text.trim());

@@ -1,6 +1,6 @@
-import { useEffect, useEffectEvent, useRef } from "react";
+import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
 import type { FileFault } from "../api/file";
-import { Editor, type ComparedText } from "../editor/editor";
+import { Editor } from "../editor/editor";
 import { useWords } from "../words";
 import { PHONE_QUERY, useMedia } from "./useMedia";
 
@@ -14,7 +14,7 @@ interface CodeFieldProps {
   onSubmit?: () => void;
   faults?: readonly FileFault[];
   /** A second text. The editor marks where its own text differs from that one. */
-  compareWith?: ComparedText | null;
+  compareWith?: string | null;
   /** The line to jump to. Pass a new object to jump again. */
   jumpTo?: { line: number; focus: boolean } | null;
 }
@@ -45,7 +45,8 @@ export function CodeField({ label, text, edition = 0, onChange, onSubmit, faults
     editorRef.current = editor;
     return () => editor.destroy();
   }, [label, phrases, isPhone, isEditable]);
-  useEffect(() => editorRef.current?.setText(getLatestText()), [edition]);
+  // A later effect would let a keystroke report the text from before a merge.
+  useLayoutEffect(() => editorRef.current?.setText(getLatestText()), [edition]);
   // The extra dependencies repeat these effects when the editor is recreated.
   useEffect(() => editorRef.current?.showFaults(faults), [faults, label, phrases, isPhone, isEditable]);
   useEffect(() => editorRef.current?.compareWith(compareWith), [compareWith, label, phrases, isPhone, isEditable]);

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import * as api from "../api/devices";
+import { isEditConflict } from "../api/file";
 import { applyToggles, stateOfPeer, withToggles, type Peer, type Toggles } from "../model/devices";
 import type { PeerState } from "../model/kinds";
 import { escapeHidden } from "../model/safeText";
@@ -98,9 +99,12 @@ function PermissionsForm({ name, allowed, onChanged, onClose }: PermissionsFormP
   const words = useWords();
   const [toggles, setToggles] = useState<Toggles>(new Map());
   const selectedServices = applyToggles(allowed, toggles);
-  const save = async () => {
-    const latestAllowed = (await api.fetchTrustedDevices()).find((device) => device.name === name)?.allowed ?? allowed;
-    await api.setAllowedServices(name, applyToggles(latestAllowed, toggles));
+  const save = async (retries = 3): Promise<unknown> => {
+    const latest = (await api.fetchTrustedDevices()).find((device) => device.name === name);
+    return api.setAllowedServices(name, applyToggles(latest?.allowed ?? allowed, toggles), latest?.version).catch((error: unknown) => {
+      if (!isEditConflict(error) || retries === 0) throw error;
+      return save(retries - 1);
+    });
   };
   return (
     <div className="change">

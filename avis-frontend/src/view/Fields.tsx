@@ -1,4 +1,4 @@
-import { fromDateTimeInput, toDateTimeInput } from "../model/search";
+import { ageMs, toDateTimeInput } from "../model/search";
 import { useWords } from "../words";
 
 /** The id of the search field that the shortcut `/` focuses. */
@@ -33,45 +33,33 @@ export function Choice({ label, value, values, labelOf, onSelect }: ChoiceProps)
   );
 }
 
-const TIME_RANGES: readonly [string, number][] = [
-  ["15m", 15 * 60_000],
-  ["1h", 3_600_000],
-  ["24h", 24 * 3_600_000],
-  ["7d", 7 * 86_400_000],
-];
+const TIME_RANGES = ["15m", "1h", "24h", "7d"];
+/** Without a maximum, the year takes six digits. */
+const MAX_TIME = "9999-12-31T23:59";
 
 interface TimeFieldsProps {
   from: string;
   to: string;
-  onSelect: (change: { from: string } | { to: string }) => void;
+  /** Called while a time is typed. It must not search, because a partly typed year is already valid. */
+  onEdit: (change: { from: string } | { to: string }) => void;
+  onSelect: (change: { from: string }) => void;
 }
 
-/** The fields for a search's time range. */
-export function TimeFields({ from, to, onSelect }: TimeFieldsProps) {
+/** The fields for a search's time range. The range starts either at a typed time, or a chosen duration before its end. */
+export function TimeFields({ from, to, onEdit, onSelect }: TimeFieldsProps) {
   const words = useWords();
+  const start = toDateTimeInput(from);
+  const labelOf = (range: string) => (TIME_RANGES.includes(range) ? words.lastPeriod(words.format.roughDuration(ageMs(range))) : start ? words.customRange : range);
   return (
     <>
-      <label>
-        {words.time}
-        <select value={from} onChange={({ target }) => onSelect({ from: target.value })}>
-          <option value="">{words.any}</option>
-          {TIME_RANGES.map(([value, durationMs]) => (
-            <option key={value} value={value}>
-              {words.lastPeriod(words.format.roughDuration(durationMs))}
-            </option>
-          ))}
-          {from && !TIME_RANGES.some(([value]) => value === from) && <option value={from}>{from}</option>}
-        </select>
+      <Choice label={words.time} value={from} values={TIME_RANGES} labelOf={labelOf} onSelect={(range) => onSelect({ from: range })} />
+      <label className="moment">
+        {words.from}
+        <input type="datetime-local" max={MAX_TIME} value={start} onChange={({ target }) => onEdit({ from: target.value })} />
       </label>
       <label className="moment">
         {words.until}
-        <input
-          key={to}
-          type="datetime-local"
-          defaultValue={to && toDateTimeInput(to)}
-          // Apply on blur, because a partly typed date is already valid after each digit.
-          onBlur={({ target }) => target.value !== toDateTimeInput(to) && onSelect({ to: fromDateTimeInput(target.value) })}
-        />
+        <input type="datetime-local" min={start} max={MAX_TIME} value={toDateTimeInput(to)} onChange={({ target }) => onEdit({ to: target.value })} />
       </label>
     </>
   );

@@ -1,12 +1,11 @@
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { errorMessage } from "../api/calls";
-import { getDraft, storeDraft } from "../api/drafts";
 import { applyFile, isEditConflict, fetchStoredFaults, type Difference, type StoredFile } from "../api/file";
 import type { TrialRequest } from "../api/trial";
-import { toFileText, toEditorText } from "../model/lineEndings";
+import { toFileText } from "../model/lineEndings";
 import { plansOf } from "../model/difference";
-import { fileHeadline, draftOf, rebase, type Draft } from "../model/fileDraft";
+import { fileHeadline } from "../model/fileDraft";
 import { definitionOf } from "../model/file";
 import { relocateFaults } from "../model/rules";
 import { trialHeadline, affectedDevices } from "../model/trial";
@@ -17,12 +16,14 @@ import { ChangeList } from "./ChangeList";
 import { CodeField } from "./CodeField";
 import { TextWithCode } from "./TextWithCode";
 import { ErrorMessage } from "./ErrorMessage";
+import { MergeNotice } from "./MergeNotice";
 import { Revisions } from "./Revisions";
 import { PIPELINE_URL } from "./route";
 import { useHeadline } from "./useHeadline";
 import { TrialView } from "./TrialView";
 import { usePolled } from "./usePolled";
 import { useDifference } from "./useDifference";
+import { useDraft } from "./useDraft";
 import { useTrial } from "./useTrial";
 
 const EXAMPLE = `microservices:
@@ -31,8 +32,6 @@ const EXAMPLE = `microservices:
     withoutKanban: yes
     command: [sh, -c, "while sleep 5; do date; done"]
 `;
-
-const editorTextOf = (fileText: string) => toEditorText(fileText).text;
 
 interface FileEditorProps {
   serviceName: string | null;
@@ -50,31 +49,19 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
   const words = useWords();
   // AION sends no version if it has masked the secrets in the file. Such a file must not be saved.
   const isEditable = canEdit && stored.version !== null;
-  const [draft, setDraft] = useState<Draft>(() => (isEditable && getDraft<Draft>("file")) || draftOf(stored, editorTextOf(stored.text)));
-  const [isComparing, setIsComparing] = useState(false);
+  const editing = useDraft("file", stored, isEditable);
+  const { draft, isUnchanged, unresolved, update } = editing;
+  const { base, text } = draft;
+  // The draft's edition if the user has asked to apply it, until AION has checked the text. A merge starts a new edition.
+  const [requestedEdition, setRequestedEdition] = useState<number | null>(null);
   const [busy, setBusy] = useState(false);
   const [differenceToConfirm, setDifferenceToConfirm] = useState<Difference | null>(null);
-  const [notice, setNotice] = useState("");
+  const [applied, setApplied] = useState({ text: "", notice: "" });
+  const notice = applied.text === text ? applied.notice : "";
   const [failure, setFailure] = useState("");
   const [jumpTarget, setJumpTarget] = useState<{ line: number; focus: boolean } | null>(null);
   // The request for a dry run ("trial") of the draft. While it is set, the trial's view replaces the editor.
   const [trialRequest, setTrialRequest] = useState<TrialRequest | null>(null);
-
-  // If the stored file has changed, make it the draft's base, unless that conflicts with the user's edits.
-  const rebased = rebase(draft, stored, editorTextOf);
-  if (rebased !== "conflict" && rebased !== draft) setDraft(rebased);
-  const { base, text } = draft;
-  const baseContent = useMemo(() => toEditorText(base.text), [base]);
-  const isUnchanged = text === baseContent.text;
-  useEffect(() => {
-    storeDraft("file", isUnchanged ? null : draft);
-  }, [draft, isUnchanged]);
-  useEffect(() => {
-    if (isUnchanged) return;
-    const warn = (event: BeforeUnloadEvent) => event.preventDefault();
-    window.addEventListener("beforeunload", warn);
-    return () => window.removeEventListener("beforeunload", warn);
-  }, [isUnchanged]);
 
   const { comparison, failure: checkFailure } = useDifference(isEditable && (!isUnchanged || text.trim()) ? text : null, stored);
   // The result of validating the draft and comparing it with the stored file, or null while that result is outdated.
@@ -95,17 +82,16 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
   }
 
   const onChange = (next: string) => {
-    setDraft((previous) => ({ ...previous, text: next }));
-    setNotice("");
+    update({ text: next });
+    setRequestedEdition(null);
     setFailure("");
   };
-  const replaceText = (next: string) => {
-    setDraft((previous) => draftOf(stored, next, previous));
-    setIsComparing(false);
+  const replaceText = (next?: string) => {
+    editing.replaceText(next);
     setFailure("");
   };
-  // Apply is enabled if the text has been validated, has no errors or conflicts, and changes something.
-  const canApply = isEditable && !busy && !hasErrors && currentDifference !== null && rebased !== "conflict" && (!isUnchanged || currentDifference.changed);
+  // A text can be applied if it has been validated, has no errors or conflicts, and changes something.
+  const canApply = isEditable && !busy && !hasErrors && currentDifference !== null && !unresolved && (!isUnchanged || currentDifference.changed);
   // The confirmation belongs to one diff result, so it disappears when the text or the stored file changes.
   const isConfirming = canApply && differenceToConfirm === currentDifference;
   const submit = async (isConfirmed = false) => {
@@ -116,10 +102,10 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
     if (needsConfirmation) return;
     setBusy(true);
     setFailure("");
+    update({ sent: text });
     try {
-      const result = await applyFile(toFileText(text, baseContent.format), base.version);
-      if (!result.faults.some(({ severity }) => severity === "ERROR")) setNotice(words.file.applied(words.format.timeOfDay(deviceNow())));
-      setIsComparing(false);
+      const result = await applyFile(toFileText(text, editing.format), base.version);
+      if (!result.faults.some(({ severity }) => severity === "ERROR")) setApplied({ text, notice: words.file.applied(words.format.timeOfDay(deviceNow())) });
     } catch (error) {
       // An edit conflict needs no message here, because the reload below reveals it.
       if (!isEditConflict(error)) setFailure(errorMessage(error));
@@ -127,6 +113,17 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
     await reload();
     setBusy(false);
   };
+  const isChecking = isEditable && !busy && !isUnchanged && !unresolved && !currentDifference && !checkFailure;
+  const isRequested = requestedEdition === draft.edition;
+  const applyAsRequested = useEffectEvent(() => {
+    setRequestedEdition(null);
+    void submit();
+  });
+  useEffect(() => {
+    if (!isRequested || isChecking) return;
+    const timer = window.setTimeout(() => applyAsRequested());
+    return () => window.clearTimeout(timer);
+  }, [isRequested, isChecking]);
   // The first device that the change affects, for the dry run: "" is this device, and undefined means that there is nothing to try.
   const [trialDevice] = currentDifference && canApply ? affectedDevices(currentDifference) : [];
   const tryButton = useRef<HTMLButtonElement>(null);
@@ -135,33 +132,11 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
     tryButton.current?.focus();
     if (shouldApply) void submit();
   };
-  const comparedText = useMemo(
-    () => (isComparing ? { text: baseContent.text, buttons: { keep: words.file.keepMine, take: words.file.takeTheirs } } : null),
-    [isComparing, baseContent, words],
-  );
 
   const editor = (
     <div className="file-desk" hidden={trial !== null}>
       <section className="file-text" aria-label={words.file.title}>
-        {rebased === "conflict" && (
-          <p className="act notice" role="alert">
-            <span>{words.file.changedMeanwhile}</span>
-            <button
-              type="button"
-              className="plain"
-              onClick={() => {
-                setDraft((previous) => ({ ...previous, base: stored }));
-                setIsComparing(true);
-              }}
-            >
-              {words.file.compareBoth}
-            </button>
-            <button type="button" className="plain" onClick={() => replaceText(editorTextOf(stored.text))}>
-              {words.file.takeAllTheirs}
-            </button>
-          </p>
-        )}
-        {isComparing && <p role="status">{words.file.comparing}</p>}
+        <MergeNotice {...editing} />
         {canEdit && !isEditable && (
           <p>
             <TextWithCode text={words.file.secretsMasked} />
@@ -172,9 +147,8 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
           text={text}
           edition={draft.edition}
           {...(isEditable && { onChange })}
-          onSubmit={() => void submit()}
+          onSubmit={() => setRequestedEdition(draft.edition)}
           faults={isEditable ? faults : undefined}
-          compareWith={comparedText}
           jumpTo={jumpTarget}
         />
         {isEditable ? (
@@ -185,7 +159,7 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
                   {words.file.example}
                 </button>
               )}
-              <button type="button" disabled={!canApply} onClick={() => void submit()}>
+              <button type="button" disabled={!canApply && !isChecking} onClick={() => setRequestedEdition(draft.edition)}>
                 {words.file.apply}
               </button>
               <button
@@ -198,11 +172,11 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
                 {words.trial.tryIt}
               </button>
               {!isUnchanged && (
-                <button type="button" className="plain" onClick={() => replaceText(editorTextOf(stored.text))}>
+                <button type="button" className="plain" onClick={() => replaceText()}>
                   {words.file.discard}
                 </button>
               )}
-              <span role="status">{busy ? words.file.applying : notice}</span>
+              <span role="status">{busy || isRequested ? words.file.applying : notice}</span>
               {notice && (
                 <a className="link" href={PIPELINE_URL}>
                   {words.file.seePipeline}

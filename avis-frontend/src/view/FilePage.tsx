@@ -1,3 +1,4 @@
+import { fetchStoredFile } from "../api/file";
 import { useWords } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
 import { ErrorMessage } from "./ErrorMessage";
@@ -16,7 +17,7 @@ interface FilePageProps {
 
 /** The page for viewing, editing and rolling back services.yml. `canEdit` is whether the user may make changes. */
 export default function FilePage({ serviceName, revision, canEdit }: FilePageProps) {
-  const { stored, failure, reload } = useStoredFile(canEdit);
+  const { stored, failure, reload } = useStoredFile(fetchStoredFile, canEdit);
   return (
     <main className="file-page">
       <DeviceTabs page="file" />

@@ -5,7 +5,7 @@ import { kanbanPageFetcher } from "../api/results";
 import type { Headline, DeviceFacts } from "../model/headline";
 import { summarizeMetadata } from "../model/metadata";
 import { escapeHidden } from "../model/safeText";
-import { isEmptySearch, toSearchQuery, type KanbanSearch } from "../model/search";
+import { isEmptySearch, toApiQuery, type KanbanSearch } from "../model/search";
 import { MANUAL_SENDER } from "../model/timeline";
 import { machineOf } from "../model/trend";
 import { useWords, type Words } from "../words";
@@ -35,7 +35,7 @@ interface KanbanPageProps {
 /** Searches the kanban log. Shows the newest results first and loads more on scrolling. `canEdit` is whether the user may make changes. */
 export function KanbanPage({ search, services, facts, canEdit }: KanbanPageProps) {
   const words = useWords();
-  const results = useSearch(toSearchQuery(search));
+  const results = useSearch(toApiQuery(search));
   // `next` is the cursor for older results.
   const { kanban, next, busy, failure, emptyPageCount, receivedAt, oldest, loadMore } = results;
   const isUnfiltered = isEmptySearch(search);
@@ -60,10 +60,10 @@ export function KanbanPage({ search, services, facts, canEdit }: KanbanPageProps
         <SearchForm search={search} services={services}>
           {receivedAt !== null && <span className="quiet">{words.asOf(words.format.eventTime(receivedAt))}</span>}
           {oldest && <span className="quiet">{words.logReaches(words.format.dateTime(Date.parse(oldest)))}</span>}
-          <button type="button" className="link" onClick={results.restart}>
+          <button type="submit" className="link" onClick={results.restart}>
             {words.refresh}
           </button>
-          <SaveResults key={toSearchQuery(search)} fetchPage={kanbanPageFetcher(toSearchQuery(search))} fileName="aion-kanban.jsonl" />
+          <SaveResults key={toApiQuery(search)} fetchPage={kanbanPageFetcher(toApiQuery(search))} fileName="aion-kanban.jsonl" />
           {canEdit && (
             <a className="link" href={sendUrl()}>
               {words.sendTitle}

@@ -1,4 +1,4 @@
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { applyFile, fetchRevision, fetchRevisions, type StoredFile } from "../api/file";
 import { toEditorText } from "../model/lineEndings";
 import { useWords } from "../words";
@@ -27,16 +27,17 @@ export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps)
   const words = useWords();
   const { value: text, failure } = usePolled(`${id} ${canEdit}`, () => fetchRevision(id), 0);
   const savedAt = usePolled("revisions", fetchRevisions, 0).value?.find((revision) => revision.id === id)?.at;
-  const [isConfirming, setIsConfirming] = useState(false);
+  // The version that the user saw when asking for the rollback. The rollback must not undo a later change.
+  const [seenVersion, setSeenVersion] = useState<string | null>(null);
+  const isConfirming = seenVersion !== null;
   const isCurrent = text === stored.text;
   // The last argument marks the comparison as a rollback.
   const { comparison, failure: checkFailure } = useDifference(canEdit && text !== undefined && !isCurrent ? text : null, stored, true);
-  const comparedText = useMemo(() => ({ text: toEditorText(stored.text).text, buttons: null }), [stored]);
   useHeadline({ tone: "rest", title: savedAt ? words.file.revisionOf(words.format.timestamp(Date.parse(savedAt))) : words.file.title, detail: isCurrent ? words.file.matchesCurrent : "", link: null });
   const rollBack = async () => {
-    if (text === undefined || stored.version === null) return;
+    if (text === undefined || seenVersion === null) return;
     // The last argument marks the change as a rollback.
-    const { faults } = await applyFile(text, stored.version, true).finally(reload);
+    const { faults } = await applyFile(text, seenVersion, true).finally(reload);
     const error = faults.find(({ severity }) => severity === "ERROR");
     if (error) throw new Error(words.file.fault(`${error.line}`, error.message, error.hint));
   };
@@ -51,12 +52,12 @@ export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps)
         ) : (
           <>
             {!isCurrent && <p className="quiet">{words.file.revisionHelp}</p>}
-            <CodeField label={words.file.title} text={toEditorText(text).text} compareWith={isCurrent ? null : comparedText} />
+            <CodeField label={words.file.title} text={toEditorText(text).text} compareWith={isCurrent ? null : toEditorText(stored.text).text} />
           </>
         )}
         <p className="act">
           {canEdit && text !== undefined && !isCurrent && !isConfirming && (
-            <button type="button" onClick={() => setIsConfirming(true)}>
+            <button type="button" onClick={() => setSeenVersion(stored.version)}>
               {words.file.rollBack}
             </button>
           )}
@@ -67,7 +68,7 @@ export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps)
               <CallButton autoFocus call={rollBack} onDone={() => navigate(fileUrl())}>
                 {words.file.rollbackButton}
               </CallButton>
-              <button type="button" className="plain" onClick={() => setIsConfirming(false)}>
+              <button type="button" className="plain" onClick={() => setSeenVersion(null)}>
                 {words.file.cancel}
               </button>
             </>

@@ -1,16 +1,19 @@
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { errorMessage } from "../api/calls";
-import { getDraft, storeDraft } from "../api/drafts";
+import { isEditConflict, type StoredFile } from "../api/file";
 import * as api from "../api/picks";
 import type { RuleFault, Service } from "../api/records";
-import { ensureDraft, relocateFaults, type RulesDraft } from "../model/rules";
+import { toFileText } from "../model/lineEndings";
+import { relocateFaults } from "../model/rules";
 import { useWords } from "../words";
 import { TextAreaEditor, selectLine } from "./TextAreaEditor";
 import { ErrorMessage } from "./ErrorMessage";
+import { MergeNotice } from "./MergeNotice";
 import { PickHead } from "./PickHead";
 import { PickRow, hasSeveralInstances } from "./PickRow";
 import { PICKS_URL } from "./route";
-import { usePolled } from "./usePolled";
+import { useDraft } from "./useDraft";
+import { useStoredFile } from "./useStoredFile";
 
 const EDITOR_ID = "rules";
 const EXAMPLE = `rules:
@@ -27,7 +30,7 @@ const EXAMPLE = `rules:
  */
 export function RulesPage({ services, canEdit }: { services: readonly Service[]; canEdit: boolean }) {
   const words = useWords();
-  const { value, failure } = usePolled("rules", api.fetchRules, 0);
+  const { stored, failure, reload } = useStoredFile(api.fetchRules, canEdit);
   return (
     <main>
       <div className="rules">
@@ -35,13 +38,8 @@ export function RulesPage({ services, canEdit }: { services: readonly Service[];
           <h2>{words.picks.rulesTitle}</h2>
           <p className="quiet">{words.picks.rulesHelp}</p>
         </div>
-        {value ? (
-          <Rules stored={value} services={services} canEdit={canEdit} />
-        ) : (
-          <p className={failure ? "bad" : "quiet"} role={failure ? "alert" : undefined}>
-            {failure ?? words.loading}
-          </p>
-        )}
+        {stored ? <Rules stored={stored} reload={reload} services={services} canEdit={canEdit} /> : !failure && <p className="quiet">{words.loading}</p>}
+        <ErrorMessage text={failure} />
         <p>
           <a className="link" href={PICKS_URL}>
             {words.picks.back}
@@ -57,40 +55,35 @@ interface Validation {
   faults: readonly RuleFault[];
 }
 
-function Rules({ stored, services, canEdit }: { stored: api.Rules; services: readonly Service[]; canEdit: boolean }) {
+function Rules({ stored, reload, services, canEdit }: { stored: api.Rules & StoredFile; reload: () => Promise<void>; services: readonly Service[]; canEdit: boolean }) {
   const words = useWords();
   const { count } = words.format;
-  const [initialDraft] = useState(() => ensureDraft(getDraft<RulesDraft>(EDITOR_ID), stored.text));
-  // The stored rules on which the user's text is based. A draft stores this text as `known`.
-  const [baseText, setBaseText] = useState(initialDraft.known);
-  const [text, setText] = useState(initialDraft.text);
-  const [validation, setValidation] = useState<Validation>(stored);
+  const editing = useDraft("log rules", stored, canEdit);
+  const { draft, isUnchanged, unresolved, update } = editing;
+  const { base, text } = draft;
+  const [lastValidation, setValidation] = useState<Validation | null>(null);
+  const validation = lastValidation ?? stored;
   const [dryRunResult, setDryRunResult] = useState<api.RuleTrial | null>(null);
-  // Rules that another user has saved meanwhile. The first attempt to save only reports the conflict, and a second attempt overwrites them.
-  const [conflictingText, setConflictingText] = useState<string | null>(null);
   const [runningAction, setRunningAction] = useState<"" | "trying" | "saving">("");
-  const [notice, setNotice] = useState("");
+  const [savedText, setSavedText] = useState<string | null>(null);
+  const notice = savedText === text ? words.picks.saved : "";
   const [failure, setFailure] = useState("");
   const faults = relocateFaults(validation.faults, validation.text, text);
-  /** The latest stored version of the rules that the user has been told about. */
-  const lastSeenText = conflictingText ?? baseText;
-  useEffect(() => storeDraft(EDITOR_ID, text === lastSeenText ? null : { text, known: baseText }), [text, lastSeenText, baseText]);
 
-  const onChange = (next: string) => {
-    setText(next);
-    setNotice("");
-  };
+  const onChange = (next: string) => update({ text: next });
   const runAction = async (action: typeof runningAction, call: () => Promise<void>) => {
     if (runningAction) return;
     setRunningAction(action);
-    setNotice("");
+    setSavedText(null);
     setFailure("");
     setDryRunResult(null);
     try {
       await call();
     } catch (error) {
-      setFailure(errorMessage(error));
+      // An edit conflict needs no message, because the reload reveals it.
+      if (!isEditConflict(error)) setFailure(errorMessage(error));
     }
+    if (action === "saving") await reload();
     setRunningAction("");
   };
   const showFaults = (faults: readonly RuleFault[]) => {
@@ -105,24 +98,17 @@ function Rules({ stored, services, canEdit }: { stored: api.Rules; services: rea
     });
   const save = () =>
     runAction("saving", async () => {
-      const { text: storedText } = await api.fetchRules();
-      if (storedText !== lastSeenText) {
-        setConflictingText(storedText);
-        return;
-      }
-      const result = await api.saveRules(text);
+      // A worker on an earlier release checks no version.
+      if (base.version === null && (await api.fetchRules()).text !== base.text) return;
+      update({ sent: text });
+      const result = await api.saveRules(toFileText(text, editing.format), base.version);
       showFaults(result.faults);
-      if (!result.saved) return;
-      // Update the draft directly, because the user may have left the page. Keep anything typed since the save started.
-      const draft = getDraft<RulesDraft>(EDITOR_ID);
-      storeDraft(EDITOR_ID, draft && draft.text !== text ? { ...draft, known: text } : null);
-      setConflictingText(null);
-      setBaseText(text);
-      setNotice(words.picks.saved);
+      if (result.saved) setSavedText(text);
     });
 
   return (
     <>
+      <MergeNotice {...editing} />
       <TextAreaEditor
         id={EDITOR_ID}
         label={words.picks.rules}
@@ -142,34 +128,17 @@ function Rules({ stored, services, canEdit }: { stored: api.Rules; services: rea
           <button type="button" className="plain" disabled={runningAction !== ""} onClick={() => void dryRun()}>
             {words.picks.tryRules}
           </button>
-          <button type="button" disabled={runningAction !== "" || text === lastSeenText} onClick={() => void save()}>
+          <button type="button" disabled={runningAction !== "" || isUnchanged || unresolved !== null} onClick={() => void save()}>
             {words.picks.save}
           </button>
           <span role="status">
             {runningAction === "trying"
               ? words.picks.trying
-              : notice || [faults.length > 0 && words.picks.faults(faults.length), text !== lastSeenText && words.picks.unsaved].filter(Boolean).join(" ")}
+              : notice || [faults.length > 0 && words.picks.faults(faults.length), !isUnchanged && words.picks.unsaved].filter(Boolean).join(" ")}
           </span>
         </p>
       )}
       <ErrorMessage text={failure} />
-      {conflictingText !== null && (
-        <p className="act" role="alert">
-          <span>{words.picks.changedMeanwhile}</span>
-          <button
-            type="button"
-            className="plain"
-            onClick={() => {
-              setBaseText(conflictingText);
-              setText(conflictingText);
-              setValidation({ text: conflictingText, faults: [] });
-              setConflictingText(null);
-            }}
-          >
-            {words.picks.takeTheirs}
-          </button>
-        </p>
-      )}
       {dryRunResult && (
         <section className="tried" aria-label={words.picks.tryRules}>
           <p role="status">{words.picks.wouldPick(dryRunResult.picks.length, count(dryRunResult.picks.length), count(dryRunResult.lines))}</p>

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import * as api from "../api/calls";
 import type { LogLine } from "../api/records";
 import { watchLines } from "../api/watch";
-import { toSearchQuery, type LineSearch } from "../model/search";
+import { toApiQuery, toSearchQuery, type LineSearch } from "../model/search";
 import { catchUp, isFull, EMPTY_BUFFER, withNewer, withOlder, type LogBuffer } from "../model/logBuffer";
 import { deviceNow } from "../words/plantTime";
 import { useTabVisible } from "./useTabVisible";
@@ -48,7 +48,7 @@ const timeAfterOldest = ({ chunks }: LogBuffer) => new Date(Date.parse(chunks[0]
 /** Loads the newest log lines that match a search, appends new ones live, and loads older ones on demand. */
 export function useLines(search: LineSearch) {
   const [restartCount, setRestartCount] = useState(0);
-  const query = toSearchQuery(search);
+  const query = toApiQuery(search);
   // Identifies the search and its restarts. A stored state with another key is outdated.
   const key = `${restartCount} ${query}`;
   const [storedState, setStoredState] = useState(() => initialState(key));

@@ -1,13 +1,13 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { errorMessage } from "../api/calls";
-import { fetchStoredFile, type StoredFile } from "../api/file";
+import type { StoredFile } from "../api/file";
 import { useTabVisible } from "./useTabVisible";
 
 /** How often to check whether someone else has changed the file. */
 const POLL_INTERVAL_MS = 10_000;
 
-interface StoredFileState {
-  stored: StoredFile | null;
+interface StoredFileState<File> {
+  stored: File | null;
   /** The error message if the last request failed, otherwise empty. */
   failure: string;
   /** Reloads the file immediately. */
@@ -15,18 +15,18 @@ interface StoredFileState {
 }
 
 /**
- * Polls the services.yml stored on the device. The text includes secrets only for users who may change it, so a change of `canEdit` reloads
+ * Polls a file that is stored on the device. services.yml includes secrets only for users who may change it, so a change of `canEdit` reloads
  * the file.
  */
-export function useStoredFile(canEdit: boolean): StoredFileState {
-  const [state, setState] = useState<Omit<StoredFileState, "reload">>({ stored: null, failure: "" });
+export function useStoredFile<File extends StoredFile>(fetchFile: () => Promise<File>, canEdit: boolean): StoredFileState<File> {
+  const [state, setState] = useState<Omit<StoredFileState<File>, "reload">>({ stored: null, failure: "" });
   const isTabVisible = useTabVisible();
   // Numbers the requests, so that a late response can't overwrite a newer one.
   const latestRequestId = useRef(0);
   const reload = useCallback(async () => {
     const requestId = ++latestRequestId.current;
     try {
-      const stored = await fetchStoredFile();
+      const stored = await fetchFile();
       if (requestId === latestRequestId.current) {
         setState(({ stored: previous }) => ({ stored: previous?.text === stored.text && previous.version === stored.version ? previous : stored, failure: "" }));
       }
@@ -34,7 +34,7 @@ export function useStoredFile(canEdit: boolean): StoredFileState {
       const failure = errorMessage(error);
       if (requestId === latestRequestId.current) setState((previous) => ({ ...previous, failure }));
     }
-  }, []);
+  }, [fetchFile]);
   useEffect(() => {
     if (!isTabVisible) return;
     const initialTimer = window.setTimeout(() => void reload());

@@ -30,12 +30,12 @@ export const fileInEnglish = {
   endsEverything: "This file stops every running microservice.",
   endAll: "Stop them all and apply",
 
-  changedMeanwhile: "Somebody else has changed the file meanwhile.",
-  compareBoth: "Compare both texts",
-  comparing: "Lines marked − are from the other user's version. Choose a version for each difference, then apply.",
+  merged: "The file has changed meanwhile. The text below has both those changes and yours. It is not in effect yet.",
+  conflictAt: (line: number, more: number) => `Somebody else has changed the same lines meanwhile. Choose a version for line ${line}.${more > 0 ? ` Further conflicts: ${more}.` : ""}`,
+  noLines: "(no lines)",
   keepMine: "Keep mine",
   takeTheirs: "Take theirs",
-  takeAllTheirs: "Accept all their changes",
+  keepBoth: "Keep both",
 
   faults: "Errors",
   fault: (line: string, message: string, hint: string) => `Line ${line}: ${message}${hint && ` (${hint})`}`,
@@ -105,12 +105,12 @@ export const fileInJapanese: typeof fileInEnglish = {
   endsEverything: "このファイルは、現在動いているすべてのマイクロサービスを終了します。",
   endAll: "すべて終了して適用",
 
-  changedMeanwhile: "その間に、ほかの人がファイルを変更しました。",
-  compareBoth: "両方のテキストを比べる",
-  comparing: "−の行は相手のものです。違いごとに選んでから適用してください。",
+  merged: "その間にファイルが変更されました。下のテキストには、その変更とあなたの変更の両方が入っています。まだ反映されていません。",
+  conflictAt: (line, more) => `その間に、ほかの人が同じ行を変更しました。${line}行目に使う内容を選んでください。${more > 0 ? `競合はほかに${more}件あります。` : ""}`,
+  noLines: "（行なし）",
   keepMine: "自分の行を残す",
   takeTheirs: "相手の行を使う",
-  takeAllTheirs: "すべて相手のものにする",
+  keepBoth: "両方を残す",
 
   faults: "問題",
   fault: (line, message, hint) => `${line}行目: ${message}${hint && ` (${hint})`}`,

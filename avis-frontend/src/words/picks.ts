@@ -159,8 +159,6 @@ export const picksInEnglish = {
   save: "Save",
   saved: "Saved. The rules apply from now on.",
   unsaved: "Not saved yet.",
-  changedMeanwhile: "Somebody else has changed the rules meanwhile. Saving again overwrites their changes.",
-  takeTheirs: "Show theirs",
 };
 
 export const picksInJapanese: typeof picksInEnglish = {
@@ -223,6 +221,4 @@ export const picksInJapanese: typeof picksInEnglish = {
   save: "保存",
   saved: "保存しました。今から有効です。",
   unsaved: "まだ保存されていません。",
-  changedMeanwhile: "その間にほかの人がルールを変更しました。もう一度保存すると、その変更を上書きします。",
-  takeTheirs: "その変更を表示",
 };
