@@ -32,7 +32,8 @@ export interface EdgeLine {
   reversedPath: string;
   /** The SVG path of the arrowhead at the target. */
   arrowPath: string;
-  label: { x: number; y: number; isSteep: boolean };
+  /** The position of the rate. On a steep edge it is above the middle: on the left if the edge rises, and otherwise on the right. */
+  label: { x: number; y: number; isSteep: boolean; isRising?: boolean };
   /** The centre of the connection keys: on a steep edge, below a backward one, and otherwise above. `busyY` leaves space for the rate. */
   keyLabel: Position & { busyY: number };
   area: Area;
@@ -71,6 +72,7 @@ export function lineOf({ points, isBackward }: EdgeRoute, columns: ColumnWidths)
   });
   const [from, to] = [positions[0] as Position, positions[1] as Position];
   const isSteep = Math.abs(to.y - from.y) > 24;
+  const isRising = to.y < from.y;
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const keyY = middle.y + (isSteep ? 0 : isBackward ? 17 : -17);
   return {
@@ -78,7 +80,7 @@ export function lineOf({ points, isBackward }: EdgeRoute, columns: ColumnWidths)
     reversedPath: pathThrough([...positions].reverse()),
     arrowPath: arrowAt(positions.at(-1) as Position, isBackward ? -1 : 1, 0),
     keyLabel: { x: middle.x, y: keyY, busyY: isSteep || isBackward ? keyY : keyY - 20 },
-    label: isSteep ? { x: middle.x + 12, y: middle.y + (to.y > from.y ? -14 : 26), isSteep } : { x: middle.x, y: middle.y - 12, isSteep },
+    label: isSteep ? { x: middle.x + (isRising ? -12 : 12), y: middle.y - 14, isSteep, isRising } : { x: middle.x, y: middle.y - 12, isSteep },
     area: areaOf(positions),
   };
 }

@@ -59,7 +59,7 @@ export function FlowPage({ flow, selectedId, services, acrossDevices, now, logLa
       <div className="flow">
         <p className="where">
           <b>
-            {words.flow} <span className="mono">{flow.slice(0, 8)}</span>
+            {words.flow} <span className="mono">{flow}</span>
           </b>
           {firstHop && <span className="quiet">{words.flowStart(firstHop.service === MANUAL_SENDER ? "" : firstHop.service, words.format.timestamp(timeline.startAt))}</span>}
           <a className="link" href={backUrl}>

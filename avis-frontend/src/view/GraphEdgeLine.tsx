@@ -42,6 +42,7 @@ interface RateProps {
   y: number;
   /** Whether the edge is steep. The label is then beside the edge instead of above it. */
   isSteep: boolean;
+  isRising?: boolean;
   /** The formatted rate, so that the label renders again only when its text changes. */
   text: string;
 }
@@ -49,9 +50,9 @@ interface RateProps {
 /**
  * Renders an edge's rate label. It is HTML because changing text inside the SVG lays out all edges again, which takes 80 ms for 400 edges.
  */
-export const Rate = memo(function Rate({ x, y, isSteep, text }: RateProps) {
+export const Rate = memo(function Rate({ x, y, isSteep, isRising, text }: RateProps) {
   return (
-    <span className={isSteep ? "rate beside" : "rate"} style={{ left: x, top: y }}>
+    <span className={isRising ? "rate before" : isSteep ? "rate beside" : "rate"} style={{ left: x, top: y }}>
       {text}
     </span>
   );

@@ -97,6 +97,7 @@ export function SendPage({ services, requestedService, canEdit }: SendPageProps)
           <p className="quiet">{words.sendHelp}</p>
         </div>
         {receivers.length === 0 && services && <p>{words.noService}</p>}
+        {receivers.length > 0 && !canEdit && <p>{words.sendReadOnly}</p>}
         {receivers.length > 0 && canEdit && (
           <>
             <div className="row">
