@@ -7,6 +7,7 @@ camera's usual scene, which it learns. The scene is stored for each URL, so that
 import os
 import time
 import zlib
+from dataclasses import replace
 from pathlib import Path
 from typing import NotRequired, TypedDict
 
@@ -25,6 +26,8 @@ from readymade.retry import Backoff, TryLater
 from readymade.scene_file import load_and_autosave
 from readymade.service import Service
 from readymade.settings import load
+from readymade.stillness import STREAM_FIELD
+from still_frames import AGE_FIELD, StillFrames
 from video_source import Frame, Source
 
 JPEG_QUALITY = 90
@@ -38,6 +41,7 @@ class CameraSettings(TypedDict):
     pixels: int  # maximum length of a frame's longer side
     maxAge: int  # seconds from the start of its flow within which a kanban still gets a frame
     plain: bool  # whether the scene may be featureless, which turns off the check for a covered lens
+    skipStill: bool  # whether the stream repeats its last JPEG while the scene is still
 
 
 class Camera:
@@ -71,13 +75,17 @@ class Camera:
         service, drop_log = self._service, Seldom()
         # The window limits how many frames the next services (the readers) may have unfinished.
         window = PayloadWindow(service.here, "frame", FRAMES_PER_READER * reader_count())
+        still_frames = StillFrames(self._jpeg) if self._settings["skipStill"] else None
         while not service.stopping.is_set():
             if not (frame := self.source.take(POLL_INTERVAL_SECONDS)):
                 continue
             self._rate.count(has_room := window.has_room(), time.monotonic(), window.last_freed_at)
             if has_room:
+                # Start the flow first. `track` goes by the flow's time, which must not depend on whether the frame is encoded.
+                kanban = incoming.first_kanban(service.here, self._metadata(frame))
+                jpeg, fields = still_frames.next(frame) if still_frames else (self._jpeg(frame), {})
                 try:
-                    kanban = window.attach(incoming.first_kanban(service.here, self._metadata(frame)), self._jpeg(frame))
+                    kanban = window.attach(replace(kanban, metadata={**kanban.metadata, **fields}), jpeg)
                 except OSError as error:
                     drop_log.warning("frames are dropped, because they could not be stored in the cache or on disk: %s", error)
                 else:
@@ -94,7 +102,9 @@ class Camera:
             if (frame := self.source.take_fresh(since, min(remaining, POLL_INTERVAL_SECONDS))) and time.monotonic() <= deadline:
                 if self._frame_check.claim(frame.picture, frame.keyframe):
                     jpeg = aion.Payload(self._jpeg(frame), readers=reader_count())
-                    work.finish({**self._metadata(frame), **work.kanban.metadata}, success=True, payloads={"frame": jpeg})
+                    # The trigger may stem from a stream with `skipStill`, whose fields would let `model` skip this frame.
+                    given = {name: value for name, value in work.kanban.metadata.items() if name not in (STREAM_FIELD, AGE_FIELD)}
+                    work.finish({**self._metadata(frame), **given}, success=True, payloads={"frame": jpeg})
                     return
                 self._service.stopping.wait(RETRY_PAUSE_SECONDS)
                 since, saw_unusable_frame = time.monotonic(), True

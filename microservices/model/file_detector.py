@@ -12,6 +12,7 @@ from PIL import Image
 from providers import Runtime
 from readymade.retry import one_line
 from settings import ModelSettings
+from still_scene import StillScene
 from tiles import merge_boxes, tiles, without_parts
 from zones import Point
 
@@ -35,11 +36,16 @@ class FileDetector:
             raise UnusableModelError(f"can't be opened: {one_line(error)}; use a detector that is exported to ONNX") from None
         self.labels = self._detector.labels
 
-    def __call__(self, picture: Image.Image) -> dict[str, Any]:
+    def __call__(self, picture: Image.Image, scene: StillScene | None = None) -> dict[str, Any]:
+        """Returns the field `boxes`. With the `scene` of the picture's camera, examines only the parts that have changed."""
         # The detector scales its input down, which loses small objects. So search both the whole picture and enlarged sections (tiles) of
         # the watched zone, and merge the results.
-        by_tile = {tile: self._find(picture.crop(tile)) for tile in tiles(picture.size, (self._detector.width, self._detector.height), self._zone)}
-        found, looks = merge_boxes(self._find(picture), by_tile, picture.size)
+        parts = tiles(picture.size, (self._detector.width, self._detector.height), self._zone)
+        if scene:
+            whole, *in_tiles = scene.find(picture, [(0, 0, *picture.size), *parts], self._find)
+        else:
+            whole, in_tiles = self._find(picture), [self._find(picture.crop(tile)) for tile in parts]
+        found, looks = merge_boxes(whole, dict(zip(parts, in_tiles, strict=True)), picture.size)
         rows, _ = best_rows(found, self._min_score)
         rows = without_parts(rows, found, looks, self._min_score)
         corners, labels = np.clip(found.corners, 0, 1), self.labels

@@ -7,7 +7,8 @@ import os
 import time
 import uuid
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any
 
 import aion
@@ -22,6 +23,29 @@ LIVE_SECONDS = 10  # how long the cache keeps a picture for the web page
 MAX_STREAMED = 64  # payloads kept for a next service that lags behind the others
 
 
+@dataclass
+class Examined:
+    """A picture with the model's result. A still camera repeats its picture, so everything that derives from it is computed only once."""
+
+    data: bytes
+    image: Image.Image
+    result: dict[str, Any]
+    has_no_objects: bool
+    """Whether a detector has found nothing, not even outside its zone."""
+    shapes: Sequence[Shape]
+
+    @cached_property
+    def snapshot(self) -> bytes:
+        """A JPEG with the boxes, zones and lines."""
+        return snapshot(self.image, self.result.get("boxes", ()), self.shapes)
+
+    @cached_property
+    def is_blank(self) -> bool:
+        """Whether the picture is one uniform shade of grey, as with a covered or overexposed lens."""
+        shades = self.image.reduce(max(min(self.image.size) // 48, 1)).tobytes()
+        return max(shades) - min(shades) <= 8
+
+
 class OutgoingPayloads:
     """Prepares the outgoing payloads.
 
@@ -29,13 +53,13 @@ class OutgoingPayloads:
     alarms belong on disk. They go to a file only if Redis does not take them.
     """
 
-    def __init__(self, here: aion.Environment, shapes: Sequence[Shape]) -> None:
-        self._shapes, self._write_log = shapes, Seldom()
+    def __init__(self, here: aion.Environment) -> None:
+        self._write_log = Seldom()
         self._sent = SentPayloads(replace(here, in_memory=(("default", True),)))
         self._streamed: list[aion.PayloadReference] = []
 
-    def for_output(self, work: aion.Work, image: Image.Image | None, result: dict[str, Any]) -> dict[str, payloads.Given]:
-        """Returns the payloads for one output. `image` is the picture that gave this result."""
+    def for_output(self, work: aion.Work, examined: Examined | None) -> dict[str, payloads.Given]:
+        """Returns the payloads for one output. `examined` is its picture, if the input is one."""
         count = reader_count()
         outgoing: dict[str, payloads.Given] = {}
         for name, reference in work.payloads.items():
@@ -47,9 +71,9 @@ class OutgoingPayloads:
                 data = work.payload(name)
                 outgoing[name] = self._write(work, data) if work.here.in_memory or is_streamed(work) else aion.Payload(data, readers=count)
         # AION sets this variable if the results lead to an alarm rule.
-        if image and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
+        if examined and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
             try:
-                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, snapshot(image, result.get("boxes", ()), self._shapes))
+                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, examined.snapshot)
             except OSError as error:
                 self._write_log.warning("alarms get no snapshot, because it could not be stored in the cache or on disk: %s", error)
         return outgoing
@@ -72,18 +96,18 @@ class OutgoingPayloads:
 class LivePicture:
     """Shows the frames on AION's web page, through the cache keys that LiveFrames.java reads. Stores nothing while nobody watches."""
 
-    def __init__(self, here: aion.Environment, shapes: Sequence[Shape]) -> None:
-        self._instance, self._cache, self._shapes = f"{here.service}_{here.number}", aion.Cache(here), shapes
+    def __init__(self, here: aion.Environment) -> None:
+        self._instance, self._cache = f"{here.service}_{here.number}", aion.Cache(here)
         self._next_check_at = 0.0
 
-    def show(self, image: Image.Image, boxes: Sequence[dict[str, Any]]) -> None:
+    def show(self, examined: Examined) -> None:
         """Stores the picture if somebody watches. Blocks on the cache."""
         if time.monotonic() < self._next_check_at:
             return
         try:
             if self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
                 # The metadata is empty, because the boxes are part of the picture.
-                value = f"{uuid.uuid4()}\n{{}}\n".encode() + snapshot(image, boxes, self._shapes)
+                value = f"{uuid.uuid4()}\n{{}}\n".encode() + examined.snapshot
                 self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", LIVE_SECONDS)
             else:
                 self._next_check_at = time.monotonic() + 1
@@ -95,9 +119,3 @@ def is_streamed(work: aion.Work) -> bool:
     """Returns whether the frame comes from a camera's continuous stream, in which case a newer frame will follow."""
     # A streamed frame is the first kanban of its flow. A frame that another kanban requested is not.
     return "camera" in work.kanban.metadata and work.flow == work.id
-
-
-def is_blank(image: Image.Image) -> bool:
-    """Returns whether the picture is one uniform shade of grey, as with a covered or overexposed lens."""
-    shades = image.reduce(max(min(image.size) // 48, 1)).tobytes()
-    return max(shades) - min(shades) <= 8

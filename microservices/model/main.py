@@ -3,6 +3,7 @@
 import contextlib
 import logging
 import os
+import time
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -19,9 +20,8 @@ from estimator import Estimator
 from expectations import Expectations
 from file_detector import FileDetector
 from files import UnusableModelError
-from frames import LivePicture, OutgoingPayloads, is_blank, is_streamed
+from frames import Examined, LivePicture, OutgoingPayloads, is_streamed
 from network import Network
-from PIL import Image
 from providers import Runtime
 from readings import ReadingsTask
 from readymade import template
@@ -30,11 +30,14 @@ from readymade.payload_window import PAYLOAD_KEEP_SECONDS
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
+from readymade.stillness import STREAM_FIELD
 from settings import ModelSettings
+from still_scene import StillScene
 
 LIBRARY_MIB = 200  # MiB that the libraries use without a model
 BLANK_FAULT = "the picture is blank, so the model gives no result; check the camera's lens and the light"
 MAX_CORNERS = 100  # per zone, as in settings.json
+FORGET_STREAM_SECONDS = 10  # a stream without a new picture for so long has ended, because cameras refresh theirs sooner
 
 log = logging.getLogger("model")
 
@@ -48,9 +51,10 @@ class Inference:
         self._has_logged_skipping, self._skip_log = False, Seldom()
         self._zone = zones.points(settings.get("zone", ""), "zone", 0, MAX_CORNERS)
         expectations = Expectations()
-        shapes = [("", self._zone), *expectations.shapes]
-        self._payloads = OutgoingPayloads(service.here, shapes)
-        self._live = LivePicture(service.here, shapes) if expectations.is_tracked else None
+        self._shapes = [("", self._zone), *expectations.shapes]
+        self._streams: dict[str, tuple[StillScene, Examined, float]] = {}  # with `skipStill`: the last picture, and when it was examined
+        self._payloads = OutgoingPayloads(service.here)
+        self._live = LivePicture(service.here) if expectations.is_tracked else None
         self._blank_sources: set[str] = set()  # the senders whose latest picture was blank
         self.runtime = Runtime(settings["provider"], settings["threads"], service.here.data_path / "engines")
         self.task = "readings" if "fields" in settings else "detecting" if "file" in settings else files.task_of(files.config_of(path))
@@ -120,32 +124,29 @@ class Inference:
             # No service follows, so drop the payload references, which makes the client library delete the payloads. The `browser`
             # connector waits for that before it captures more frames.
             metadata.pop(MEMBER, None)
-        for result, file_list, image in self._results(work):
-            if image and self._check_blank(work, image, result):
+        for result, file_list, examined in self._results(work):
+            if examined and self._check_blank(work, examined):
                 continue
-            if self._zone:  # An object's position is the bottom centre of its box, kept just inside the picture's lower edge.
-                feet = (((box["box"][0] + box["box"][2]) / 2, min(box["box"][3], 0.9999)) for box in result["boxes"])
-                result["boxes"] = [box for box, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
-            if image and self._live:
-                self._live.show(image, result.get("boxes", ()))
-            outgoing = {} if is_last_service else self._payloads.for_output(work, image, result)
+            if examined and self._live:
+                self._live.show(examined)
+            outgoing = {} if is_last_service else self._payloads.for_output(work, examined)
             work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path, payloads=outgoing)
         # Dead-letter a kanban whose pictures were all blank, unless it is from a camera, whose frames would flood the dead-letter queue.
         if self._blank_sources and not work.outputs and "camera" not in metadata:
             raise aion.GiveUp(BLANK_FAULT)
 
-    def _check_blank(self, work: aion.Work, image: Image.Image, result: dict[str, Any]) -> bool:
+    def _check_blank(self, work: aion.Work, examined: Examined) -> bool:
         """Returns whether to withhold the result because the picture is blank. Such a result could wrongly clear an alarm.
 
         Also updates `_blank_sources`. A classifier's result is withheld only for a camera's frame. A classifier of other pictures may be
         meant to recognize blank ones.
         """
-        could_clear_alarm = result.get("boxes") == [] or ("label" in result and "camera" in work.kanban.metadata)
-        should_withhold = could_clear_alarm and is_blank(image)
+        could_clear_alarm = examined.has_no_objects or ("label" in examined.result and "camera" in work.kanban.metadata)
+        should_withhold = could_clear_alarm and examined.is_blank
         self._blank_sources = self._blank_sources | {work.sender} if should_withhold else self._blank_sources - {work.sender}
         return should_withhold
 
-    def _results(self, work: aion.Work) -> Iterator[tuple[dict[str, Any], tuple[str, ...], Image.Image | None]]:
+    def _results(self, work: aion.Work) -> Iterator[tuple[dict[str, Any], tuple[str, ...], Examined | None]]:
         """Yields, for each input in the kanban, the model's result, the files to forward, and the picture if the input is one."""
         if self.task == "readings":
             if result := self._run(work):
@@ -155,8 +156,30 @@ class Inference:
             yield self._run(template.fill(self._settings["text"], work)), tuple(work.kanban.file_list), None
             return
         for data, file_list in inputs(work, self._settings.get("payload")):
-            image = None if self.task == "speech to text" else picture(data)
-            yield self._run(image or self._pieces(data, work)), file_list, image
+            examined = None if self.task == "speech to text" else self._examine_if_new(work, data)
+            yield examined.result if examined else self._run(self._pieces(data, work)), file_list, examined
+
+    def _examine_if_new(self, work: aion.Work, data: bytes) -> Examined:
+        """Examines a picture, unless its camera has `skipStill` and repeats the last one."""
+        stream, _, period = str(work.kanban.metadata.get(STREAM_FIELD, "")).partition("/")
+        if not period:
+            return self._examine(data, None)
+        scene, examined, _ = self._streams.get(stream) or (StillScene(), None, 0)
+        if examined is None or examined.data != data or scene.period != period:
+            scene.period, now = period, time.monotonic()
+            examined = self._examine(data, scene)
+            self._streams = {name: kept for name, kept in self._streams.items() if now - kept[2] < FORGET_STREAM_SECONDS}
+            self._streams[stream] = scene, examined, now
+        return examined
+
+    def _examine(self, data: bytes, scene: StillScene | None) -> Examined:
+        image = picture(data)
+        result = self._run(image, scene) if isinstance(self._run, FileDetector) else self._run(image)
+        has_no_objects = result.get("boxes") == []
+        if self._zone:  # An object's position is the bottom centre of its box, kept just inside the picture's lower edge.
+            feet = (((box["box"][0] + box["box"][2]) / 2, min(box["box"][3], 0.9999)) for box in result["boxes"])
+            result["boxes"] = [box for box, foot in zip(result["boxes"], feet, strict=True) if zones.inside(foot, self._zone)]
+        return Examined(data, image, result, has_no_objects, self._shapes)
 
     def _is_too_old(self, work: aion.Work) -> bool:
         """Returns whether the kanban is older than `maxAge`. A dry run (`trial`) replays old kanban, so it skips none."""
