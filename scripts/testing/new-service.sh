@@ -27,6 +27,28 @@ test_new_service_runs_in_each_language() {
     tail -n 5 "$state"/home/run/*/output.log >>"$own/said" 2>&1 || true
     bad "$(cat "$own/said")"
   }
+  ships_to_a_worker "$folder" "${able[@]}"
+}
+
+# ships_to_a_worker FOLDER LANGUAGE...: runs the same pipeline on a worker that can neither build nor download.
+ships_to_a_worker() {
+  local folder=$1 master=$work/state-ship-office worker=$work/state-ship-gate device=$own/device tool ports worker_ports
+  mkdir -p "$device/bin" "$device/.config/pip"
+  for tool in mvn go; do ln -s /bin/false "$device/bin/$tool"; done
+  echo offline=true >"$device/.npmrc"
+  printf '[global]\nno-index = true\n' >"$device/.config/pip/pip.conf"
+  printf 'deviceName: gate\nmicroservices: {}\n' >"$device/services.yml"
+  printf 'deviceName: office\nmicroservices: {}\n' >"$folder/services.yml"
+  { echo "deviceName: office" && pipeline "${@:2}" | sed 's/^    always: yes/&\n    startup: yes\n    targetNode: gate/'; } >"$folder/shipped.yml"
+  ports=$(free_base)
+  until worker_ports=$(free_base) && [ "$worker_ports" != "$ports" ]; do :; done
+  "$here/run" --state "$master" --ports "$ports" --services "$folder/services.yml" -- \
+    env MASTER_PATH="$PATH" MASTER_HOME="$HOME" PATH="$device/bin:$PATH" HOME="$device" \
+    "$here/run" --state "$worker" --ports "$worker_ports" --services "$device/services.yml" -- \
+    bash "$here/testing/new-service-shipped.sh" "$folder" "$master" $((ports + 12)) >"$own/said" 2>&1 || {
+    tail -n 5 "$worker"/home/run/*/output.log >>"$own/said" 2>&1 || true
+    bad "$(cat "$own/said")"
+  }
 }
 
 # made_ready LANGUAGE FOLDER: whether there is a microservice in it, whose test has passed; else `why` says why not.

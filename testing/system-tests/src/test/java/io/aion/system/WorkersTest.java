@@ -155,9 +155,9 @@ class WorkersTest {
                                 master,
                                 file
                                         + "  broken: {command: [/bin/false], startup: yes, always: yes, targetNode: press-*}\n")
-                        .exits(0)
+                        .exits(5)
                         .err())
-                .contains("gets its configuration in a later step", "aionctl rollout status");
+                .contains("broken: can't start", "gets its configuration in a later step", "aionctl rollout status");
         soon().until(() -> !master.get("/api/rollout").path("state").asString().equals("running"));
 
         assertThat(master.aionctl()

@@ -17,7 +17,7 @@ public final class ApplyCommand extends FileCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        fileReplacement.run(env(), api, prepareChange(api), false, "applied");
+        fileReplacement.run(env(), api, prepareChange(api, fileReplacement.build()), false, "applied");
         return ExitCode.OK;
     }
 }

@@ -12,7 +12,7 @@ public final class DiffCommand extends FileCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        return prepareChange(api)
+        return prepareChange(api, ProgramBuild.SKIP)
                         .submitAndPrint(api, "POST", "/api/file/diff", "no difference")
                         .hasChanges()
                 ? ExitCode.DIFFERENT

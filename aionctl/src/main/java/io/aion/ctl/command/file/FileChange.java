@@ -56,8 +56,8 @@ public final class FileChange {
      * Sends AION the list of the files that the services.yml refers to, without their content. The list is enough for a
      * dry run. A real change also needs {@link #uploadFiles}.
      */
-    void announceFiles(AionApi api) {
-        upload = folder.flatMap(localFolder -> FileUpload.announce(env, api, localFolder, yamlText));
+    void announceFiles(AionApi api, ProgramBuild build) {
+        upload = folder.flatMap(localFolder -> FileUpload.announce(env, api, localFolder, yamlText, build));
     }
 
     void uploadFiles(AionApi api) {

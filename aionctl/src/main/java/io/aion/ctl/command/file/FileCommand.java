@@ -36,7 +36,7 @@ abstract class FileCommand extends AionCommand {
      * <p>First checks the CSV lists of machines, tags and alarm limits, if the file was read from disk. An error in a
      * list refuses only a file with the setting {@code machines}, because earlier releases accepted any other file.
      */
-    FileChange prepareChange(AionApi api) {
+    FileChange prepareChange(AionApi api, ProgramBuild build) {
         String text = InputFile.read(env(), file, ExitCode.WRONG_FILE);
         String name = InputFile.displayName(file);
         Optional<Path> folder = file.equals("-")
@@ -52,7 +52,7 @@ abstract class FileCommand extends AionCommand {
             }
         }
         FileChange change = new FileChange(env(), output, name, text, folder);
-        change.announceFiles(api);
+        change.announceFiles(api, build);
         return change;
     }
 

@@ -5,6 +5,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.command.rollout.WorkerPartDelivery;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Replaces AION's services.yml, for {@code apply} and {@code rollback}. */
@@ -18,6 +19,14 @@ final class FileReplacement {
             description = "Skips the confirmation. In a terminal, aionctl asks you before it applies a file"
                     + " that stops every microservice of a device, or names a program that AION can't find.")
     private boolean skipConfirmation;
+
+    /** Set by scripts/run, because one broken program must not keep AION from starting. */
+    @Option(names = "--at-start", hidden = true)
+    private boolean isAtStart;
+
+    ProgramBuild build() {
+        return dryRun ? ProgramBuild.SKIP : isAtStart ? ProgramBuild.TRY : ProgramBuild.REQUIRE;
+    }
 
     /**
      * Asks for confirmation if necessary, sends the file, and prints the response.
@@ -45,7 +54,8 @@ final class FileReplacement {
         }
         if (!dryRun && !response.changedWorkers().isEmpty()) {
             // Wait for the connected workers to receive the services.yml files that the master generates for them.
-            WorkerPartDelivery.await(env, api, response.changedWorkers());
+            List<String> programs = rollback || isAtStart ? List.of() : response.newPrograms();
+            WorkerPartDelivery.await(env, api, response.changedWorkers(), programs);
         }
     }
 

@@ -146,6 +146,17 @@ public final class FileResponse {
         return body.items("workers").stream().map(worker -> worker.text("name")).toList();
     }
 
+    /** Returns the workers' microservices that are new (a change without a key), or have a new command or program. */
+    List<String> newPrograms() {
+        return body.items("workers").stream()
+                .flatMap(worker -> worker.items("changes").stream())
+                .filter(change -> change.text("subject").equals("microservice")
+                        && !change.text("kind").equals("REMOVED"))
+                .filter(change -> change.text("key").matches("|command|program .*"))
+                .map(change -> change.text("name"))
+                .toList();
+    }
+
     /**
      * Returns one line per change. In a fleet, changes are grouped by device, and workers with equal changes share a
      * group.

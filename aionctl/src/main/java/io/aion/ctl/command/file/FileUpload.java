@@ -11,6 +11,7 @@ import io.aion.programs.FolderListing;
 import io.aion.programs.ProgramManifest;
 import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.services.NamedFiles;
+import io.aion.services.split.OfflineFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -45,8 +46,10 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
     /**
      * Asks AION which paths the services.yml refers to, and sends a manifest of the local files at those paths. Returns
      * empty if there are no files, if AION uses this folder directly, or if AION is too old to accept uploads.
+     *
+     * <p>First builds the programs that are uploaded, or that AION sends from this folder to its workers.
      */
-    static Optional<FileUpload> announce(Env env, AionApi api, Path folder, String yamlText) {
+    static Optional<FileUpload> announce(Env env, AionApi api, Path folder, String yamlText, ProgramBuild build) {
         if (!FILE_REFERENCE_KEYS.matcher(yamlText).find()) {
             return Optional.empty();
         }
@@ -57,13 +60,25 @@ record FileUpload(Path folder, String manifestId, List<ProgramFile> missingFiles
         }
         Json references = api.parseJson(response);
         if (FileResponse.isSameFile(folder, Path.of(references.text("folder")))) {
+            // Parse only if necessary: loading the parser takes longer than the rest of the command.
+            if (yamlText.contains("targetNode")) {
+                OfflineFile parsed = OfflineFile.read(yamlText.getBytes(StandardCharsets.UTF_8), "", Set.of());
+                parsed.splitFile().workerParts().values().stream()
+                        .flatMap(part -> part.file().microservices().values().stream())
+                        .flatMap(service -> NamedFiles.ofProgram(service).stream())
+                        .distinct()
+                        .forEach(path -> build.run(env, folder.resolve(path)));
+            }
             return Optional.empty();
         }
         // Whatever the server asks for, upload a path only if each of its segments occurs in the user's services.yml.
-        ProgramManifest manifest = new ProgramManifest(references.items("paths").stream()
+        List<String> paths = references.items("paths").stream()
                 .map(Json::text)
                 .flatMap(NamedFiles::normalize)
                 .filter(path -> Arrays.stream(path.split("/")).allMatch(yamlText::contains))
+                .toList();
+        paths.forEach(path -> build.run(env, folder.resolve(path)));
+        ProgramManifest manifest = new ProgramManifest(paths.stream()
                 .flatMap(path -> listFiles(env, folder, path).stream())
                 .distinct()
                 .toList());

@@ -1,7 +1,7 @@
 FROM golang:1.26 AS build
 WORKDIR /app/{{name}}
 COPY . .
-RUN ./run --prepare
+RUN ./run --prepare && mv "bin/{{name}}-Linux-$(uname -m)" bin/{{name}}
 
 FROM scratch
 WORKDIR /app

@@ -14,6 +14,8 @@
 
   <properties>
     <java.version>17</java.version>
+    <!-- The same sources give the same jar, so devices do not download it again. -->
+    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
   <!-- AION's client. It is not on Maven Central. -->
