@@ -1853,7 +1853,7 @@ spec:
           timeoutSeconds: 5
         resources:
           limits:
-            memory: 320Mi
+            memory: 2048Mi
           requests:
             cpu: 50m
             memory: 160Mi

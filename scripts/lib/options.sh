@@ -3,4 +3,4 @@
 
 # The tuned flags of config/java/service.options; those that begin with -- every start needs.
 # shellcheck disable=SC2034 # for the caller
-all_in_one_options=$(grep '^-X' "$project/config/java/service.options" | paste -sd' ' -)
+all_in_one_options=$(grep '^-[XD]' "$project/config/java/service.options" | paste -sd' ' -)

@@ -18,7 +18,8 @@ spec:
             - {name: AION_API_ALLOWED_HOSTS, value: aion-statuskanban}
           resources:
             requests: {cpu: 50m, memory: 160Mi}
-            limits: {memory: 320Mi}
+            # The rules run here. Their heap is a quarter of this, as on a device with 2 GB.
+            limits: {memory: 2048Mi}
           volumeMounts:
             - {name: home, mountPath: /var/lib/aion/config, subPath: config, readOnly: true}
             - {name: home, mountPath: /var/lib/aion/token, subPath: token, readOnly: true}

@@ -42,6 +42,11 @@ public class CommonConfiguration {
     }
 
     @Bean
+    ProcessWatch processWatch() {
+        return new ProcessWatch();
+    }
+
+    @Bean
     ApiToken apiToken(AionHome home) {
         return ApiToken.readOrCreate(home);
     }

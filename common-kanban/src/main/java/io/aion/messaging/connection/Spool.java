@@ -33,6 +33,9 @@ public final class Spool {
      */
     private static final long ROLLOVER_BYTES = 8 << 20;
 
+    private static final long HEAP_LIMIT_BYTES =
+            Long.getLong("io.aion.spool.bytes", Runtime.getRuntime().maxMemory() / 48);
+
     private final long heapLimitBytes;
     private final Path folder;
     /**
@@ -45,9 +48,9 @@ public final class Spool {
     private @Nullable SpoolFile currentFile;
     private boolean hasWarned;
 
-    /** Creates a spool that uses 1/48 of the heap (2 MiB in AION's services) and the JVM's temporary folder. */
+    /** Creates a spool that uses 1/48 of the heap (a fixed size in AION's services) and the JVM's temporary folder. */
     public Spool() {
-        this(Runtime.getRuntime().maxMemory() / 48, Path.of(System.getProperty("java.io.tmpdir")));
+        this(HEAP_LIMIT_BYTES, Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     Spool(long heapLimitBytes, Path folder) {
