@@ -49,6 +49,10 @@ ready() {
   http_get "$actuator" "/actuator/health/$group" >/dev/null 2>&1
 }
 
+# ran_out_of_memory: succeeds if all-in-one has exited, or is exiting, for lack of memory. It then leaves a notice that says what to change.
+# shellcheck disable=SC2154 # of the caller
+ran_out_of_memory() { [ "$home/notices/restarted.all-in-one" -nt "$state/run/all-in-one.pid" ]; }
+
 # unpack_all_in_one JAVA: extracts the nested jar that Maven builds, because that jar takes a quarter longer to start than extracted jars.
 unpack_all_in_one() {
   local jar=$project/all-in-one/target/all-in-one.jar folder

@@ -28,7 +28,7 @@ kill_if_hung() {
   until_true 30 gone "$pid_file" || true
 }
 
-# is_responsive NAME: succeeds if the process responds at all, even with an error.
+# is_responsive NAME: succeeds if the process responds at all, even with an error. All-in-one must not report that it is broken.
 # shellcheck disable=SC2154 # of the caller
 is_responsive() {
   case $1 in
@@ -37,15 +37,15 @@ is_responsive() {
     rabbitmq) gets_response "$(port management)" 'HEAD / HTTP/1.0\r\n\r\n' ;;
     # MongoDB's OP_MSG with {ping: 1, $db: "admin"}.
     store) gets_response "$(port store)" '\x33\0\0\0\x01\0\0\0\0\0\0\0\xdd\x07\0\0\0\0\0\0\0\x1e\0\0\0\x10ping\0\x01\0\0\0\x02\x24db\0\x06\0\0\0admin\0\0' ;;
-    all-in-one) gets_response "$actuator" "GET /actuator/health/liveness HTTP/1.0\r\nHost: 127.0.0.1:$actuator\r\n\r\n" ;;
+    all-in-one) gets_response "$actuator" "GET /actuator/health/liveness HTTP/1.0\r\nHost: 127.0.0.1:$actuator\r\n\r\n" '^HTTP/1.. [^5]' ;;
   esac
 }
 
-# gets_response PORT REQUEST: succeeds on a response within 5 s. The timeout includes connecting, which blocks once a stopped server's
-# backlog is full. It reads up to 4 KiB instead of one byte, because an unread response would make the server log a connection reset.
+# gets_response PORT REQUEST [PATTERN]: succeeds on a matching response within 5 s. The timeout includes connecting, which blocks once a
+# stopped server's backlog is full. It reads up to 4 KiB, because an unread response would make the server log a connection reset.
 gets_response() {
   # shellcheck disable=SC2016 # of that bash
-  [ "$(within 5 bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" && printf "$1" >&3 && exec dd bs=4096 count=1 status=none <&3' "$1" "$2" | wc -c)" -gt 0 ]
+  [ "$(within 5 bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" && printf "$1" >&3 && exec dd bs=4096 count=1 status=none <&3' "$1" "$2" | grep -ac "${3:-}")" -gt 0 ]
 }
 
 # is_busy PID: succeeds if a thread of the process or of a child is runnable or waiting for the disk. Children count, because RabbitMQ's VM

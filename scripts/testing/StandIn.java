@@ -69,6 +69,15 @@ final class StandIn {
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         });
+        // Exits as ProcessWatch does when the heap is full.
+        server.createContext("/out-of-memory", _ -> {
+            Files.writeString(Files.createDirectories(home.resolve("notices")).resolve("restarted.all-in-one"), "full");
+            Runtime.getRuntime().halt(3);
+        });
+        server.createContext("/actuator/health/liveness", exchange -> {
+            exchange.sendResponseHeaders(Files.exists(home.resolve("broken")) ? 503 : 200, -1);
+            exchange.close();
+        });
         server.start();
     }
 

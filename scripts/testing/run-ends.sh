@@ -28,6 +28,24 @@ test_run_ends_by_a_signal_to_it_or_to_make() {
 }
 ended() { [ ! -e "$own/project/.run/run/run.pid" ]; }
 
+test_run_restarts_aion_after_it_has_run_out_of_memory() {
+  a_small_project
+  # shellcheck source=SCRIPTDIR/../lib/watch.sh
+  . "$here/lib/watch.sh"
+  (cd "$own/project" && exec scripts/run --ports "$base" >"$own/out" 2>&1) &
+  local run=$! state=$own/project/.run actuator=$((base + 90)) first
+  until_true 180 grep -q live "$own/out" || bad "$(cat "$own/out")"
+  first=$(pid_in "$state/run/all-in-one.pid")
+  refused http_get "$actuator" /out-of-memory
+  until_true 60 is_responsive all-in-one 2>/dev/null || bad "it was not restarted: $(cat "$own/out")"
+  [ "$(pid_in "$state/run/all-in-one.pid")" != "$first" ] || bad "the first process still runs"
+  touch "$state/home/broken"
+  ! is_responsive all-in-one || bad "the package's watch ignores a failed liveness probe"
+  kill -TERM "$run"
+  wait "$run" || true
+  all_ended
+}
+
 test_run_ends_while_it_builds() {
   a_small_project
   # shellcheck disable=SC2016 # of that script

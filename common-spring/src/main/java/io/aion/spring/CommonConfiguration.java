@@ -42,8 +42,8 @@ public class CommonConfiguration {
     }
 
     @Bean
-    ProcessWatch processWatch() {
-        return new ProcessWatch();
+    ProcessWatch processWatch(AionHome home) {
+        return new ProcessWatch(home);
     }
 
     @Bean

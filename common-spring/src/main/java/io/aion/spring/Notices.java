@@ -1,5 +1,6 @@
 package io.aion.spring;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,16 @@ public final class Notices {
         } catch (IOException e) {
             LOG.warn("the notice '{}' can't be written to {}: {}", text, folder, e.toString());
         }
+    }
+
+    /** Writes a hidden notice, and returns an action that publishes it. The action works with a full heap. */
+    Runnable prepare(String name, String text) {
+        write("." + name, text);
+        File hidden = folder.resolve("." + name).toFile();
+        File published = folder.resolve(name).toFile();
+        return () -> {
+            var _ = hidden.setLastModified(System.currentTimeMillis()) && hidden.renameTo(published);
+        };
     }
 
     /** Deletes a notice if it exists. */

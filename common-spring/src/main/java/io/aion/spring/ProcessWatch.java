@@ -2,12 +2,49 @@ package io.aion.spring;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
+import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.NestedExceptionUtils;
 
-/** Keeps the heap small. */
+/**
+ * Keeps the heap small, and keeps the process from running half alive. The process ends after an uncaught
+ * {@link OutOfMemoryError}, or if the heap is exhausted again and again. A thread that dies of another exception fails
+ * liveness. The JVM's {@code ExitOnOutOfMemoryError} does not fit, because it also exits where AION recovers.
+ */
 public final class ProcessWatch implements ApplicationListener<ApplicationStartedEvent> {
+
+    /** The exit code after running out of memory, as with {@code ExitOnOutOfMemoryError}. */
+    public static final int OUT_OF_MEMORY_EXIT_CODE = 3;
+
+    /** Tells the operator how to get a larger heap. */
+    public static final String ADVICE = "Give the device or pod more memory, or raise the heap's share of it, as with "
+            + "JDK_JAVA_OPTIONS=-XX:MaxRAMPercentage=40 (the default is 25).";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessWatch.class);
+    /** The number of failed checks that ends the process. Finding a kanban that exhausts the heap takes about six. */
+    private static final int MAX_FAILED_CHECKS = 15;
+    /** The number of passed checks in a row after which the process counts as recovered. */
+    private static final int RECOVERY_CHECKS = 120;
+
+    private final AionHome home;
+    private Runnable publishNotice = () -> {};
+    /** The JVM clears this reference before it throws an {@link OutOfMemoryError}, wherever that error is caught. */
+    private SoftReference<Object> canary = new SoftReference<>(new Object());
+
+    private int failedChecks;
+    private int passedChecks;
+
+    ProcessWatch(AionHome home) {
+        this.home = home;
+    }
 
     @Override
     public void onApplicationEvent(ApplicationStartedEvent event) {
@@ -16,11 +53,21 @@ public final class ProcessWatch implements ApplicationListener<ApplicationStarte
         if (!application.getAllSources().contains(application.getMainApplicationClass())) {
             return;
         }
-        var scheduler = new SerialScheduler(Thread.ofPlatform().daemon().name("heap"));
+        ApplicationContext context = event.getApplicationContext();
+        // A pod can't write notices. The service broker sees its exit code instead.
+        if (!context.getEnvironment().containsProperty("KUBERNETES_SERVICE_HOST")) {
+            String text = "its heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB was full. " + ADVICE;
+            publishNotice = new Notices(home).prepare("restarted." + context.getId(), text);
+        }
+        Thread.setDefaultUncaughtExceptionHandler((thread, cause) -> onThreadDeath(context, thread, cause));
+        var scheduler = new SerialScheduler(Thread.ofPlatform().daemon().name("heap"), _ -> countCheck(true));
         var oldGeneration = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals("Tenured Gen"))
                 .findAny();
-        scheduler.repeat(Duration.ofSeconds(1), () -> oldGeneration.ifPresent(ProcessWatch::staysFull));
+        scheduler.repeat(Duration.ofSeconds(1), () -> {
+            countCheck(oldGeneration.filter(ProcessWatch::staysFull).isPresent() || canary.get() == null);
+            canary = new SoftReference<>(new Object());
+        });
     }
 
     /**
@@ -35,5 +82,39 @@ public final class ProcessWatch implements ApplicationListener<ApplicationStarte
             System.gc();
         }
         return pool.getUsage().getUsed() > fullBytes;
+    }
+
+    private void countCheck(boolean hasFailed) {
+        passedChecks = hasFailed ? 0 : passedChecks + 1;
+        failedChecks = passedChecks >= RECOVERY_CHECKS ? 0 : failedChecks + (hasFailed ? 1 : 0);
+        if (failedChecks >= MAX_FAILED_CHECKS) {
+            exit();
+        }
+    }
+
+    private void onThreadDeath(ApplicationContext context, Thread thread, Throwable cause) {
+        try {
+            LOG.error("the thread '{}' has died", thread.getName(), cause);
+            if (NestedExceptionUtils.getMostSpecificCause(cause) instanceof OutOfMemoryError) {
+                exit();
+            }
+            // A thread pool replaces its worker.
+            if (Arrays.stream(cause.getStackTrace())
+                    .noneMatch(frame -> frame.getMethodName().equals("runWorker"))) {
+                AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+            }
+        } catch (OutOfMemoryError _) {
+            exit();
+        }
+    }
+
+    /** Ends the process without shutdown hooks, which would need memory. AION recovers from that as from a kill. */
+    private void exit() {
+        try {
+            publishNotice.run();
+            LOG.error("AION has run out of memory, and exits. {}", ADVICE);
+        } finally {
+            Runtime.getRuntime().halt(OUT_OF_MEMORY_EXIT_CODE);
+        }
     }
 }

@@ -167,8 +167,7 @@ final class ClusterReporter implements AutoCloseable {
     }
 
     private void writeRestartNotices() {
-        kubernetes.livenessRestarts(clock.instant().minus(RESTART_WINDOW)).forEach((name, restartedAt) -> {
-            String text = name + " failed its liveness probe, so Kubernetes restarted it at " + restartedAt + ".";
+        kubernetes.restarts(clock.instant().minus(RESTART_WINDOW)).forEach((name, text) -> {
             if (notices.readAll().stream().noneMatch(notice -> notice.text().equals(text))) {
                 notices.write("restarted." + name, text);
             }

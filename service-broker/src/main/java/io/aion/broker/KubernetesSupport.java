@@ -71,10 +71,11 @@ public interface KubernetesSupport extends AutoCloseable {
     PublishedPorts publishPorts(DesiredState desiredState, Leadership leadership);
 
     /**
-     * Returns when Kubernetes restarted containers for a failed liveness probe, by the name of the instance or AION
-     * service. Includes only restarts after the given time. Throws if the cluster does not respond.
+     * Returns why and when Kubernetes restarted containers, by the name of the instance or AION service. Includes failed
+     * liveness probes, and AION's services that ran out of memory, after the given time. Throws if the cluster does not
+     * respond.
      */
-    Map<String, Instant> livenessRestarts(Instant after);
+    Map<String, String> restarts(Instant after);
 
     /**
      * Returns a health alert for each unreachable node that has pods of AION. Returns none without the component

@@ -108,8 +108,8 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     @Override
-    public Map<String, Instant> livenessRestarts(Instant after) {
-        return new LivenessRestarts(access).findAfter(after);
+    public Map<String, String> restarts(Instant after) {
+        return new ContainerRestarts(access).findAfter(after);
     }
 
     @Override
