@@ -260,6 +260,7 @@ final class KeptChanges {
                 written.put(name, new StateEntry(entry, StateEntry.NEVER, false));
             }
         });
+        written.keySet().forEach(state::requireBudgetFor);
         return state.withEvictions(new Step(outputs, written, removed));
     }
 }

@@ -31,15 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RuleState {
 
-    /** The maximum number of entries, which together take about 10 MB. Each series needs at least one entry. */
+    /** The maximum number of entries. Each series needs at least one entry. */
     public static final int MAX_ENTRIES = 10_000;
 
     /** For how many days of uptime AION keeps a state that no rule uses. */
     public static final int UNUSED_RETENTION_DAYS = 7;
 
     /**
-     * The maximum total size of all entries. Limiting their number is not enough, because an alarm stores a whole
-     * kanban for each {@code by} value.
+     * The maximum total size of the data in all entries. Limiting their number is not enough, because an alarm stores a
+     * whole kanban for each {@code by} value. The entries take several times as much heap: see {@link StateSize}.
      */
     static final long MAX_BYTES = 16L * 1024 * 1024;
 
@@ -68,6 +68,10 @@ public final class RuleState {
 
     private long totalBytes;
 
+    final StateSize size = new StateSize();
+    /** Throws if the {@link StateBudget} has no room for a new series. Tests and dry runs have no budget. */
+    Runnable budgetCheck = () -> {};
+
     /** Applies the state changes of a step. */
     public void apply(Step step) {
         step.removed().forEach(this::remove);
@@ -79,6 +83,7 @@ public final class RuleState {
         remove(name);
         entries.put(name, entry);
         totalBytes += sizeOf(entry.value());
+        size.count(name, entry, 1);
         if (wakeTime(entry) != StateEntry.NEVER) {
             timers.add(new EntryTimer(wakeTime(entry), name));
         }
@@ -143,6 +148,18 @@ public final class RuleState {
     long dueTime(String name) {
         StateEntry entry = entries.get(name);
         return entry == null ? StateEntry.NEVER : entry.due();
+    }
+
+    /**
+     * Checks that the rules' shared budget allows writing this entry. An evictable entry counts as new, because a series
+     * without an open window takes little memory.
+     *
+     * @throws RuleRefusalException if the entry is new and the budget is used up
+     */
+    void requireBudgetFor(String name) {
+        if (!entries.containsKey(name) || evictableNames.contains(name)) {
+            budgetCheck.run();
+        }
     }
 
     /**
@@ -220,6 +237,7 @@ public final class RuleState {
         StateEntry oldEntry = entries.remove(name);
         if (oldEntry != null) {
             totalBytes -= sizeOf(oldEntry.value());
+            size.count(name, oldEntry, -1);
             timers.remove(new EntryTimer(wakeTime(oldEntry), name));
             WindowEntry.forEachEnd(
                     oldEntry.value(),

@@ -189,6 +189,7 @@ final class WindowRule implements Rule {
         step.advance(windows.latestEventTime);
         step.recheckNow();
         written.put(entryName, step.toStateEntry(windows.latestEventTime, now));
+        state.requireBudgetFor(entryName);
         return state.withEvictions(new Step(step.outputs, written, Set.of()));
     }
 

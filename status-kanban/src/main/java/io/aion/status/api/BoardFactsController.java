@@ -59,6 +59,7 @@ public final class BoardFactsController {
         Map<String, String> warnings = new TreeMap<>(coverageWatch.warnings());
         warnings.putAll(board.slowedCameras());
         warnings.putAll(failoverRisks.warnings());
+        rules.budgetWarning().ifPresent(text -> warnings.put("rule memory", text));
         if (services.isStalled()) {
             warnings.put(
                     "AION_HOME",

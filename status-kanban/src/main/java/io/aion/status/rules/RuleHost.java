@@ -7,10 +7,12 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
+import io.aion.rules.StateBudget;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.HealthFacts;
+import io.aion.spring.ProcessWatch;
 import io.aion.spring.RoutesFile;
 import io.aion.spring.ServicesView;
 import io.aion.spring.SpillFile;
@@ -87,6 +89,7 @@ public final class RuleHost implements AutoCloseable {
     private final Settings settings;
     private final ServicesView services;
     private final RuleStore store;
+    private final StateBudget budget = new StateBudget(Runtime.getRuntime().maxMemory(), ProcessWatch.ADVICE);
     private final UnusedStates unusedStates;
     private final RouteWatch routes;
     private final LeftoverWatch leftovers;
@@ -205,6 +208,11 @@ public final class RuleHost implements AutoCloseable {
     /** Returns the facts for the health alerts about the storage of the rules' state. */
     public HealthFacts.RuleStorage storageHealth() {
         return store.health(clock.instant());
+    }
+
+    /** Returns the text of a health alert if the rules have nearly used up their shared memory budget. */
+    public Optional<String> budgetWarning() {
+        return budget.warning();
     }
 
     /** Returns snapshots of all rules, except those in groups that don't respond within 5 s. */
@@ -337,6 +345,10 @@ public final class RuleHost implements AutoCloseable {
         groupedFile = appliedFile;
         stopGroups(outdatedGroups);
         groups.keySet().retainAll(desiredGroups);
+        budget.retain(desiredGroups.stream()
+                .flatMap(List::stream)
+                .map(RuleDefinition::instance)
+                .toList());
         desiredGroups.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
         revision = routes.adoption().isComplete() ? groupedRevision : revision;
         routes.updatePauses(groups, groupedRevision);
@@ -350,6 +362,7 @@ public final class RuleHost implements AutoCloseable {
             context = new GroupContext(
                     connections,
                     store,
+                    budget,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
                     new UpstreamTracker(connections.queueProber, oldestUnfinishedFlowStart, leftovers::detours),

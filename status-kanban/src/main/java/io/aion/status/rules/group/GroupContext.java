@@ -4,6 +4,7 @@ import io.aion.cache.Payloads;
 import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.rules.StateBudget;
 import io.aion.spring.AionHome;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -34,6 +35,7 @@ import org.springframework.dao.DataAccessException;
 public record GroupContext(
         RuleConnections connections,
         RuleStore store,
+        StateBudget budget,
         AionHome home,
         Function<String, Payloads> payloadsFactory,
         UpstreamTracker upstream,
@@ -74,6 +76,7 @@ public record GroupContext(
                     storedFields.get(i),
                     clock.millis(),
                     UUID.randomUUID().toString()));
+            journals.getLast().join(budget, rules.get(i).instance());
         }
         return journals;
     }

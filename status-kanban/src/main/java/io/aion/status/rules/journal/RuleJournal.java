@@ -6,6 +6,7 @@ import io.aion.kanban.Trail;
 import io.aion.rules.ErasureFilter;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
+import io.aion.rules.StateBudget;
 import io.aion.rules.StateEntry;
 import io.aion.rules.Step;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -174,6 +175,11 @@ public final class RuleJournal {
     public void keepStoredName() {
         nameForIds = storedName;
         pendingWrites.put(NAME_FIELD, () -> nameForIds);
+    }
+
+    /** Puts the state under the budget that all rules share. */
+    public void join(StateBudget budget, Instance instance) {
+        budget.add(instance, rule, state);
     }
 
     /** Applies a function to the state, which the function must not retain or modify. Thread-safe. */

@@ -11,6 +11,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.rules.LimitTable;
+import io.aion.rules.StateBudget;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.status.cache.TestTemplates;
@@ -61,6 +62,7 @@ class UpstreamTrackerTest {
             GroupContext context = new GroupContext(
                     connections,
                     new RuleStore(TestTemplates.of(redis.url()), "test"),
+                    new StateBudget(0, ""),
                     new AionHome(home),
                     folder -> new Payloads(folder, home, Cache.at(CacheSettings.NONE), CacheSettings.NONE, clock),
                     upstream,
