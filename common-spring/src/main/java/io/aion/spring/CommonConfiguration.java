@@ -42,6 +42,11 @@ public class CommonConfiguration {
     }
 
     @Bean
+    ProcessWatch processWatch(AionHome home) {
+        return new ProcessWatch(home);
+    }
+
+    @Bean
     ApiToken apiToken(AionHome home) {
         return ApiToken.readOrCreate(home);
     }
