@@ -44,6 +44,8 @@ final class AlarmReading {
     private final RuleInput input;
     private final AlarmTransition transition;
     private final AlarmEntry alarm;
+    /** Whether the reading was rejected or skipped because newer ones have arrived. */
+    boolean isLate;
 
     AlarmReading(AlarmSettings settings, RuleState state, String entryName, RuleInput input) {
         this.settings = settings;
@@ -62,6 +64,7 @@ final class AlarmReading {
         long eventTime = settings.series.eventTime(input, alarm.latestEventTime);
         if (trackClock(eventTime) && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
             // An overtaken reading must not end an alarm that a newer reading started.
+            isLate = true;
             return transition.toStep(state.dueTime(entryName));
         }
         long time = advance(eventTime, group, now);
@@ -149,6 +152,7 @@ final class AlarmReading {
         boolean isOvertaken = isBehind && !clock.detectSetBack(eventTime, alarm.latestEventTime, input);
         boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
         if (isOvertaken && isSamePath && settings.context.arrivalOrder() == ArrivalOrder.BY_TIME) {
+            isLate = true;
             throw new RuleRefusalException(
                     "the kanban is late: its time is " + RuleTimeFormat.format(eventTime)
                             + ", but the alarm has already processed readings up to "

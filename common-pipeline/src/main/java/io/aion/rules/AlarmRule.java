@@ -112,6 +112,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         if (OperatorAction.of(input, series).orElse(null) instanceof OperatorAction action) {
             Predicate<Map<String, @Nullable Object>> isMeant = group -> OperatorAction.matches(match.group(), group);
             if (action.kind() == OperatorAction.Kind.FORGET) {
+                blindFields.record(subjectOf(match.group()), input, List.of(), _ -> true);
                 return forget(state, name -> name.equals(entryName) || isMeant.test(groupOfEntry(name)), action, input);
             }
             // An operator need not name an alarm fully if only one matches.
@@ -134,21 +135,35 @@ sealed class AlarmRule implements Rule permits LimitRule {
                         .filter(received.metadata()::containsKey)
                         .toList(),
                 received);
-        recordBadFields(match.group(), input);
-        return new AlarmReading(settings, state, entryName, input).evaluateCondition(match.group(), now);
+        AlarmReading reading = new AlarmReading(settings, state, entryName, input);
+        Step step = null;
+        try {
+            step = reading.evaluateCondition(match.group(), now);
+            return step;
+        } finally {
+            // Neither a late reading nor a reset button says whether the sensor works now.
+            if (!reading.isLate && (settings.hasConditionField(input.metadata()) || !settings.isReset(input))) {
+                recordBlindness(match.group(), input, step == null);
+            }
+        }
     }
 
-    private void recordBadFields(Map<String, Object> group, RuleInput input) {
+    private void recordBlindness(Map<String, Object> group, RuleInput input, boolean isRejected) {
         Map<String, @Nullable Object> metadata = input.metadata();
-        if (!blindFields.isEmpty() || !BadValues.all(metadata).isEmpty()) {
+        if (isRejected || !blindFields.isEmpty() || !BadValues.all(metadata).isEmpty()) {
+            List<String> bad = settings.neededPaths.stream()
+                    .filter(path -> BadValues.reasonOf(metadata, path) != null)
+                    .toList();
             blindFields.record(
-                    group.values().stream().map(Metadata::toText).collect(Collectors.joining(", ")),
+                    subjectOf(group),
                     input,
-                    settings.neededPaths.stream()
-                            .filter(path -> BadValues.reasonOf(metadata, path) != null)
-                            .toList(),
-                    path -> Metadata.has(metadata, path));
+                    isRejected && bad.isEmpty() ? List.of(BlindFields.WHOLE_READING) : bad,
+                    path -> path.equals(BlindFields.WHOLE_READING) || Metadata.has(metadata, path));
         }
+    }
+
+    private static String subjectOf(Map<String, Object> group) {
+        return group.values().stream().map(Metadata::toText).collect(Collectors.joining(", "));
     }
 
     @Override

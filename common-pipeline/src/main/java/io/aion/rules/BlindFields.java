@@ -10,13 +10,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Tracks for each machine or other subject which fields a rule lacks because of a {@linkplain BadValues bad value}. This
- * affects no output, so it is not persisted: the next reading restores it.
+ * Tracks for each machine or other subject which fields a rule lacks because of a {@linkplain BadValues bad value},
+ * or that an alarm has rejected its last reading. This affects no output, so it is not persisted: the next reading restores it.
  */
 final class BlindFields {
 
     /** How long a finding lasts without a further kanban, at least. Its subject may have ended, as a batch does. */
     private static final long MIN_LIFETIME_MILLIS = 600_000;
+
+    /** Stands for all fields of a reading that the rule has rejected, if none of them is known to be bad. */
+    static final String WHOLE_READING = "";
 
     private record Finding(SortedSet<String> fields, long expiresAt) {}
 
@@ -59,8 +62,9 @@ final class BlindFields {
     synchronized List<Coverage.BlindSpot> list(long now) {
         findingBySubject.values().removeIf(finding -> finding.expiresAt <= now);
         List<Coverage.BlindSpot> spots = new ArrayList<>();
+        // WHOLE_READING sorts first, and is not a name to show.
         findingBySubject.forEach((subject, finding) -> spots.add(new Coverage.BlindSpot(
-                subject, String.join(", ", finding.fields), 1, "invalid", "no valid value", false)));
+                subject, String.join(", ", finding.fields.tailSet(" ")), 1, "invalid", "no valid value", false)));
         return spots;
     }
 }

@@ -134,7 +134,8 @@ public interface Rule {
 
     /**
      * Returns, for each machine or other subject, the bad fields of an alarm's {@code when}, or the fields that a
-     * {@code compute} can't compute from an unreadable value. {@code now} is the wall clock.
+     * {@code compute} can't compute from an unreadable value. An alarm also lists each subject whose last reading it has
+     * rejected. {@code now} is the wall clock.
      */
     default List<Coverage.BlindSpot> blindFields(long now) {
         return List.of();
