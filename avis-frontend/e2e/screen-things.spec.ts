@@ -172,7 +172,7 @@ test("does not say 'No alarm' while the rule fails on all its input", async ({ p
     await measure(2, "broken");
     await expect(page.getByText("low can't evaluate its input")).toBeVisible({ timeout: 1_000 });
   }).toPass();
-  await expect(headline(page)).toHaveText("AION can't tell whether an alarm is raised.");
+  await expect(headline(page)).toContainText("AION can't tell whether an alarm is raised.");
   await measure(2, 50);
   await expect(headline(page)).toContainText("No alarm.");
   // Deletes the failed messages from the dead-letter queue, which other tests check.

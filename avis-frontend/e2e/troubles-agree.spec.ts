@@ -84,7 +84,9 @@ test("ten kinds of health alert have the same text everywhere", async ({ page, c
       await expect.poll(() => text(`${url}/api/picks`)).toContain(`"trouble":"${code}"`);
       await expect.poll(() => text(`${actuator}/pipeline`)).toContain(trouble.text);
       await expect.poll(() => text("./api/workers"), "the master's report on its workers").toContain(trouble.text);
-      await expect(screen.locator(".troubles")).toContainText(trouble.text);
+      // The screen shows only `limit`, and so omits the alerts about other microservices and pages.
+      const line = expect(screen.locator(".troubles"));
+      await (["press", "report", "sleeper", "double", "page wall"].includes(subject) ? line.not : line).toContainText(trouble.text);
       // The headline names only the worst alert, so the page gets the alerts one at a time.
       await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble] } }));
       await page.goto(url);

@@ -21,6 +21,10 @@ export function silentSince({ states, tags = [] }: ShowThing): number | null {
   return values.length > 0 && values.every(({ at, old }) => old || at < newest) ? newest : null;
 }
 
+/** Returns whether an alarm rule can't check a thing that still sends. A rule may prefix a machine's name with its connector. */
+export const isBlind = (thing: ShowThing, coverage: Show["coverage"] = []) =>
+  coverage.some(({ blind }) => blind.some(({ machine }) => machine === thing.name || machine.slice(machine.indexOf("/") + 1) === thing.name)) && silentSince(thing) === null;
+
 /**
  * Returns a tile's style.
  *

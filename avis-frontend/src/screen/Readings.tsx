@@ -16,11 +16,14 @@ interface ReadingProps {
 
 /**
  * Formats a value, with a note on its limit and age. `marginText` is the distance to the limit. It is empty if the value exceeds the limit
- * or is not a number, or if there is no limit.
+ * or is not a number, or if there is no limit. While its source is unreachable, the value appears only in the note.
  */
 export function describeReading({ item: { latest, limit, decimals, unit }, isOnline, now }: ReadingProps, words: Words) {
   const text = latest ? formatValue(latest.json, decimals, words) : null;
   const number = latest ? parseJsonNumber(latest.json) : null;
+  if (latest?.lost && text !== null) {
+    return { text: "?", hasValue: false, isStale: true, isTooHigh: false, note: words.screen.lastKnown(`${text} ${escapeHidden(unit)}`.trim(), words.format.roughDuration(now - latest.at)), marginText: "" };
+  }
   const isOld = latest !== undefined && (latest.old || !isOnline);
   const isTooHigh = number !== null && limit !== undefined && number > limit;
   const notes = [

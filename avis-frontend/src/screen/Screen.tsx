@@ -159,7 +159,7 @@ export function Screen({ page }: { page: Page }) {
             ))}
           </dl>
         )}
-        {items.map((item, index) => isRepeat(item) && <Things key={index} repeat={item} index={index} acknowledge={calls.acknowledge} isOnline={isOnline} now={now} />)}
+        {items.map((item, index) => isRepeat(item) && <Things key={index} repeat={item} index={index} coverage={show?.coverage} acknowledge={calls.acknowledge} isOnline={isOnline} now={now} />)}
         {curves.length > 0 && (
           <ul className="curves">
             {curves.map((item, position) => (

@@ -1,26 +1,34 @@
-import type { Page, Show, ShowAlarm, Status } from "@aion/page";
+import type { Page, Show, ShowAlarm, ShowThing, Status } from "@aion/page";
 import { isActive, alarmText, describeAlarm } from "../model/alarms";
 import { escapeHidden } from "../model/safeText";
-import { sortThings, isRepeat, silentSince } from "../model/things";
+import { sortThings, isBlind, isRepeat, silentSince } from "../model/things";
 import { AlarmButtons, AlarmLine, AlarmLink, Priority, type AlarmCalls } from "../view/AlarmLine";
 import { Icon, type IconName } from "../view/Icon";
 import { useWords, type Words } from "../words";
 
 type HeadlineParts = [icon: IconName | null, title: string, detail: string];
 
+const joinSentences = (...sentences: string[]) => sentences.filter(Boolean).join(" ");
+
 /**
- * Returns the icon, title and detail of the headline. In order of precedence, it reports a raised alarm, rules that can't be evaluated
- * (`blind`), unchecked limits, and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
+ * Returns the icon, title and detail of the headline. In order of precedence, it reports a raised alarm, unreachable sources, rules that
+ * can't be evaluated (`blind`), unchecked limits, and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
  */
 function headlinePartsOf(show: Show, hasAlarms: boolean, now: number, words: Words): HeadlineParts {
-  const silentThings = show.items.filter(isRepeat).flatMap((repeat) => sortThings({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }, now));
-  const detail = silentThings[0] ? words.alarms.sendsNoValues(escapeHidden(silentThings[0].name), silentThings.length - 1) : "";
+  const nameThings = (filter: (thing: ShowThing) => boolean, sentence: (name: string, more: number) => string) => {
+    const [first, ...others] = show.items.filter(isRepeat).flatMap((repeat) => sortThings({ ...repeat, things: repeat.things.filter(filter) }, now));
+    return first ? sentence(escapeHidden(first.name), others.length) : "";
+  };
+  const sources = show.unreachable ? words.screen.unreachableSources(show.unreachable) : words.screen.sourcesUnknown;
+  const things = joinSentences(nameThings((thing) => isBlind(thing, show.coverage), words.alarms.blindThings), nameThings((thing) => silentSince(thing) !== null, words.alarms.sendsNoValues));
+  const detail = joinSentences(sources, things);
   const [firstAlarm] = show.alarms ?? [];
   // `thing` names the tile or row, such as a machine's, that already shows the alarm's details. `raised` counts the raised alarms.
   if (firstAlarm?.thing) return ["failed", words.screen.alarm(alarmText(firstAlarm, words), (show.raised ?? 1) - 1), detail];
-  if (firstAlarm) return ["failed", alarmText(firstAlarm, words), describeAlarm(firstAlarm, now, words)];
+  if (firstAlarm) return ["failed", alarmText(firstAlarm, words), joinSentences(describeAlarm(firstAlarm, now, words), sources)];
+  if (show.unreachable?.length) return ["stale", sources, things];
   if (!hasAlarms) return [null, escapeHidden(show.title), detail];
-  if (!show.alarms || show.blind?.length) return ["stale", words.screen.alarmsUnknown, ""];
+  if (!show.alarms || show.blind?.length) return ["stale", words.screen.alarmsUnknown, things];
   if (show.coverage?.some(({ checked, limits }) => checked < limits)) return ["stale", words.alarms.someLimitsUnchecked, detail];
   if (show.inactive?.length) return ["waiting", words.alarms.noneActive, detail];
   return [detail ? "stale" : "ok", words.screen.noAlarm, detail];

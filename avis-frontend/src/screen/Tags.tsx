@@ -11,7 +11,7 @@ import { useWords } from "../words";
 import "./things.css";
 
 const POLL_INTERVAL_MS = 3_000;
-/** The age at which a value is shown as stale. A trend's legend uses the same age. */
+/** The age at which a value is shown as stale, unless it holds. A trend's legend uses the same age. */
 const STALE_AFTER_MS = 60_000;
 /** The maximum number of rows. The filter finds the other tags. */
 const MAX_ROWS = 500;
@@ -43,7 +43,7 @@ export function Tags({ calls, machine, isSilent, now }: TagsProps) {
         </thead>
         <tbody>
           {tags.slice(0, MAX_ROWS).map((tag) => (
-            <TagRow key={tag.field} tag={tag} href={trendUrl({ ...machine, thing, field: tag.field })} isStale={isSilent || Boolean(failure) || now - tag.at > STALE_AFTER_MS} now={now} />
+            <TagRow key={tag.field} tag={tag} href={trendUrl({ ...machine, thing, field: tag.field })} isStale={isSilent || Boolean(failure) || (!tag.holds && now - tag.at > STALE_AFTER_MS)} now={now} />
           ))}
         </tbody>
       </table>
@@ -58,7 +58,7 @@ function TagRow({ tag, href, isStale, now }: { tag: MachineTags["tags"][number];
   const [lows, highs] = [limitsOf(tag, "low"), limitsOf(tag, "high")];
   const numericValue = Number(tag.value ?? Number.NaN);
   const violation = numericValue > Math.min(...highs) ? words.screen.tooHigh : numericValue < Math.max(...lows) ? words.trend.tooLow : "";
-  const quality = isStale && tag.quality === "good" ? "old" : tag.quality;
+  const quality = tag.lost ? "offline" : isStale && tag.quality === "good" ? "old" : tag.quality;
   return (
     <tr className={quality === "good" ? "thing" : "thing old"}>
       <th scope="row"><a href={href}>{escapeHidden(tag.field)}</a></th>

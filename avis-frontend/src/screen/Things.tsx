@@ -1,8 +1,8 @@
-import type { ShowReading, ShowRepeat, ShowThing } from "@aion/page";
+import type { Show, ShowReading, ShowRepeat, ShowThing } from "@aion/page";
 import type { CSSProperties } from "react";
 import { isActive } from "../model/alarms";
 import { escapeHidden } from "../model/safeText";
-import { sortThings, isReading, itemsOf, styleOf, silentSince, thingUrl, mostUrgentAlarm } from "../model/things";
+import { sortThings, isBlind, isReading, itemsOf, styleOf, silentSince, thingUrl, mostUrgentAlarm } from "../model/things";
 import { fieldOf } from "../model/trend";
 import { AlarmLine, type AlarmCalls } from "../view/AlarmLine";
 import { Icon } from "../view/Icon";
@@ -18,6 +18,7 @@ interface ThingsProps {
   repeat: ShowRepeat;
   /** The position of that entry in the dashboard's `show` list in services.yml. */
   index: number;
+  coverage: Show["coverage"];
   acknowledge: AlarmCalls["acknowledge"];
   /** Whether the dashboard is connected to AION. Offline, every value is stale. */
   isOnline: boolean;
@@ -135,14 +136,14 @@ function Value({ item, thing, isOnline, now }: ThingProps & { item: ShowReading 
 }
 
 /**
- * Shows a thing's most urgent alarm with a button to acknowledge it. If the thing has gone silent, also shows the age of its last value.
+ * Shows a thing's most urgent alarm with a button to acknowledge it. Also says if the thing is blind, or the age of its last value if it is silent.
  * The alarm's source (`by`) is omitted if it only repeats the thing's name.
  */
-function ThingStatus({ thing, acknowledge, isOnline, now }: ThingProps) {
+function ThingStatus({ thing, coverage, acknowledge, isOnline, now }: ThingProps) {
   const { alarms, format } = useWords();
   const lastValueAt = silentSince(thing);
   const alarm = mostUrgentAlarm(thing, now);
-  if (!alarm && lastValueAt === null) return null;
+  if (!alarm && lastValueAt === null && !isBlind(thing, coverage)) return null;
   return (
     <ul className="trouble">
       {alarm && (
@@ -150,6 +151,7 @@ function ThingStatus({ thing, acknowledge, isOnline, now }: ThingProps) {
           {thing.alarms.length > 1 && <span className="more">{alarms.more(format.count(thing.alarms.length - 1))}</span>}
         </AlarmLine>
       )}
+      {isBlind(thing, coverage) && <li><Icon icon="warning" /> {alarms.blind}</li>}
       {lastValueAt !== null && <li>{alarms.lastValue(format.roughDuration(now - lastValueAt))}</li>}
     </ul>
   );

@@ -168,8 +168,8 @@ export interface Trend extends Curve, TagFacts {
 /** The current values of one machine. */
 export interface MachineTags {
   machine: string;
-  /** The latest value of each tag. `at` is on the browser's clock (`Date.now()`). */
-  tags: (TagFacts & { field: string; value: unknown; at: number; quality: "good" | "uncertain" | "bad" | "offline" })[];
+  /** The latest value of each tag. `at` is on the browser's clock (`Date.now()`). `lost` is as in `ShowValue`. With `holds`, the value is current at any age. */
+  tags: (TagFacts & { field: string; value: unknown; at: number; quality: "good" | "uncertain" | "bad" | "offline"; lost?: boolean; holds?: boolean })[];
 }
 
 export interface HistoryOptions {
@@ -207,7 +207,9 @@ export interface Show {
   blind?: { service: string; reason: string }[];
   /** The coverage of each rule with `limits`. An empty `alarms` says nothing about a limit that is not being checked. */
   coverage?: ShowCoverage[];
-  /** The device's health alerts as short English texts, most severe first. */
+  /** The microservices behind the shown values and alarms that are down, or can't reach a source. Undefined while AION does not know. */
+  unreachable?: string[];
+  /** The health alerts that concern the page's microservices or the whole device, as short English texts, most severe first. */
   troubles?: string[];
   /** Whether the user is signed in as an operator, who may call `shelve` and `forget`. */
   operator?: boolean;
@@ -262,6 +264,8 @@ export interface ShowValue {
   at: number;
   /** Whether the value is stale, because a newer one is overdue or its machine is unreachable. */
   old: boolean;
+  /** Whether a source has become unreachable since this value, so that the current value is unknown. */
+  lost?: boolean;
 }
 
 /** A form field that writes a value to a machine. */

@@ -127,6 +127,22 @@ public record SourceGraph(ServicesFile file) {
     }
 
     /**
+     * Returns the named microservice and all that feed it, back to its origins. A sender of commands to a source does
+     * not feed that source. The list is empty if the name is unknown.
+     */
+    public List<Microservice> pathTo(String name) {
+        return file.microservice(name).stream()
+                .flatMap(last -> Stream.concat(
+                        Stream.of(last), isOrigin(last) ? Stream.of() : upstream(last, _ -> true).stream()))
+                .toList();
+    }
+
+    /** Returns whether a microservice is a connector that sends only changes, or a rule that passes on every kanban. */
+    public boolean sendsEachChange(Microservice node) {
+        return isOrigin(node) ? node.setting("onlyChanges").equals("true") : maxIntervalMillis(node) == 0;
+    }
+
+    /**
      * Returns a microservice and those that decide when it sends. A rule sends when its senders do, unless it is a
      * window. Beyond its direct senders, that applies only along rules that neither filter nor route.
      */
@@ -229,7 +245,7 @@ public record SourceGraph(ServicesFile file) {
      * Returns whether more than one source, machine or camera feeds the service. A connector with a list of machines
      * counts as two, meaning "several".
      */
-    boolean hasManyOrigins(Microservice service) {
+    public boolean hasManyOrigins(Microservice service) {
         return origins(service).stream()
                         .mapToInt(node -> readsSeveralMachines(node) ? 2 : isKind(node, "camera") ? node.scale() : 1)
                         .sum()

@@ -2,6 +2,7 @@ package io.aion.avis.userpages.pipeline;
 
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.SourceGraph;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.TroubleReader;
@@ -48,6 +49,7 @@ public final class PlantWatch implements AutoCloseable {
     private long lastUsedNanos;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
     private volatile List<DeviceTrouble> troubles = List.of();
+    private volatile Map<String, Long> runningSince = Map.of();
     /** Why each "blind" alarm rule is blind, by rule name. A rule is blind while it can't evaluate its readings. */
     private volatile Map<String, String> blindReasons = Map.of();
 
@@ -96,9 +98,9 @@ public final class PlantWatch implements AutoCloseable {
                         || (trouble.kind() == PipelineTrouble.OUTAGE && !hasMachineList));
     }
 
-    /** Returns this device's health alerts, most severe first. */
-    public List<DeviceTrouble> troubles() {
-        return troubles;
+    /** Returns this device's health, with its alerts most severe first. */
+    public SourceHealth sources(ServicesFile file) {
+        return new SourceHealth(new SourceGraph(file), troubles, mayBeOutdated() ? Map.of() : runningSince);
     }
 
     /**
@@ -120,12 +122,15 @@ public final class PlantWatch implements AutoCloseable {
      * {@link #HEALTH_SOURCES}.
      */
     private Optional<String> firstReason(Predicate<DeviceTrouble> filter) {
-        boolean mayBeOutdated = troubles.stream().anyMatch(trouble -> HEALTH_SOURCES.contains(trouble.subject()));
         return troubles.stream()
                 .filter(filter)
-                .filter(_ -> !mayBeOutdated)
+                .filter(_ -> !mayBeOutdated())
                 .map(DeviceTrouble::reason)
                 .findFirst();
+    }
+
+    private boolean mayBeOutdated() {
+        return HEALTH_SOURCES.stream().anyMatch(name -> troubles.stream().anyMatch(t -> t.reportsUnresponsive(name)));
     }
 
     @Override
@@ -144,6 +149,7 @@ public final class PlantWatch implements AutoCloseable {
             thread = null;
             alarms = Optional.empty();
             troubles = List.of();
+            runningSince = Map.of();
         }
         return thread != null;
     }
@@ -192,6 +198,11 @@ public final class PlantWatch implements AutoCloseable {
                 troubles = allTroubles.stream()
                         .filter(trouble -> trouble.worker().isEmpty())
                         .toList();
+                try {
+                    runningSince = calls.runningSince();
+                } catch (ErrorResponseException e) {
+                    runningSince = Map.of();
+                }
                 Thread.sleep(HEALTH_POLL_INTERVAL);
             }
         } catch (InterruptedException e) {

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
@@ -116,6 +117,19 @@ public final class ServiceCalls {
     /** Returns the "blind" rules, which currently can't evaluate their readings. */
     JsonNode blindRules() throws InterruptedException {
         return get(STATUS_KANBAN, "/api/board/rules/trouble");
+    }
+
+    /** Returns the start times that {@link SourceHealth#runningSince} describes. */
+    Map<String, Long> runningSince() throws InterruptedException {
+        // Read the clock first, so that a slow response can't date a start after the connector's first reading.
+        long now = dependencies.clock().millis();
+        Map<String, Long> starts = new HashMap<>();
+        for (JsonNode run : get(SERVICE_BROKER, "/api/facts/service-broker").path("instances")) {
+            boolean isRunning = run.path("condition").asString().equals("RUNNING");
+            long start = isRunning ? now - run.path("forMs").asLong() : Long.MAX_VALUE;
+            starts.merge(run.path("service").asString(), start, Math::max);
+        }
+        return starts;
     }
 
     /** Returns the limits and units of a machine's tags (its measured fields). */

@@ -109,8 +109,8 @@ public final class ShowAlarms {
     }
 
     /**
-     * Adds the alarms, the health alerts ({@code troubles}) and the {@code coverage} to a dashboard's JSON. The
-     * coverage tells which limits each rule can currently check.
+     * Adds the alarms and the {@code coverage} to a dashboard's JSON. The coverage tells which limits each rule can
+     * currently check.
      *
      * @param thingNames for each alarm that belongs to a tile or row, that tile's or row's name
      */
@@ -131,9 +131,6 @@ public final class ShowAlarms {
         dashboard
                 .put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
                 .put("unlisted", Math.max(0, countWithoutThing - MAX_LISTED_ALARMS));
-        // Send only each alert's short text. Its detailed reason may quote the output of microservices.
-        ArrayNode troubles = dashboard.putArray("troubles");
-        pipeline.plant().troubles().forEach(trouble -> troubles.add(trouble.text()));
         pipeline.plant().coverage().stream()
                 .filter(rule -> rules.contains(rule.path("service").asString()))
                 .map(JsonNode::deepCopy)

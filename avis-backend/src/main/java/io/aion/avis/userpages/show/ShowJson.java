@@ -6,6 +6,7 @@ import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
+import io.aion.avis.userpages.pipeline.SourceHealth;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,9 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Serializes the current state of a page's {@code show} entries, which define its dashboard. A {@code Repeat} entry has
  * one tile or row for each "thing", such as a machine. The type {@code Show} in clients/web describes the format.
  *
- * <p>A value is marked {@code old} if its microservice is down or the next value is late. The next value is late after
- * three update intervals, but not before 5 s. Outside tiles and rows, it is late after a minute at most
- * ({@link FieldValue#isStale}). Within a tile or row, that cap applies only while the interval is unknown
+ * <p>{@link SourceHealth} knows whether a value is {@code lost}, or holds at any age. Any other value is {@code old} if
+ * the next one is late: after three update intervals, but not before 5 s. Outside tiles and rows, it is late after a
+ * minute at most ({@link FieldValue#isStale}). Within a tile or row, that cap applies only while the interval is unknown
  * ({@link FieldValue#isOverdue}).
  */
 final class ShowJson {
@@ -34,6 +36,8 @@ final class ShowJson {
     /** The page's alarms, or an empty optional if they are unknown. */
     private final Optional<List<PlantAlarm>> currentAlarms;
 
+    private final SourceHealth sources;
+    private final Map<String, SourceHealth.Validity> validityByService = new HashMap<>();
     private final long now;
     /** The name of the thing that each alarm belongs to. It is filled while the things are serialized. */
     private final Map<PlantAlarm, String> thingNamesByAlarm = new HashMap<>();
@@ -44,6 +48,7 @@ final class ShowJson {
         this.alarms = alarms;
         this.now = now;
         currentAlarms = alarms.current();
+        sources = pipeline.plant().sources(pipeline.feed().servicesFile());
     }
 
     ObjectNode render(UserPage page) {
@@ -58,7 +63,7 @@ final class ShowJson {
             if (item instanceof ShowItem.Reading reading) {
                 pipeline.followed()
                         .value(reading.field())
-                        .ifPresent(value -> putLatest(json, reading, value, value.isStale(now)));
+                        .ifPresent(value -> putLatest(json, reading.field().service(), value, value.isStale(now)));
             } else {
                 putLastWrite(json, ShowControls.Control.standalone(item));
             }
@@ -66,7 +71,32 @@ final class ShowJson {
         ShowItem.ofType(ShowItem.Tags.class, page.show())
                 .forEach(tags -> describe(dashboard.withArray("tags").addObject(), tags));
         currentAlarms.ifPresent(pageAlarms -> alarms.addToJson(dashboard, pageAlarms, thingNamesByAlarm));
+        List<String> feeding = page.show().stream()
+                .flatMap(ShowJson::shownServices)
+                .flatMap(name -> sources.graph().pathTo(name).stream().map(node -> node.name()))
+                .toList();
+        if (!sources.runningSince().isEmpty()) {
+            ArrayNode unreachable = dashboard.putArray("unreachable");
+            sources.outagesOf(feeding).forEach(outage -> unreachable.add(outage.subject()));
+        }
+        // Send only each alert's short text. Its detailed reason may quote the output of microservices.
+        ArrayNode troubles = dashboard.putArray("troubles");
+        sources.troubles().stream()
+                .filter(trouble -> sources.concerns(trouble, feeding) || sources.concerns(trouble, page.receivers()))
+                .forEach(trouble -> troubles.add(trouble.text()));
         return dashboard;
+    }
+
+    /** Returns the microservices whose values, pictures or alarms an entry shows. */
+    private static Stream<String> shownServices(ShowItem item) {
+        return switch (item) {
+            case ShowItem.Reading reading -> Stream.of(reading.field().service());
+            case ShowItem.Tags tags -> Stream.of(tags.service());
+            case ShowItem.Picture picture -> Stream.of(picture.service());
+            case ShowItem.Alarms list -> list.services().stream();
+            case ShowItem.Repeat repeat -> repeat.show().stream().flatMap(ShowJson::shownServices);
+            case ShowItem.Input _, ShowItem.Button _, ShowItem.Lookup _ -> Stream.empty();
+        };
     }
 
     /**
@@ -157,7 +187,7 @@ final class ShowJson {
             ObjectNode state = states.addObject();
             if (item instanceof ShowItem.Reading reading) {
                 things.value(thing, reading.field())
-                        .ifPresent(value -> putLatest(state, reading, value, value.isOverdue(now)));
+                        .ifPresent(value -> putLatest(state, reading.field().service(), value, value.isOverdue(now)));
             } else {
                 putLastWrite(state, new ShowControls.Control(item, Map.of(repeat.by(), thing)));
             }
@@ -168,12 +198,11 @@ final class ShowJson {
             things.value(
                             thing,
                             ThingField.nameField(tags.service(), repeat.by()).field())
-                    .ifPresent(nameValue -> json.withArray("tags")
-                            .addObject()
-                            .put("service", tags.service())
-                            .putObject("latest")
-                            .put("at", nameValue.at())
-                            .put("old", nameValue.isOverdue(now) || isDown(tags.service())));
+                    .ifPresent(name -> putLatest(
+                            json.withArray("tags").addObject().put("service", tags.service()),
+                            tags.service(),
+                            name,
+                            name.isOverdue(now)));
         }
         ArrayNode alarmList = json.putArray("alarms");
         for (PlantAlarm alarm : things.alarms(thing)) {
@@ -182,11 +211,14 @@ final class ShowJson {
         }
     }
 
-    private void putLatest(ObjectNode json, ShowItem.Reading reading, FieldValue value, boolean isLate) {
+    private void putLatest(ObjectNode json, String service, FieldValue value, boolean isLate) {
+        SourceHealth.Validity validity = validityByService.computeIfAbsent(service, sources::validityOf);
+        boolean isLost = value.at() <= validity.lostUntil();
         json.putObject("latest")
                 .put("json", value.json())
                 .put("at", value.at())
-                .put("old", isLate || isDown(reading.field().service()));
+                .put("lost", isLost)
+                .put("old", isLost || (isLate && value.at() < validity.holdsSince()));
     }
 
     private void putLastWrite(ObjectNode json, ShowControls.Control control) {

@@ -87,9 +87,12 @@ public final class ShowTrends {
         query.put("renamed", tagMetadata.path("renamed").asString(""));
         ObjectNode response = pipeline.calls().queryLog("tags", query);
         Map<String, List<JsonNode>> limits = limitsByField(tagMetadata);
+        var validity = pipeline.plant().sources(pipeline.feed().servicesFile()).validityOf(service);
         for (JsonNode tag : response.path("tags")) {
             String field = tag.path("field").asString();
             ((ObjectNode) tag)
+                    .put("lost", tag.path("at").asLong() <= validity.lostUntil())
+                    .put("holds", tag.path("at").asLong() >= validity.holdsSince())
                     .put("unit", unit(service, field, tagMetadata))
                     .putPOJO("limits", limits.getOrDefault(Limit.fieldOf(field), List.of()));
         }

@@ -1,0 +1,72 @@
+package io.aion.avis.userpages.pipeline;
+
+import io.aion.services.Microservice;
+import io.aion.services.SourceGraph;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides what a snapshot of the device's health means for a screen: which values are unknown, which stay current, and
+ * which health alerts concern the screen.
+ *
+ * @param troubles this device's health alerts
+ * @param runningSince when each microservice started, in epoch milliseconds, or {@link Long#MAX_VALUE} if it does not
+ *     run normally. The map is empty while the health is unknown or may be outdated
+ */
+public record SourceHealth(SourceGraph graph, List<DeviceTrouble> troubles, Map<String, Long> runningSince) {
+
+    /**
+     * The known facts about the values of one microservice, by their event time. If neither fact applies to a value,
+     * only its age tells whether it is current.
+     *
+     * @param lostUntil a value up to this time is unknown, because a source has become unreachable since
+     * @param holdsSince a value from this time on is current at any age, because its source would have sent a change
+     */
+    public record Validity(long lostUntil, long holdsSince) {}
+
+    /** Returns the facts about the values of a microservice. */
+    public Validity validityOf(String service) {
+        List<Microservice> path = graph.pathTo(service);
+        // A value that arrives during an outage comes from another machine, unless a window has made it from nothing.
+        boolean isAllLost = path.stream().anyMatch(node -> node.isWindow() && !graph.hasManyOrigins(node));
+        long lostUntil = Long.MIN_VALUE;
+        long holdsSince = 0;
+        for (Microservice node : path) {
+            // A connector sends all values when it starts. An older one is of a tag or machine that it no longer reads.
+            long start = node.isRule() ? 0 : runningSince.getOrDefault(node.name(), Long.MAX_VALUE);
+            boolean holds = graph.sendsEachChange(node) && troubles.stream().noneMatch(t -> hidesChanges(t, node));
+            holdsSince = Math.max(holdsSince, holds ? start : Long.MAX_VALUE);
+            for (DeviceTrouble outage : outagesOf(List.of(node.name()))) {
+                long since = Instant.parse(outage.since()).toEpochMilli();
+                lostUntil = Math.max(lostUntil, isAllLost ? Long.MAX_VALUE : since);
+            }
+        }
+        return new Validity(lostUntil, holdsSince);
+    }
+
+    /** Returns the alerts about those of the microservices that are down, or can't reach their remote system. */
+    public List<DeviceTrouble> outagesOf(List<String> services) {
+        return troubles.stream()
+                .filter(trouble -> trouble.kind() == PipelineTrouble.OUTAGE || trouble.kind() == PipelineTrouble.DOWN)
+                .filter(trouble -> services.contains(trouble.subject()))
+                .toList();
+    }
+
+    /** Returns whether an alert concerns one of the microservices, or the whole device. A full queue blocks others too. */
+    public boolean concerns(DeviceTrouble trouble, List<String> services) {
+        boolean isAboutDevice = graph.file().microservice(trouble.subject()).isEmpty()
+                && !List.of(PipelineTrouble.DEAD, PipelineTrouble.PAGE).contains(trouble.kind());
+        return isAboutDevice || trouble.kind() == PipelineTrouble.FULL || services.contains(trouble.subject());
+    }
+
+    /** Returns whether a change may be held up, or was rejected by a rule. An alert about dead letters may lack its subject. */
+    private boolean hidesChanges(DeviceTrouble trouble, Microservice node) {
+        boolean delays = trouble.kind().harmsPipeline() || trouble.kind() == PipelineTrouble.LOG_BEHIND;
+        return trouble.kind() == PipelineTrouble.DEAD
+                ? node.isRule() && List.of("", node.name()).contains(trouble.subject())
+                : delays && concerns(trouble, List.of(node.name()));
+    }
+}
