@@ -35,6 +35,11 @@
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
     </dependency>
+    <!-- Deletes the payloads in the cache that no kanban waits for. -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+    </dependency>
     <!-- Asks a MySQL or MariaDB which files must stay: one driver for both, without further libraries. LGPL 2.1 or later, 0.8 MB; not loaded
          before a data-sweeper.yml names a database. -->
     <dependency>

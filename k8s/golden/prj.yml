@@ -1131,6 +1131,8 @@ spec:
           value: http://aion-kanban-replicator:11082
         - name: AION_DATA_SWEEPER_ERASE_AVIS_BACKEND
           value: http://aion-avis:11085
+        - name: AION_REDIS_URL
+          value: redis://redis-cluster:6379
         - name: SECRETS_PLACE
           value: the key {} of the Secret aion-datasweeper
         - name: INFO_POD
@@ -1420,6 +1422,8 @@ spec:
           value: http://aion-servicebroker:11080
         - name: AION_SEND_ANYTHING_API_URL
           value: http://aion-avis:11085
+        - name: AION_REDIS_URL
+          value: redis://redis-cluster:6379
         - name: SECRETS_PLACE
           value: the key {} of the Secret aion-sendanything
         - name: INFO_POD

@@ -20,6 +20,8 @@ spec:
             - {name: AION_DATA_SWEEPER_ERASE_STATUS_KANBAN, value: "http://aion-statuskanban:11081"}
             - {name: AION_DATA_SWEEPER_ERASE_KANBAN_REPLICATOR, value: "http://aion-kanban-replicator:11082"}
             - {name: AION_DATA_SWEEPER_ERASE_AVIS_BACKEND, value: "http://aion-avis:11085"}
+            # Only for the payloads in the cache, which need no password.
+            - {name: AION_REDIS_URL, value: "redis://redis-cluster:6379"}
             - {name: SECRETS_PLACE, value: "the key {} of the Secret aion-datasweeper"}
           resources:
             requests: {cpu: 50m, memory: 160Mi}

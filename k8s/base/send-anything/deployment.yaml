@@ -18,6 +18,8 @@ spec:
             - {name: AION_API_ALLOWED_HOSTS, value: aion-sendanything}
             - {name: AION_SEND_ANYTHING_BROKER_URL, value: "http://aion-servicebroker:11080"}
             - {name: AION_SEND_ANYTHING_API_URL, value: "http://aion-avis:11085"}
+            # Only for the payloads in the cache, which need no password.
+            - {name: AION_REDIS_URL, value: "redis://redis-cluster:6379"}
             - {name: SECRETS_PLACE, value: "the key {} of the Secret aion-sendanything"}
           resources:
             requests: {cpu: 50m, memory: 160Mi}

@@ -26,6 +26,7 @@ patches:
     patch: '- {op: add, path: /rules/-, value: {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get]}}'
   # The servers are the user's.
   - path: mongodb.yaml
+  - path: redis.yaml
   # Their CA, for ?cacertfile=/etc/aion-ca/ca.crt in the addresses.
   - target: {kind: Deployment, labelSelector: app.kubernetes.io/component=service}
     patch: |-

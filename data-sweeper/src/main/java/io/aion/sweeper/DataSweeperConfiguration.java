@@ -131,6 +131,7 @@ public class DataSweeperConfiguration {
     @Bean(initMethod = "start")
     Sweeper fileSweeper(
             AionHome home,
+            AionProperties aion,
             DataSweeperProperties properties,
             RulesSource source,
             KeptFiles keptFiles,
@@ -139,6 +140,7 @@ public class DataSweeperConfiguration {
             MeterRegistry registry) {
         Sweeper sweeper =
                 new Sweeper(home.root(), stateDir(home), settings(properties), source, keptFiles, kanbanWatch, clock);
+        sweeper.startDeletingOrphans(aion.redis().cacheSettings());
         AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::deletedFiles);
         AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::deletedBytes);
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.USED), "used");

@@ -1,5 +1,6 @@
 package io.aion.sweeper.rules;
 
+import io.aion.cache.PayloadPolicy;
 import io.aion.services.InstanceFolders;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -132,6 +133,7 @@ public final class RuleSet {
         boolean isBeingReceived =
                 parts.length > 3 && parts[2].equals(RECEIVED_DIR) && (parts[3] + "/").startsWith(".in-hand/");
         return folder.equals(STATE_DIR)
+                || folder.equals(PayloadPolicy.FOLDER)
                 || isBeingReceived
                 || (parts.length > 2 && NEEDED_SUBFOLDERS.contains(parts[2]));
     }

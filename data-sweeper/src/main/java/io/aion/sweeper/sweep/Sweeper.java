@@ -1,5 +1,6 @@
 package io.aion.sweeper.sweep;
 
+import io.aion.cache.CacheSettings;
 import io.aion.services.Fault;
 import io.aion.spring.AtomicFile;
 import io.aion.spring.SerialScheduler;
@@ -116,6 +117,12 @@ public final class Sweeper implements AutoCloseable {
     public void start() {
         scheduler.repeat(settings.checkInterval(), this::check);
         scheduler.repeat(settings.checkInterval().dividedBy(QUICK_CHECKS_PER_CHECK), this::quickCheck);
+    }
+
+    /** Starts deleting the payloads that no kanban waits for. */
+    public void startDeletingOrphans(CacheSettings cache) {
+        OrphanedPayloads orphans = new OrphanedPayloads(home, cache, filesInUse, settings.payloadMinAge());
+        scheduler.repeat(OrphanedPayloads.INTERVAL, () -> orphans.sweep(sweepClock.now()));
     }
 
     /** Runs a sweep with all rules now. */

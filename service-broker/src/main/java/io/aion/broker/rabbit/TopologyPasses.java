@@ -18,6 +18,7 @@ import io.aion.services.change.MovedEdges;
 import io.aion.spring.ClusterMarker;
 import io.aion.spring.Notices;
 import io.aion.spring.RoutesFile;
+import io.aion.spring.StallGuard;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -68,6 +69,8 @@ final class TopologyPasses {
     private final TopologyReporter reporter;
     private final BooleanSupplier isStopped;
     private final SourceHold sourceHold;
+    private final PayloadPolicies payloadPolicies;
+    private final StallGuard storage = new StallGuard(StallGuard.READ_TIMEOUT);
     private final IdlePollSchedule idleSchedule = new IdlePollSchedule();
     private volatile Optional<PendingFile> pendingFile = Optional.empty();
     private volatile BooleanSupplier rulesUpdated = () -> false;
@@ -108,6 +111,7 @@ final class TopologyPasses {
         this.spills = new SpillManager(executor, mover, address, settings, steadyClock, clock, this::mayAct);
         this.batchGates = new BatchGates(state, observer, executor, settings);
         this.routes = new RoutesInPlace(new RoutesFile(settings.home()), steadyClock::now);
+        this.payloadPolicies = new PayloadPolicies(settings.home().root());
         this.isStopped = isStopped;
     }
 
@@ -286,6 +290,7 @@ final class TopologyPasses {
     /** Tells programs and rules which routes RabbitMQ has, and whether the rules must pause. */
     private CutOver recordRoutes(ServicesFile file, Plan plan) {
         boolean haveRoutesChanged = routes.record(file, plan.unroutedSenders());
+        storage.run(() -> payloadPolicies.write(file, service -> routes.has(file, service)));
         CutOver before = routes.cutOver();
         CutOver cutOver = routes.advanceCutOver(file, !plan.newQueues().isEmpty());
         if (haveRoutesChanged || !cutOver.equals(before)) {

@@ -1,5 +1,6 @@
 package io.aion.broker.runtime;
 
+import io.aion.cache.CacheSettings;
 import io.aion.catalog.Trait;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.DetectorUse;
@@ -48,7 +49,7 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
     private static final String RABBITMQ_URL = "RABBITMQ_URL";
 
     /** Seven days, the longest time for which the clients can keep a payload. */
-    private static final String MAX_PAYLOAD_RETENTION_SECONDS = "604800";
+    private static final int MAX_PAYLOAD_RETENTION_SECONDS = 604_800;
 
     /**
      * The inputs that are the same for all instances.
@@ -122,11 +123,8 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
             env.put("QUEUE_FROM", queue);
             env.put("QUEUE_TO", Names.toQueue(service.name(), instanceNumber));
         }
-        if (service.nextService().values().stream()
-                .flatMap(List::stream)
-                .anyMatch(next -> InstanceRoutes.of(file).otherDevices().contains(next.device()))) {
-            // A kanban may have to wait for an unreachable device, and is useless without its payloads.
-            env.putIfAbsent("AION_PAYLOAD_KEEP", MAX_PAYLOAD_RETENTION_SECONDS);
+        if (defaultPayloadKeepSeconds(file, service) == MAX_PAYLOAD_RETENTION_SECONDS) {
+            env.putIfAbsent("AION_PAYLOAD_KEEP", Integer.toString(MAX_PAYLOAD_RETENTION_SECONDS));
         }
         if (service.has(Trait.LOADS_MODELS)
                 && service.nextService().values().stream().allMatch(List::isEmpty)) {
@@ -193,6 +191,18 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
         }
         List<String> secrets = Secrets.findValues(env, usedSecrets);
         return new Variables(env, findConfidentialNames(env, secrets), secrets);
+    }
+
+    /**
+     * Returns a microservice's {@code AION_PAYLOAD_KEEP} unless its {@code env} sets one. A sender to another device
+     * gets the maximum, because that device may be unreachable for days, and some clients let every payload expire.
+     */
+    public static int defaultPayloadKeepSeconds(ServicesFile file, Microservice service) {
+        return service.nextService().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(next -> InstanceRoutes.of(file).otherDevices().contains(next.device()))
+                ? MAX_PAYLOAD_RETENTION_SECONDS
+                : (int) CacheSettings.PAYLOAD_KEEP.toSeconds();
     }
 
     /**
