@@ -44,7 +44,7 @@ type Payload struct {
 	// In is where it has to be kept; empty is by its size: up to 1 MiB (AION_PAYLOAD_IN_CACHE) in the cache if that takes
 	// it, else in a file.
 	In Place
-	// Readers is how many microservices will handle it, 1,000 at most; 0 means 1. The last one that has frees it.
+	// Readers is how many microservices will read it, 1,000 at most, if that is more than services.yml routes the output to.
 	Readers int
 }
 
@@ -160,15 +160,26 @@ type attached struct {
 	Reference
 	data   []byte
 	forced bool // the sender says where
+	policy payloadPolicy
 }
 
 // attach puts the references of the payloads into the metadata, beside those that are there. came are the references of
 // the kanban in hand.
 func (e Environment) attach(k *Kanban, payloads []Payload, came map[string]received, now time.Time) ([]attached, error) {
-	if len(payloads) == 0 {
+	references := memberOf(k.Metadata)
+	if len(payloads) == 0 && (len(references) == 0 || len(references) > maxPayloads) {
 		return nil, nil
 	}
-	references := memberOf(k.Metadata)
+	policy := e.payloadPolicy(k)
+	if len(payloads) == 0 && policy.receivers <= 1 {
+		return nil, nil
+	}
+	// A forwarded payload with several readers keeps its count, because other kanban carry the same count.
+	for _, value := range references {
+		if r, why := readReference(value); why == "" && r.Readers == 1 && policy.receivers > 1 {
+			value.(map[string]any)["readers"] = policy.receivers
+		}
+	}
 	var all []attached
 	named := map[string]bool{}
 	for _, p := range payloads {
@@ -179,6 +190,9 @@ func (e Environment) attach(k *Kanban, payloads []Payload, came map[string]recei
 		a, err := e.reference(p, came, now)
 		if err != nil {
 			return nil, err
+		}
+		if a.policy = policy; a.Readers < policy.receivers && (a.Readers == 1 || p.Pass == "") {
+			a.Readers = policy.receivers
 		}
 		if references[p.Name] = a.Reference; p.Pass == "" {
 			all = append(all, a)
@@ -222,7 +236,7 @@ func (e Environment) reference(p Payload, came map[string]received, now time.Tim
 	case p.In == InCache && len(p.Data) > maxPayloadInCache:
 		return a, bad("the payload '%s' has %d bytes, the limit in the cache is %d; leave In empty", p.Name, len(p.Data), maxPayloadInCache)
 	}
-	a = attached{p.Name, Reference{p.In, e.folder(), newID(now), int64(len(p.Data)), p.Readers}, p.Data, p.In != ""}
+	a = attached{name: p.Name, Reference: Reference{p.In, e.folder(), newID(now), int64(len(p.Data)), p.Readers}, data: p.Data, forced: p.In != ""}
 	if p.Readers == 0 {
 		a.Readers = 1
 	}

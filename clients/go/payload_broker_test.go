@@ -122,11 +122,11 @@ func TestPayloadsOfOneGivenUpAndOfACopyAreKept(t *testing.T) {
 	}
 	b.is(env, cache, came["image"].Reference, false)
 	b.must((&payloads{env: env, free: newBackground(nil, time.Now), now: time.Now, cleaned: time.Now()}).writeFile(
-		env.payloadFile(came["image"].Reference), []byte("abc")))
+		env.payloadFile(came["image"].Reference), []byte("abc"), true))
 	b.put("parked", metadata) // known: acknowledged without the handler
 	b.put("other", map[string]any{payloadsMember: map[string]any{"image": Reference{InCache, "camera_1", aKey, 3, 1}}})
 	if d, _ := b.next(b.dead); d.MessageId != "other" || !strings.HasPrefix(d.Headers["aion-dead-reason"].(string),
-		"its payload 'image' is gone: not in the cache as aion:payload:camera_1:"+aKey+" (kept 24 h at most, less when the cache is full)") {
+		"its payload 'image' is gone: not in the cache as aion:payload:camera_1:"+aKey+"; send it again") {
 		t.Errorf("%v", d.Headers)
 	}
 	b.empty()

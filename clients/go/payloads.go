@@ -82,8 +82,14 @@ func (p *payloads) write(ctx context.Context, outputs []finished) error {
 func (p *payloads) writeOne(ctx context.Context, one *attached) error {
 	if one.In == InCache {
 		cache, err := p.cache()
+		keep := p.env.PayloadKeep
+		if err == nil && one.policy.receivers > 0 && keep > maxStreamedKeep {
+			if err = cache.CheckRoom(ctx, len(one.data)); !one.policy.expires {
+				keep = 0
+			}
+		}
 		if err == nil {
-			err = cache.Write(ctx, one.cacheKey(), one.data, p.env.PayloadKeep)
+			err = cache.Write(ctx, one.cacheKey(), one.data, keep)
 		}
 		if err == nil || one.forced {
 			return err
@@ -100,16 +106,18 @@ func (p *payloads) writeOne(ctx context.Context, one *attached) error {
 		}
 		one.In = InFile
 	}
-	return p.writeFile(p.env.payloadFile(one.Reference), one.data)
+	return p.writeFile(p.env.payloadFile(one.Reference), one.data, one.policy.expires)
 }
 
 // writeFile has it whole or not at all, whatever happens.
-func (p *payloads) writeFile(file string, data []byte) (err error) {
+func (p *payloads) writeFile(file string, data []byte, expires bool) (err error) {
 	folder, name := filepath.Split(file)
 	if err := os.MkdirAll(folder, 0o755); err != nil {
 		return err
 	}
-	p.clean(folder)
+	if expires {
+		p.clean(folder)
+	}
 	beside := filepath.Join(folder, "."+name)
 	out, err := os.OpenFile(beside, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
@@ -204,7 +212,7 @@ func (p *payloads) discard(all []attached) {
 // read is the payload of a good reference. Redis has its own limits of time.
 func (p *payloads) read(name string, r Reference) ([]byte, error) {
 	where, data, err := "in the cache as "+r.cacheKey(), []byte(nil), error(nil)
-	found, kept := false, fmt.Sprintf("kept %s at most", inWords(p.env.PayloadKeep))
+	found := false
 	if r.In == InFile {
 		where = "in the file " + p.env.payloadFile(r)
 		data, found, err = readFile(p.env.payloadFile(r), r.Bytes)
@@ -212,24 +220,17 @@ func (p *payloads) read(name string, r Reference) ([]byte, error) {
 		err = none
 	} else {
 		data, err = cache.Read(context.Background(), r.cacheKey())
-		found, kept = data != nil, kept+", less when the cache is full"
+		found = data != nil
 	}
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("its payload '%s' can't be read: %w", name, err)
 	case !found:
-		return nil, &PayloadLost{name, fmt.Sprintf("is gone: not %s (%s); send it again", where, kept)}
+		return nil, &PayloadLost{name, fmt.Sprintf("is gone: not %s; send it again", where)}
 	case int64(len(data)) != r.Bytes || data == nil:
 		return nil, &PayloadLost{name, fmt.Sprintf("is gone: %s is something of another size than %d bytes; send it again", where, r.Bytes)}
 	}
 	return data, nil
-}
-
-func inWords(keep time.Duration) string {
-	if keep%time.Hour == 0 {
-		return fmt.Sprintf("%d h", keep/time.Hour)
-	}
-	return fmt.Sprintf("%d s", keep/time.Second)
 }
 
 // readFile reads a file of this size; one of another is nil.

@@ -108,7 +108,7 @@ func TestFilesAreWrittenReadAndFreed(t *testing.T) {
 	p.freeAll(append(refs, more...))
 	p.freeAll(refs) // one that is freed already
 	p.settled(t)
-	if _, err := p.read("one", refs[0]); !errors.As(err, &lost) || !strings.Contains(err.Error(), "(kept 24 h at most); send it again") {
+	if _, err := p.read("one", refs[0]); !errors.As(err, &lost) || !strings.Contains(err.Error(), "; send it again") {
 		t.Error(err)
 	}
 	if names := p.files(t, "a_1"); len(names) != 4 || strings.Contains(log.String(), "could not delete") { // x, two, its note, and the link

@@ -36,7 +36,8 @@ def services(table, language, command, tools):
     for case in table["cases"]:
         local = names(table, language, case)
         for name, definition in table["wirings"][case.get("wiring", "shared")].items():
-            definition = expand(definition, {**local, "fullRedis": os.environ["CONFORMANCE_FULL_REDIS"]})
+            ports = {"fullRedis": os.environ["CONFORMANCE_FULL_REDIS"], "smallRedis": os.environ["CONFORMANCE_SMALL_REDIS"]}
+            definition = expand(definition, {**local, **ports})
             if definition.pop("scripted", False):
                 definition |= {"command": [command], "env": {"AION_CONFORMANCE_TOOLS": tools, **definition.get("env", {})}}
             lines[local[name]] = definition

@@ -26,6 +26,17 @@ end
 return 0
 `)
 
+// checkRoom leaves half of the memory to the state of rules. A fuller Redis would also evict payloads.
+const checkRoom = `local memory = redis.call('INFO', 'memory')
+local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
+return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1`
+
+func (p payloads) CheckRoom(ctx context.Context, bytes int) error {
+	return p.cache.ask(ctx, func(ctx context.Context, client *redis.Client) error {
+		return client.Eval(ctx, checkRoom, nil, bytes).Err()
+	})
+}
+
 func (p payloads) Read(ctx context.Context, key string) ([]byte, error) {
 	return p.cache.read(ctx, key)
 }

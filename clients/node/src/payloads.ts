@@ -24,6 +24,13 @@ if redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[2]) then return redis.call('DEL
 if left >= 0 then redis.call('PEXPIRE', KEYS[2], left) end
 return 0`;
 
+/** Fails unless ARGV[1] more bytes leave half of the memory free. The other half is for the rules' state, and a fuller Redis would evict payloads. */
+const CHECK_ROOM = `local memory = redis.call('INFO', 'memory')
+local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
+return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1`;
+/** A payload with at most this lifetime in seconds is a streamed frame, which a full cache may evict. */
+const MAX_STREAMED_KEEP = 300;
+
 /** Writes, reads and frees payloads. */
 export class Payloads {
   readonly #files: PayloadFiles;
@@ -55,12 +62,12 @@ export class Payloads {
     if (reference.in === 'file') {
       const data = await this.#files.read(reference);
       if (data) return data;
-      throw new PayloadGone(`its payload '${name}' is gone: not as ${this.#files.path(reference)} with ${reference.bytes} bytes (kept ${this.#kept} at most); send it again`);
+      throw new PayloadGone(`its payload '${name}' is gone: not as ${this.#files.path(reference)} with ${reference.bytes} bytes; send it again`);
     }
     const data = (await this.redis.ask('GET', cacheKey(reference))) as Buffer | null;
     if (data?.length === reference.bytes) return data;
     const what = data ? `${data.length} bytes instead of ${reference.bytes} are` : 'not';
-    throw new PayloadGone(`its payload '${name}' is gone: ${what} in the cache as ${cacheKey(reference)} (kept ${this.#kept} at most, less when the cache is full); send it again`);
+    throw new PayloadGone(`its payload '${name}' is gone: ${what} in the cache as ${cacheKey(reference)}; send it again`);
   }
 
   /** These are not needed here any more. Returns at once. */
@@ -72,11 +79,6 @@ export class Payloads {
 
   close(): Promise<void> {
     return this.#background.close(STOP_MILLIS);
-  }
-
-  get #kept(): string {
-    const { payloadKeep } = this.environment;
-    return payloadKeep % 3600 === 0 ? `${payloadKeep / 3600} h` : `${payloadKeep} s`;
   }
 
   async #writeOne(output: Output, attachments: readonly Attachment[], written: PayloadReference[]): Promise<Output> {
@@ -94,25 +96,28 @@ export class Payloads {
   }
 
   /** @return where it is now */
-  async #put({ name, data, reference, fixed }: Attachment): Promise<PayloadReference> {
-    if (reference.in === 'file') return this.#writeFile(name, data, reference);
+  async #put({ name, data, reference, fixed, policy }: Attachment): Promise<PayloadReference> {
+    if (reference.in === 'file') return this.#writeFile(name, data, reference, policy.expires);
     try {
-      await this.redis.ask('SET', cacheKey(reference), bufferOf(data), 'EX', String(this.environment.payloadKeep));
+      const isDurable = policy.receivers > 0 && this.environment.payloadKeep > MAX_STREAMED_KEEP;
+      if (isDurable) await this.redis.ask('EVAL', CHECK_ROOM, '0', String(data.length));
+      const expiry = isDurable && !policy.expires ? [] : ['EX', String(this.environment.payloadKeep)];
+      await this.redis.ask('SET', cacheKey(reference), bufferOf(data), ...expiry);
       return reference;
     } catch (error) {
       if (fixed || !(error instanceof CacheFull || error instanceof CacheUnavailable)) throw error;
       this.#intoFiles.warn(`storing payloads in files instead of the cache: ${error.message}`);
-      return this.#writeFile(name, data, { ...reference, in: 'file' });
+      return this.#writeFile(name, data, { ...reference, in: 'file' }, policy.expires);
     }
   }
 
-  async #writeFile(name: string, data: Uint8Array, reference: PayloadReference): Promise<PayloadReference> {
+  async #writeFile(name: string, data: Uint8Array, reference: PayloadReference, expires: boolean): Promise<PayloadReference> {
     try {
       await this.#files.write(reference, data);
     } catch (error) {
       throw new Error(`the payload '${name}' of ${data.length} bytes could not be written to ${this.#files.path(reference)}: ${describe(error)}; check the free disk space and the permissions of the folder`);
     }
-    this.#clean();
+    if (expires) this.#clean();
     return reference;
   }
 

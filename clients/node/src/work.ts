@@ -7,7 +7,7 @@ import { GiveUp, KanbanRefused, type Kanban } from './kanban.js';
 import { describe, origin, type Log } from './log.js';
 import { firstId, traceparent } from './names.js';
 import { outageHint, outageReason } from './outage.js';
-import { received, type PayloadReference, type Received } from './reference.js';
+import { MEMBER, received, type PayloadReference, type Received } from './reference.js';
 import { StateChanges, checkedName, type State } from './state.js';
 import { ownTime, routingKey, type Trail } from './trail.js';
 
@@ -200,7 +200,7 @@ export function workOf(given: Given): InWork {
 
 /** A kanban that this instance sends, as it will be sent. Throws KanbanRefused. @param newId a new UUIDv7 @param digits of the kanban it is made from */
 export function outputOf(given: OutputFields, environment: Environment, newId: () => string, digits?: Digits): Output {
-  const { fields, attachments } = given.payloads ? attach(given, environment, newId) : { fields: given, attachments: undefined };
+  const { fields, attachments } = given.payloads || given.metadata?.[MEMBER] ? attach(given, environment, newId) : { fields: given, attachments: undefined };
   // This instance's number where they name none.
   const kanban = complete(fields, fields.processNumber || environment.number);
   const body = encode(kanban, digits);

@@ -47,8 +47,8 @@ both('a flow begins with payloads; who receives them reads them, and they are fr
   assert.deepEqual((await scene.next()).body.metadata, {});
   await eventually('both are freed', async () => !(await there(image)) && !existsSync(`${scene.home}/Data/watch_1/payload/${sound.key}`));
   assert.deepEqual(read, Array(3).fill(DATA.toString()));
-  await assert.rejects(work!.payload('image'), (error: Error) => error instanceof PayloadGone && error.message === `its payload 'image' is gone: not in the cache as ${keyOf(image)} (kept 24 h at most, less when the cache is full); send it again`);
-  await assert.rejects(work!.payload('sound'), /its payload 'sound' is gone: not as .*\/watch_1\/payload\/[-0-9a-f]+ with 9 bytes \(kept 24 h at most\); send it again/);
+  await assert.rejects(work!.payload('image'), (error: Error) => error instanceof PayloadGone && error.message === `its payload 'image' is gone: not in the cache as ${keyOf(image)}; send it again`);
+  await assert.rejects(work!.payload('sound'), /its payload 'sound' is gone: not as .*\/watch_1\/payload\/[-0-9a-f]+ with 9 bytes; send it again/);
   assert.equal(await scene.left(), 0);
 });
 

@@ -152,7 +152,7 @@ def test_what_is_small_goes_into_the_cache(tmp_path: Path, redis: Redis) -> None
     assert "of 3 bytes instead of 4 in the cache" in str(store.read(other))
     store.free((small, large, asked))
     assert redis.client.exists(small.cache_key, asked.cache_key) == 0
-    assert store.read(small) == f"not in the cache as {small.cache_key} (kept 0.166667 h at most, less when the cache is full)"
+    assert store.read(small) == f"not in the cache as {small.cache_key}"
     never = store_at(tmp_path, redis, service=service, payload_in_cache=0)
     assert write(never, Payload(b""))[0].place == "file"
 

@@ -43,28 +43,37 @@ prepare_runner() {
 }
 make_runner() { python3 -m venv "$1/venv" && "$1/venv/bin/pip" install --disable-pip-version-check -q -r "$2"; }
 
-# A Redis that is full from the beginning, in CONFORMANCE_FULL_REDIS: one for all, since nobody can write into it.
+# Two more Redis servers for all languages: one that is full from the beginning, and a small one.
 servers_up() {
-  local full=(--save '' --maxmemory 1) redis
   CONFORMANCE_FULL_REDIS=$(free_ports 1 | tr -d ' ')
-  export CONFORMANCE_FULL_REDIS
+  redis_up full "$CONFORMANCE_FULL_REDIS" 1
+  CONFORMANCE_SMALL_REDIS=$(free_ports 1 | tr -d ' ')
+  redis_up small "$CONFORMANCE_SMALL_REDIS" 16mb
+  export CONFORMANCE_FULL_REDIS CONFORMANCE_SMALL_REDIS
+}
+# redis_up NAME PORT MAXMEMORY
+redis_up() {
+  local name=$1-redis port=$2 options=(--save '' --maxmemory "$3") redis
   mkdir -p "$state/run" "$state/log"
   redis=$(program redis-server)
   if [ -n "$redis" ]; then
-    detached "$state/log/full-redis.log" "$redis" --bind 127.0.0.1 --port "$CONFORMANCE_FULL_REDIS" --dir "$state" "${full[@]}"
-    remember "$state/run/full-redis.pid" "$detached_pid"
+    detached "$state/log/$name.log" "$redis" --bind 127.0.0.1 --port "$port" --dir "$state" "${options[@]}"
+    remember "$state/run/$name.pid" "$detached_pid"
   else
     engine_find || fail "There is neither redis-server nor a container engine ($why)." "sudo apt-get install redis-server"
-    echo "aion-full-redis-$CONFORMANCE_FULL_REDIS" >"$state/full-redis"
-    "$engine" run --rm --detach --name "$(cat "$state/full-redis")" --publish "127.0.0.1:$CONFORMANCE_FULL_REDIS:6379" \
-      "$redis_image" --protected-mode no "${full[@]}" >>"$state/log/full-redis.log" 2>&1 ||
-      fail "A full Redis did not start." "$(tail -n 3 "$state/log/full-redis.log")"
+    echo "aion-$name-$port" >"$state/$name"
+    "$engine" run --rm --detach --name "$(cat "$state/$name")" --publish "127.0.0.1:$port:6379" \
+      "$redis_image" --protected-mode no "${options[@]}" >>"$state/log/$name.log" 2>&1 ||
+      fail "A $1 Redis did not start." "$(tail -n 3 "$state/log/$name.log")"
   fi
-  until_true 60 open_port "$CONFORMANCE_FULL_REDIS" || fail "A full Redis did not start." "$(tail -n 5 "$state/log/full-redis.log")"
+  until_true 60 open_port "$port" || fail "A $1 Redis did not start." "$(tail -n 5 "$state/log/$name.log")"
 }
 servers_down() {
-  stop "$state/run/full-redis.pid" 5
-  [ ! -f "$state/full-redis" ] || ! engine_find || "$engine" rm -f "$(cat "$state/full-redis")" >/dev/null 2>&1 || true
+  local name
+  for name in full-redis small-redis; do
+    stop "$state/run/$name.pid" 5
+    [ ! -f "$state/$name" ] || ! engine_find || "$engine" rm -f "$(cat "$state/$name")" >/dev/null 2>&1 || true
+  done
 }
 
 # run_cases LANGUAGE [CASE...], or --services.

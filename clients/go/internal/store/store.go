@@ -11,7 +11,9 @@ import (
 type Cache interface {
 	// Read is the value of the key; nil where there is none.
 	Read(ctx context.Context, key string) ([]byte, error)
-	// Write keeps a value for so long.
+	// CheckRoom fails unless this many more bytes leave half of the cache free.
+	CheckRoom(ctx context.Context, bytes int) error
+	// Write keeps a value for so long. With 0, the value neither expires nor is evicted.
 	Write(ctx context.Context, key string, value []byte, keep time.Duration) error
 	// Free deletes a value that the last of so many readers has handled, or notes that this reader has.
 	Free(ctx context.Context, key, reader string, readers int) error

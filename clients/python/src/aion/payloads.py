@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Literal
 
@@ -33,7 +33,7 @@ class Payload:
     place: Place | None = None
     """Where they go; by itself what is small goes into the cache, the rest and what the cache does not take into a file."""
     readers: int = 1
-    """How many microservices will handle the output: it is freed when so many have."""
+    """How many microservices will read it, if that is more than services.yml routes the output to."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,6 +129,16 @@ def attach(kanban: Kanban, payloads: Mapping[str, Given]) -> dict[str, Payload |
     if len(before.keys() | attached.keys()) > MAX_PAYLOADS:
         raise Refused(f"a kanban may have {MAX_PAYLOADS} payloads at most; put several into one, or into a file of dataPath")
     return attached
+
+
+def for_receivers(kanban: Kanban, attached: Mapping[str, Payload | PayloadReference], count: int) -> dict[str, Payload | PayloadReference]:
+    """Gives the new and the forwarded payloads a reader for each receiver.
+
+    A forwarded payload with several readers keeps its count, because other kanban carry the same count.
+    """
+    every = {**received(kanban), **attached}
+    low = {name: one for name, one in every.items() if isinstance(one, Payload) or isinstance(one, PayloadReference) and one.readers == 1}
+    return {**attached, **{name: replace(one, readers=count) for name, one in low.items() if one.readers < count}}
 
 
 def _check(name: str, payload: Payload) -> None:

@@ -14,6 +14,7 @@ from aion import ids
 from aion.cache import Cache, CacheError
 from aion.environment import Environment
 from aion.in_memory import InMemoryKeys
+from aion.payload_policy import payload_policy
 from aion.payloads import Payload, PayloadReference, Place
 from aion.work import Output
 
@@ -25,9 +26,15 @@ SELDOM = 60.0  # seconds between two log lines of one kind: a cache that is away
 _READ = """if redis.call('EXISTS', KEYS[1]) == 0 then return 0 end
 redis.call('SADD', KEYS[2], ARGV[1])
 local left = redis.call('PTTL', KEYS[1])
-if left > 0 then redis.call('PEXPIRE', KEYS[2], left) else redis.call('EXPIRE', KEYS[2], ARGV[3]) end
+if left > 0 then redis.call('PEXPIRE', KEYS[2], left) end
 if redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[2]) then redis.call('DEL', KEYS[1], KEYS[2]) end
 return 1"""
+
+# Fails unless ARGV[1] more bytes leave half of the memory free. The other half is for the rules' state, and a fuller Redis would evict payloads.
+_CHECK_ROOM = """local memory = redis.call('INFO', 'memory')
+local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
+return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1"""
+MAX_STREAMED_KEEP = 300  # seconds; a payload with at most this lifetime is a streamed frame, which a full cache may evict
 
 # Only a script can keep a command out of Redis's append-only file.
 _SET_IN_MEMORY = "redis.set_repl(redis.REPL_NONE) return redis.call('SET', KEYS[1], unpack(ARGV))"
@@ -74,7 +81,7 @@ class Store:
                     references: dict[str, PayloadReference] = {}
                     for name, payload in output.payloads.items():
                         if isinstance(payload, Payload):
-                            payload = self._write(payload, self._in_memory.covers(output.key))
+                            payload = self._write(payload, output)
                             written.append(payload)
                         references[name] = payload
                     output = output.with_payloads(references)
@@ -90,13 +97,13 @@ class Store:
         """The payload, or why it is gone. Raises CacheError or OSError."""
         if reference.place == "cache":
             found: bytes | None = self._cache.ask("GET", reference.cache_key)
-            where = f"in the cache as {reference.cache_key} (kept {_hours(self._here.payload_keep)} at most, less when the cache is full)"
+            where = f"in the cache as {reference.cache_key}"
             if found is None:
                 return f"not {where}"
             size = len(found)
         else:
             path = reference.file(self._here.home)
-            where = f"in the file {path} (kept {_hours(self._here.payload_keep)} at most)"
+            where = f"in the file {path}"
             try:
                 with path.open("rb") as file:
                     size = os.fstat(file.fileno()).st_size
@@ -125,7 +132,7 @@ class Store:
                 self._delete(reference)
             elif reference.place == "cache":
                 key = reference.cache_key
-                self._cache.ask("EVAL", _READ, 2, key, f"{key}:readers", self._me, reference.readers, self._here.payload_keep)
+                self._cache.ask("EVAL", _READ, 2, key, f"{key}:readers", self._me, reference.readers)
             else:
                 self._note(reference)
         except (CacheError, OSError) as error:
@@ -135,28 +142,35 @@ class Store:
         """Logs, now and then, that a payload stays."""
         self._failures.warning("could not free a payload; it will expire: %s", why)
 
-    def _write(self, payload: Payload, in_memory: bool) -> PayloadReference:
+    def _write(self, payload: Payload, output: Output) -> PayloadReference:
+        in_memory = self._in_memory.covers(output.key)
+        receivers, expires = payload_policy(self._here, output.kanban)
+        is_durable = not in_memory and receivers > 0 and self._here.payload_keep > MAX_STREAMED_KEEP
         small = len(payload.data) <= self._here.payload_in_cache and self._here.payload_in_cache > 0
         if payload.place == "cache" or payload.place is None and small:
             reference = self._new(payload, "cache")
             command = ("EVAL", _SET_IN_MEMORY, "1") if in_memory else ("SET",)
             try:
-                self._cache.ask(*command, reference.cache_key, payload.data, "EX", self._here.payload_keep)
+                if is_durable:
+                    self._cache.ask("EVAL", _CHECK_ROOM, 0, len(payload.data))
+                expiry = ("EX", self._here.payload_keep) if expires or not is_durable else ()
+                self._cache.ask(*command, reference.cache_key, payload.data, *expiry)
                 return reference
             except CacheError as error:
                 if payload.place == "cache":
                     raise
                 self._fallbacks.warning("storing payloads in files instead of the cache: %s", error)
         reference = self._new(payload, "file")
-        self._write_file(reference.file(self._here.home), payload.data)
+        self._write_file(reference.file(self._here.home), payload.data, expires)
         return reference
 
     def _new(self, payload: Payload, place: Place) -> PayloadReference:
         return PayloadReference(place, self._me, ids.first_id(self._now()), len(payload.data), payload.readers)
 
-    def _write_file(self, path: Path, data: bytes) -> None:
+    def _write_file(self, path: Path, data: bytes, expires: bool) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
-        self._clean(path.parent)
+        if expires:
+            self._clean(path.parent)
         beside = path.with_name(f".{path.name}")
         try:
             with beside.open("xb") as file:
@@ -230,7 +244,3 @@ def believed(home: Path, folder: Path, now: float) -> float:
         note.touch()
         os.utime(note, (now, now))
     return max(written, looked)
-
-
-def _hours(seconds: int) -> str:
-    return f"{seconds / 3600:g} h"

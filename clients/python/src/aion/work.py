@@ -14,7 +14,8 @@ from aion import ids, log
 from aion.codec import Refused, encode
 from aion.environment import Environment, escape
 from aion.kanban import DEFAULT_KEY, Kanban
-from aion.payloads import Given, Payload, PayloadError, PayloadReference, attach, received, with_references
+from aion.payload_policy import payload_policy
+from aion.payloads import MEMBER, Given, Payload, PayloadError, PayloadReference, attach, for_receivers, received, with_references
 from aion.sender import Trail
 from aion.state import EPOCH, MILLISECOND, State, checked_name, to_millis
 
@@ -81,9 +82,14 @@ def output_of(kanban: Kanban, here: Environment, payloads: Mapping[str, Given] |
         has = f"the numbers 1 to {here.scale}" if here.scale else f"number {here.number} here"
         raise Refused(f"the kanban has processNumber {number}, but {here.service} has {has}; leave it 0")
     key = _routing_key(kanban.connection_key, number, kanban.next_device_name, here.device)
-    if payloads:
-        attached = attach(kanban, payloads)
-        body = encode(replace(kanban, metadata=with_references(kanban.metadata, dict.fromkeys(payloads, _ANY))))
+    attached = attach(kanban, payloads) if payloads else {}
+    if attached or MEMBER in kanban.metadata:
+        attached = for_receivers(kanban, attached, payload_policy(here, kanban)[0])
+    if attached and not payloads:  # only the metadata forwards payloads, so there is nothing to write
+        forwarded = {name: one for name, one in attached.items() if isinstance(one, PayloadReference)}
+        kanban = replace(kanban, metadata=with_references(kanban.metadata, forwarded))
+    elif attached:
+        body = encode(replace(kanban, metadata=with_references(kanban.metadata, dict.fromkeys(attached, _ANY))))
         # Until its payloads are written the handler may change what it gave.
         kept = replace(kanban, metadata=_copy(kanban.metadata), file_list=_copy(kanban.file_list))
         return Output(kept, key, body, attached)

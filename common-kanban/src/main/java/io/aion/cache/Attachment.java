@@ -52,6 +52,20 @@ public final class Attachment {
         return attachment;
     }
 
+    /**
+     * Returns a copy whose payloads have a reader for each receiver. A forwarded payload with several readers keeps its
+     * count, because other kanban carry the same count.
+     */
+    Attachment forReceivers(int count) {
+        Map<String, PayloadReference> raised = new LinkedHashMap<>(references);
+        PayloadMetadata.validReferences(PayloadMetadata.rawReferences(kanban())).forEach((name, ref) -> {
+            if (ref.readers() < count && (ref.readers() == 1 || newPayloads.containsKey(name))) {
+                raised.put(name, new PayloadReference(ref.place(), ref.of(), ref.key(), ref.bytes(), count));
+            }
+        });
+        return new Attachment(baseKanban, raised, newPayloads);
+    }
+
     /** Returns the kanban with the payload references in its metadata. */
     public Kanban kanban() {
         return references.isEmpty() ? baseKanban : PayloadMetadata.withReferences(baseKanban, references);

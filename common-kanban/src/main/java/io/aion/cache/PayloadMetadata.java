@@ -135,7 +135,7 @@ final class PayloadMetadata {
      * {@value #METADATA_KEY} entry, or an empty map if the kanban has no payloads. Malformed references and unknown
      * fields stay unchanged.
      */
-    static Map<String, Object> relocateToFiles(String instance, Kanban kanban) {
+    static Map<String, Object> relocateToFiles(String instance, Kanban kanban, int readers) {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));
         if (rawByName.isEmpty()) {
             return Map.of();
@@ -148,11 +148,8 @@ final class PayloadMetadata {
             // In a reference, "in" is the place and "of" is the owning instance.
             members.put("in", Place.FILE.wireName());
             members.put("of", instance);
-            if (kanban.metadata().containsKey("camera")) {
-                // The built-in camera connector sets "readers" to the number of services that receive its kanban. Only
-                // one of those services reads this copy.
-                members.put("readers", 1L);
-            }
+            // The sender has counted the readers of the original, which do not all read this copy.
+            members.put("readers", (long) readers);
             relocated.put(name, members);
         });
         return Map.of(METADATA_KEY, relocated);

@@ -30,7 +30,11 @@ public final class Payloads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Payloads.class);
     private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
 
+    /** A payload with at most this lifetime is a streamed frame, which a full cache may evict. */
+    private static final Duration MAX_STREAMED_KEEP = Duration.ofMinutes(5);
+
     private final String instance;
+    private final Path home;
     private final Cache cache;
     private final CacheSettings settings;
     private final PayloadFiles files;
@@ -48,6 +52,7 @@ public final class Payloads implements AutoCloseable {
      */
     public Payloads(String instance, Path home, Cache cache, CacheSettings settings, Clock clock) {
         this.instance = instance;
+        this.home = home;
         this.cache = cache;
         this.settings = settings;
         this.clock = clock;
@@ -87,7 +92,12 @@ public final class Payloads implements AutoCloseable {
      * @return the metadata entry to replace; empty if the kanban has no payloads
      */
     public static Map<String, Object> inFilesOf(String instance, Kanban kanban) {
-        return PayloadMetadata.relocateToFiles(instance, kanban);
+        return inFilesOf(instance, kanban, 1);
+    }
+
+    /** Does the same as {@link #inFilesOf(String, Kanban)} for copies that several microservices will read. */
+    public static Map<String, Object> inFilesOf(String instance, Kanban kanban, int readers) {
+        return PayloadMetadata.relocateToFiles(instance, kanban, readers);
     }
 
     /**
@@ -106,12 +116,14 @@ public final class Payloads implements AutoCloseable {
     }
 
     /**
-     * Validates payloads and attaches them to an output, without writing them.
+     * Validates payloads and attaches them to an output, without writing them. The new and the forwarded payloads get a
+     * reader for each receiver in services.yml.
      *
      * @throws BadKanban if a payload's name, size or reader count is invalid, or there are too many payloads
      */
     public Attachment attach(Kanban kanban, Map<String, ? extends Payload> payloads) {
-        return Attachment.of(kanban, payloads, instance, settings.payloadInCache(), clock);
+        return Attachment.of(kanban, payloads, instance, settings.payloadInCache(), clock)
+                .forReceivers(PayloadPolicy.read(home, instance).receivers(kanban));
     }
 
     /**
@@ -121,9 +133,13 @@ public final class Payloads implements AutoCloseable {
      */
     public Attachment write(Attachment attachment) {
         List<PayloadReference> writtenReferences = new ArrayList<>();
+        PayloadPolicy policy = PayloadPolicy.read(home, instance);
+        boolean isDurable = policy.receivers(attachment.kanban()) > 0
+                && settings.payloadKeep().compareTo(MAX_STREAMED_KEEP) > 0;
+        boolean expires = policy.keepSeconds() != settings.payloadKeep().toSeconds();
         try {
             return attachment.write((planned, payload) -> {
-                PayloadReference ref = write(planned, payload);
+                PayloadReference ref = write(planned, payload, isDurable, expires);
                 writtenReferences.add(ref);
                 return ref;
             });
@@ -194,10 +210,18 @@ public final class Payloads implements AutoCloseable {
         cleaner.close();
     }
 
-    private PayloadReference write(PayloadReference planned, NewPayload payload) {
+    private PayloadReference write(PayloadReference planned, NewPayload payload, boolean isDurable, boolean expires) {
         if (planned.place() == Place.CACHE) {
             try {
-                cache.redis().put(planned.cacheKey(), payload.bytes(), settings.payloadKeep());
+                if (isDurable) {
+                    cache.redis()
+                            .putDurable(
+                                    planned.cacheKey(),
+                                    payload.bytes(),
+                                    expires ? settings.payloadKeep() : Duration.ZERO);
+                } else {
+                    cache.redis().put(planned.cacheKey(), payload.bytes(), settings.payloadKeep());
+                }
                 return planned;
             } catch (CacheException e) {
                 if (payload.place() == Place.CACHE) {
@@ -212,7 +236,9 @@ public final class Payloads implements AutoCloseable {
         }
         PayloadReference fileReference = planned.withPlace(Place.FILE);
         files.write(fileReference, payload.bytes());
-        deleteExpiredFilesIfDue();
+        if (expires) {
+            deleteExpiredFilesIfDue();
+        }
         return fileReference;
     }
 
@@ -238,10 +264,8 @@ public final class Payloads implements AutoCloseable {
 
     private byte[] readFromCache(PayloadReference reference, String name) {
         Optional<byte[]> cachedBytes = cache.redis().get(reference.cacheKey());
-        byte[] bytes = cachedBytes.orElseThrow(() -> goneException(
-                name,
-                "the Redis cache has no key " + reference.cacheKey() + " (" + describeTtl()
-                        + ", or less when the cache is full)"));
+        byte[] bytes = cachedBytes.orElseThrow(
+                () -> goneException(name, "the Redis cache has no key " + reference.cacheKey()));
         if (bytes.length != reference.bytes()) {
             throw goneException(name, describeSizeMismatch(reference, bytes.length));
         }
@@ -254,14 +278,7 @@ public final class Payloads implements AutoCloseable {
             throw goneException(name, describeSizeMismatch(reference, size.getAsLong()));
         }
         Optional<byte[]> bytes = size.isPresent() ? files.read(reference) : Optional.empty();
-        return bytes.orElseThrow(() ->
-                goneException(name, "the file " + files.file(reference) + " does not exist (" + describeTtl() + ")"));
-    }
-
-    private String describeTtl() {
-        Duration ttl = settings.payloadKeep();
-        boolean isWholeHours = ttl.toSeconds() % Duration.ofHours(1).toSeconds() == 0;
-        return "payloads are kept " + (isWholeHours ? ttl.toHours() + " h" : ttl.toSeconds() + " s") + " at most";
+        return bytes.orElseThrow(() -> goneException(name, "the file " + files.file(reference) + " does not exist"));
     }
 
     private static PayloadGone goneException(String name, String reason) {

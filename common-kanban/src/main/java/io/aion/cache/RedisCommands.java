@@ -43,6 +43,16 @@ final class RedisCommands {
             return 1
             """.getBytes(StandardCharsets.UTF_8);
 
+    /**
+     * A Lua script that fails unless ARGV[1] more bytes leave half of the memory free. The other half is for the state
+     * of rules, and a fuller Redis would evict payloads.
+     */
+    private static final String CHECK_ROOM_SCRIPT = """
+            local memory = redis.call('INFO', 'memory')
+            local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
+            return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1
+            """;
+
     private final String address;
     /** A plain pool, because the Jedis version in Spring Boot 3.5 has no {@code RedisClient}. */
     private final ConnectionPool connectionPool;
@@ -71,7 +81,14 @@ final class RedisCommands {
     }
 
     void put(String key, byte[] value, Duration ttl) {
-        execute(client -> client.set(toUtf8(key), value, SetParams.setParams().px(ttl.toMillis())));
+        SetParams expiry = ttl.isZero() ? new SetParams() : new SetParams().px(ttl.toMillis());
+        execute(client -> client.set(toUtf8(key), value, expiry));
+    }
+
+    /** Stores a payload if the cache has room. A {@code ttl} of zero protects it from expiry and eviction. */
+    void putDurable(String key, byte[] value, Duration ttl) {
+        execute(client -> client.eval(CHECK_ROOM_SCRIPT, 0, Integer.toString(value.length)));
+        put(key, value, ttl);
     }
 
     void delete(String key) {

@@ -84,9 +84,8 @@ class PayloadsTest {
         await().atMost(SOON).until(() -> !redis.exists(reference.cacheKey()));
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
-                .withMessage(
-                        "its payload 'image' is gone: the Redis cache has no key " + reference.cacheKey()
-                                + " (payloads are kept 24 h at most, or less when the cache is full). Send a new kanban with the payload");
+                .withMessage("its payload 'image' is gone: the Redis cache has no key " + reference.cacheKey()
+                        + ". Send a new kanban with the payload");
         reader.close();
     }
 
@@ -112,7 +111,7 @@ class PayloadsTest {
         assertThatExceptionOfType(PayloadGone.class)
                 .isThrownBy(() -> reader.read(kanban, "image"))
                 .withMessage("its payload 'image' is gone: the file " + file
-                        + " does not exist (payloads are kept 24 h at most). Send a new kanban with the payload");
+                        + " does not exist. Send a new kanban with the payload");
         reader.close();
     }
 

@@ -192,9 +192,8 @@ final class HandlerAttempt implements Work {
         }
         Kanban numbered = outputRouter.assignInstanceNumber(output);
         PublishTarget target = outputRouter.target(numbered);
-        if (payloadsByName.isEmpty()) {
-            finishedOutputs.add(
-                    new EncodedOutput(target, sender.encode(numbered), null, referencesToForward(numbered)));
+        if (payloadsByName.isEmpty() && referencesToForward(numbered) == null) {
+            finishedOutputs.add(new EncodedOutput(target, sender.encode(numbered), null, null));
             return;
         }
         Attachment attachment = attach(numbered, payloadsByName);

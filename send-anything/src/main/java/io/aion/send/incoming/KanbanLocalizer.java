@@ -32,9 +32,15 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
      *
      * @param senderName the sending device
      * @param owner the receiving instance, {@code <service>_<number>}
+     * @param readers the number of instances that will read the payloads
      * @throws IllegalStateException if the files no longer exist, so that the sender must resend them
      */
-    byte[] localizeBody(String senderName, Frame.KanbanMessage message, AMQP.BasicProperties properties, String owner) {
+    byte[] localizeBody(
+            String senderName,
+            Frame.KanbanMessage message,
+            AMQP.BasicProperties properties,
+            String owner,
+            int readers) {
         if (!message.hasPaths()) {
             return message.body();
         }
@@ -69,7 +75,7 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
                 message.body(),
                 folder.toString(),
                 files.stream().map(Path::toString).toList(),
-                Payloads.inFilesOf(message.fileOwner(), kanban));
+                Payloads.inFilesOf(message.fileOwner(), kanban, readers));
     }
 
     /**

@@ -300,14 +300,15 @@ final class QueuePublisher implements AutoCloseable {
                 targetSender.forward(
                         asOutput.target(),
                         withLocalTimes(properties),
-                        localizer.localizeBody(this.senderName, message, properties, asOutput.folderName()));
+                        localizer.localizeBody(
+                                this.senderName, message, properties, asOutput.folderName(), asOutput.readers()));
             case IncomingRoute.Direct direct -> {
                 // A worker is a device that a master manages. If several workers receive the same kanban, each gives
                 // its copy a new ID.
                 boolean needsOwnId = config.isWorker() && MessagePropertiesCodec.isCopy(message.properties());
                 AMQP.BasicProperties outgoingProperties =
                         withLocalTimes(needsOwnId ? KanbanLocalizer.withOwnId(properties, config.name()) : properties);
-                byte[] body = localizer.localizeBody(this.senderName, message, properties, direct.folderName());
+                byte[] body = localizer.localizeBody(this.senderName, message, properties, direct.folderName(), 1);
                 // Log the kanban first, so that it precedes the outputs that the next service derives from it.
                 CompletableFuture<Void> logged = logSender.forward(
                         PublishTarget.forQueue(Names.LOG_STREAM),

@@ -30,8 +30,9 @@ public sealed interface IncomingRoute {
      *
      * @param target that microservice's output exchange, which also feeds the kanban log
      * @param folderName the folder name of that microservice's instance
+     * @param readers the number of instances that will read the kanban's payloads
      */
-    record AsOutput(PublishTarget target, String folderName) implements IncomingRoute {}
+    record AsOutput(PublishTarget target, String folderName, int readers) implements IncomingRoute {}
 
     /**
      * The kanban cannot be routed.
@@ -131,9 +132,12 @@ public sealed interface IncomingRoute {
                     + "'; add '" + address.service() + "' with its nextService to that device's services.yml");
         }
         int number = localInstanceNumber(address, producer);
+        List<Destination> receivers =
+                InstanceRoutes.of(file).destinations(producer.name(), address.connectionKey(), number);
         return new AsOutput(
                 PublishTarget.onAfterExchange(producer.name(), address.connectionKey(), number),
-                folderName(producer, number));
+                folderName(producer, number),
+                Math.max(1, receivers.size()));
     }
 
     private static String folderName(Microservice service, int number) {

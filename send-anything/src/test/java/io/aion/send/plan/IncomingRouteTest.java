@@ -45,7 +45,8 @@ class IncomingRouteTest {
     @Test
     void kanbanSentByDeviceNameIsRoutedAsALocalOutputOfItsSender() {
         assertThat(routeTo("sensor", 5, true))
-                .isEqualTo(new IncomingRoute.AsOutput(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1"));
+                .isEqualTo(
+                        new IncomingRoute.AsOutput(PublishTarget.onAfterExchange("sensor", "alert", 1), "sensor_1", 1));
     }
 
     /** An erasure is a request to delete data, which the cleanup service reads from its own queue. */

@@ -1,0 +1,153 @@
+package io.aion.sweeper.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.cache.Cache;
+import io.aion.cache.CacheSettings;
+import io.aion.cache.Payload;
+import io.aion.cache.PayloadGone;
+import io.aion.cache.PayloadPolicy;
+import io.aion.cache.Payloads;
+import io.aion.cache.Place;
+import io.aion.kanban.Kanban;
+import io.aion.sweeper.rules.SweepTime;
+import io.aion.sweeper.waiting.FileReferences;
+import io.aion.sweeper.waiting.FilesInUse;
+import io.aion.sweeper.waiting.PathHash;
+import io.aion.testing.OnServers;
+import io.aion.testing.TestRedis;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the deletion of payloads that the Java client has written to files and to a real Redis. */
+@OnServers
+class OrphanedPayloadsTest {
+
+    private final TestRedis redis = TestRedis.own();
+    private final Queues queues = new Queues();
+    private final Cache cache;
+    private final Payloads payloads;
+    private final OrphanedPayloads orphans;
+
+    OrphanedPayloadsTest(@TempDir Path home) throws IOException {
+        Files.writeString(
+                Files.createDirectories(home.resolve(PayloadPolicy.FOLDER)).resolve("scanner_1"), "{\"keep\":86400}");
+        URI url = URI.create(redis.url());
+        CacheSettings settings = new CacheSettings(url.getHost(), url.getPort(), 1 << 20, CacheSettings.PAYLOAD_KEEP);
+        cache = Cache.at(settings);
+        payloads = new Payloads("scanner_1", home, cache, settings, Clock.systemUTC());
+        orphans = new OrphanedPayloads(home, settings, queues, Duration.ofDays(7));
+    }
+
+    @AfterEach
+    void close() {
+        payloads.close();
+        cache.close();
+        redis.close();
+    }
+
+    @Test
+    void waitingPayloadOutlivesItsOrphanedNeighbor() {
+        List<Kanban> waiting = List.of(write(Place.CACHE, 3), write(Place.FILE, 3));
+        List<Kanban> orphaned = List.of(write(Place.CACHE, 3), write(Place.FILE, 3));
+        waiting.forEach(queues::add);
+
+        sweepAfter(Duration.ZERO);
+        sweepAfter(Duration.ofHours(23));
+        assertThat(orphaned).allMatch(this::hasPayload);
+        sweepAfter(Duration.ofHours(25));
+        assertThat(orphaned).noneMatch(this::hasPayload);
+        sweepAfter(Duration.ofDays(30));
+        assertThat(waiting).allMatch(this::hasPayload);
+
+        queues.paths.clear();
+        sweepAfter(Duration.ofDays(30));
+        assertThat(waiting).noneMatch(this::hasPayload);
+    }
+
+    @Test
+    void nothingIsDeletedWhileTheQueuesAreUnknownOrRightAfterwards() {
+        List<Kanban> orphaned = List.of(write(Place.CACHE, 3), write(Place.FILE, 3));
+        sweepAfter(Duration.ZERO);
+
+        queues.uncertainty = "RabbitMQ is unreachable";
+        sweepAfter(Duration.ofDays(3));
+        queues.uncertainty = "";
+        sweepAfter(Duration.ofDays(3));
+        assertThat(orphaned).allMatch(this::hasPayload);
+        sweepAfter(Duration.ofDays(3));
+        assertThat(orphaned).noneMatch(this::hasPayload);
+    }
+
+    @Test
+    void onlyAFewPayloadsOfHandledKanbanStayForADay() {
+        List<Kanban> handled =
+                Stream.generate(() -> write(Place.FILE, 8 << 20)).limit(4).toList();
+        Kanban neverQueued = write(Place.FILE, 20 << 20);
+        handled.forEach(queues::add);
+        sweepAfter(Duration.ZERO);
+
+        queues.paths.clear();
+        sweepAfter(Duration.ofMinutes(2));
+
+        assertThat(handled).filteredOn(this::hasPayload).hasSize(2);
+        assertThat(neverQueued).matches(this::hasPayload);
+    }
+
+    private Kanban write(Place place, int bytes) {
+        return payloads.write(payloads.attach(
+                        Kanban.empty(),
+                        Map.of("picture", Payload.of(new byte[bytes]).in(place))))
+                .kanban();
+    }
+
+    private boolean hasPayload(Kanban kanban) {
+        try {
+            return payloads.read(kanban, "picture").length > 0;
+        } catch (PayloadGone e) {
+            return false;
+        }
+    }
+
+    private void sweepAfter(Duration time) {
+        long now = System.currentTimeMillis() + time.toMillis();
+        orphans.sweep(new SweepTime(now, now, Long.MAX_VALUE, now));
+    }
+
+    /** The kanban that the test has queued. */
+    private static final class Queues implements FilesInUse {
+        private final Set<Long> paths = new HashSet<>();
+        private String uncertainty = "";
+
+        void add(Kanban kanban) {
+            new FileReferences(List.of()).pathsOf(kanban, "").forEach(path -> paths.add(PathHash.of(path)));
+        }
+
+        @Override
+        public String useReason(long pathHash) {
+            return paths.contains(pathHash) ? "a kanban waits for it" : "";
+        }
+
+        @Override
+        public String uncertaintyReason(long writtenAt) {
+            return uncertainty;
+        }
+
+        @Override
+        public String note() {
+            return "";
+        }
+    }
+}
