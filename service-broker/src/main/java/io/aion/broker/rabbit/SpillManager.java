@@ -81,6 +81,8 @@ public final class SpillManager {
     private volatile long spilledBytes;
     private volatile long namedQueueBytes;
     private Instant nextRestoreAt = Instant.MIN;
+    private final PayloadBacklog payloads;
+    private List<String> shortQueues = List.of();
 
     SpillManager(
             TopologyExecutor executor,
@@ -99,6 +101,7 @@ public final class SpillManager {
         this.clock = clock;
         this.mayAct = mayAct;
         report = new SpillReport(settings, clock);
+        payloads = new PayloadBacklog(settings, steadyClock);
     }
 
     /** Replaces the list of queues whose instance is stuck or reports an outage. Thread-safe. */
@@ -134,6 +137,11 @@ public final class SpillManager {
         return pumps.get(queue) instanceof SpillPump pump && !pump.isEmpty();
     }
 
+    /** Returns the queues that must refuse kanban, because payload files have used up the disk budget. */
+    List<String> shortQueues() {
+        return shortQueues;
+    }
+
     /**
      * Takes the next step and returns whether it changed the topology.
      *
@@ -142,9 +150,11 @@ public final class SpillManager {
     boolean reconcile(SpillObservation observed, boolean isObservationCurrent)
             throws IOException, InterruptedException {
         List<Spill> spills = observed.plan().spills();
-        spilledBytes = spills.stream()
-                .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
-                .sum();
+        payloads.measureIfDue(observed.file());
+        spilledBytes = payloads.bytes()
+                + spills.stream()
+                        .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
+                        .sum();
         long remainingBudgetBytes =
                 observed.diskSpace().remainingBytes(spilledBytes + namedQueueBytes, settings.maxSpillBytes());
         for (String queue : pumps.keySet()) {
@@ -155,7 +165,14 @@ public final class SpillManager {
         spills.stream()
                 .filter(observed.plan()::isReady)
                 .forEach(spill -> controlPump(spill, observed, remainingBudgetBytes));
+        List<String> earlierShortQueues = shortQueues;
+        shortQueues = remainingBudgetBytes > 0
+                ? List.of()
+                : payloads.queuesToShorten(observed, queue -> isStalled(queue, observed));
         updateReport(observed, remainingBudgetBytes);
+        if (!shortQueues.equals(earlierShortQueues)) {
+            return true;
+        }
         if (!isObservationCurrent) {
             return false;
         }
@@ -300,7 +317,9 @@ public final class SpillManager {
     }
 
     private boolean needsSpill(String queue, SpillObservation observed, long remainingBudgetBytes) {
-        return observed.load(queue).isHalfFull(settings.limits().queueBytes())
+        // Only a spill can drop kanban, so payloads start one early for a receiver that asks for that.
+        return (observed.load(queue).isHalfFull(settings.limits().queueBytes())
+                        || (observed.dropsOldest(queue) && payloads.mayWaitIn(queue)))
                 && isStalled(queue, observed)
                 && (remainingBudgetBytes > 0 || observed.dropsOldest(queue))
                 // Never spill for a rule (a microservice that runs inside AION). Connected rules keep their order by
@@ -332,8 +351,9 @@ public final class SpillManager {
         for (String queue : observed.loads().keySet()) {
             if (observed.load(queue).kanbanCount() > 0
                     && Ownership.hasReader(queue)
-                    && observed.load(observed.plan().entryQueue(queue))
-                            .isFull(settings.limits().queueBytes())) {
+                    && (shortQueues.contains(observed.plan().entryQueue(queue))
+                            || observed.load(observed.plan().entryQueue(queue))
+                                    .isFull(settings.limits().queueBytes()))) {
                 boolean staysFull =
                         isStalled(queue, observed) && remainingBudgetBytes == 0 && !observed.dropsOldest(queue);
                 fullQueues.add(new SpillReport.FullQueue(queue, staysFull));

@@ -4,6 +4,13 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import io.aion.broker.topology.SpillPlan.Spill;
+import io.aion.cache.Cache;
+import io.aion.cache.CacheSettings;
+import io.aion.cache.Payloads;
+import io.aion.cache.Place;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
 import io.aion.log.PurgeNotice;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.TrailHeaders;
@@ -68,6 +75,7 @@ final class SpillPump {
     private final Duration confirmTimeout;
     private final Clock clock;
     private final DeduplicatingLogger warnings;
+    private final Payloads payloads;
     private final Thread thread;
     private final long startNanos = System.nanoTime();
 
@@ -114,6 +122,8 @@ final class SpillPump {
         packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, MAX_PACK_BYTES);
         confirmTimeout = settings.requestTimeout();
         warnings = new DeduplicatingLogger(SpillPump.class, spill.packQueue());
+        payloads = new Payloads(
+                spill.queue(), settings.home().root(), Cache.at(CacheSettings.NONE), CacheSettings.NONE, clock);
         thread = Thread.ofVirtual().name(spill.packQueue()).unstarted(this::run);
     }
 
@@ -287,6 +297,7 @@ final class SpillPump {
             // Without this notice, the service status-kanban would report these kanban as lost.
             PurgeNotice.publish(channel, Names.instanceOf(instructions.target()).service(), clock);
             spillChannel.acknowledge(oldest);
+            discarded.forEach(this::freePayloadFiles);
             DroppedKanban dropped =
                     new DroppedKanban(discarded.size(), sentAt(discarded.getFirst()), sentAt(discarded.getLast()));
             stats = new PumpStats(
@@ -296,6 +307,19 @@ final class SpillPump {
                     compressionRatio);
         }
         return true;
+    }
+
+    /** Frees the payload files of a dropped kanban in place of its receiver. The data-sweeper cleans the cache. */
+    private void freePayloadFiles(Delivery dropped) {
+        try {
+            Kanban kanban = KanbanCodec.decode(dropped.getProperties().getContentType(), dropped.getBody())
+                    .kanban();
+            payloads.free(Payloads.unused(kanban, List.of()).stream()
+                    .filter(payload -> payload.place() == Place.FILE)
+                    .toList());
+        } catch (BadKanban e) {
+            // A message that is not a kanban has no payloads.
+        }
     }
 
     /** Fetches the oldest pack. If there is none, resets the count of packed kanban. */

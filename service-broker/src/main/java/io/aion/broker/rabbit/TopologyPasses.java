@@ -225,7 +225,7 @@ final class TopologyPasses {
             SpillPlan spillPlan =
                     new SpillPlan(desired, observed, steadyClock.now().minus(settings.newQueuePause()));
             Plan fullPlan = TopologyPlan.plan(
-                    spillPlan.adjustedTopology(),
+                    spillPlan.adjustedTopology().withShortQueues(spills.shortQueues()),
                     holdPlan.observedWithoutHold(desired),
                     steadyClock.now(),
                     new PlanDelays(settings.drainQuietPeriod(), settings.newQueuePause()));

@@ -30,6 +30,9 @@ public record Policy(String name, String pattern, Map<String, Object> definition
     /** The name of the policy for the queues in which batches are unpacked. */
     static final String UNPACKED = PREFIX + "unpacked";
 
+    /** The suffix of a policy that overrides another for {@linkplain Topology#withShortQueues short queues}. */
+    static final String SHORT_SUFFIX = "-short";
+
     public Policy {
         definition = Map.copyOf(definition);
     }
@@ -40,6 +43,9 @@ public record Policy(String name, String pattern, Map<String, Object> definition
      * to classic queues: RabbitMQ skips the input policy for them, because they do not support its delivery limit.
      */
     public static int priority(String name) {
+        if (name.endsWith(SHORT_SUFFIX)) {
+            return priority(name.substring(0, name.length() - SHORT_SUFFIX.length())) + 2;
+        }
         return name.equals(FAST) ? PRIORITY - 1 : name.equals(UNPACKED) ? PRIORITY + 1 : PRIORITY;
     }
 

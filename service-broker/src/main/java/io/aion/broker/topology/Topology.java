@@ -3,6 +3,7 @@ package io.aion.broker.topology;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,12 +26,32 @@ public record Topology(
         Map<String, Successor> successors,
         Set<String> ruleQueues) {
 
+    /** The number of ready kanban at which a {@linkplain #withShortQueues short queue} refuses more. */
+    public static final long SHORT_QUEUE_LENGTH = 16;
+
     public Topology {
         exchanges = Collections.unmodifiableMap(new LinkedHashMap<>(exchanges));
         queues = Collections.unmodifiableMap(new LinkedHashMap<>(queues));
         bindings = Collections.unmodifiableSet(new LinkedHashSet<>(bindings));
         policies = Collections.unmodifiableMap(new LinkedHashMap<>(policies));
         successors = Map.copyOf(successors);
+    }
+
+    /** Returns this topology with policies that make the given queues of receivers refuse kanban early. */
+    public Topology withShortQueues(List<String> names) {
+        if (names.isEmpty()) {
+            return this;
+        }
+        String pattern = names.stream().map(Policy::escapeRegex).collect(Collectors.joining("|", "^(", ")$"));
+        Map<String, Policy> all = new LinkedHashMap<>(policies);
+        for (String name : List.of(Policy.PREFIX + "before", Policy.FAST)) {
+            if (policies.get(name) instanceof Policy usual) {
+                Map<String, Object> definition = new LinkedHashMap<>(usual.definition());
+                definition.put("max-length", SHORT_QUEUE_LENGTH);
+                all.put(name + Policy.SHORT_SUFFIX, new Policy(name + Policy.SHORT_SUFFIX, pattern, definition));
+            }
+        }
+        return new Topology(exchanges, queues, bindings, all, successors, ruleQueues);
     }
 
     /** Returns the destination queues of the given bindings. */

@@ -6,6 +6,13 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import io.aion.cache.Cache;
+import io.aion.cache.CacheSettings;
+import io.aion.cache.Payload;
+import io.aion.cache.Payloads;
+import io.aion.cache.Place;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.PublishTarget;
@@ -23,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
@@ -39,6 +47,8 @@ final class SpillScene implements AutoCloseable {
     /** A queue holds 250 kanban of this size. */
     private static final int BYTES = 4_000;
 
+    static final int PAYLOAD_BYTES = 10_000;
+
     private final TestVirtualHost host;
     private final Path home;
     private final long spillBytes;
@@ -50,6 +60,7 @@ final class SpillScene implements AutoCloseable {
     private final Thread sending;
     private ServicesFile file = ServicesFile.empty();
     private TopologyReconciler owner;
+    private volatile boolean hasPayloads;
 
     SpillScene(TestVirtualHost host, Path home, long spillBytes, String services) {
         this.host = host;
@@ -83,6 +94,11 @@ final class SpillScene implements AutoCloseable {
         owner.close();
         owner = open();
         owner.setDesired(file);
+    }
+
+    /** Gives each further kanban a payload in a file. */
+    void attachPayloads() {
+        hasPayloads = true;
     }
 
     /** Skips numbers that the test has sent itself. */
@@ -126,6 +142,27 @@ final class SpillScene implements AutoCloseable {
                 .map(one -> one.path("destination").asString())
                 .toList();
         return destinations.stream().anyMatch(name -> name.contains("next"));
+    }
+
+    boolean hasPolicy(String name) {
+        return host.api()
+                .get("/policies/" + host.name())
+                .findValuesAsString("name")
+                .contains(name);
+    }
+
+    /** Publishes a message to the queue, and returns whether RabbitMQ has refused it. */
+    boolean refuses(String queue) throws Exception {
+        try (Connection connection = host.connect()) {
+            Channel channel = connection.createChannel();
+            channel.confirmSelect();
+            channel.basicPublish(
+                    "",
+                    queue,
+                    new AMQP.BasicProperties.Builder().messageId("-1").build(),
+                    new byte[1]);
+            return !channel.waitForConfirms();
+        }
     }
 
     long waiting(String queue) {
@@ -212,6 +249,15 @@ final class SpillScene implements AutoCloseable {
                 Clock.systemUTC());
     }
 
+    private byte[] withPayload() {
+        try (Payloads payloads =
+                new Payloads("sensor_1", home, Cache.at(CacheSettings.NONE), CacheSettings.NONE, Clock.systemUTC())) {
+            Payload picture = Payload.of(new byte[PAYLOAD_BYTES]).in(Place.FILE);
+            return KanbanCodec.toJson(payloads.write(payloads.attach(Kanban.empty(), Map.of("picture", picture)))
+                    .kanban());
+        }
+    }
+
     /** Sends incompressible bodies, alternating between two keys. */
     private void send() {
         byte[] body = new byte[BYTES];
@@ -226,7 +272,7 @@ final class SpillScene implements AutoCloseable {
                                     .messageId(Integer.toString(number))
                                     .deliveryMode(2)
                                     .build(),
-                            body.clone());
+                            hasPayloads ? withPayload() : body.clone());
                     sent.incrementAndGet();
                 }
                 LockSupport.parkNanos(Duration.ofMillis(3).toNanos());

@@ -11,6 +11,7 @@ import io.aion.spring.SpillFile.DroppedKanban;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.topology.StuckQueue;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -203,6 +204,54 @@ class SpillTest {
             // The exact count depends on timing. The newest kanban arrives, and every missing one is counted.
             assertThat(dropped.kanban()).isGreaterThan(300);
             assertThat(store.numbers()).isSorted().endsWith(1_499).hasSize(1_500 - (int) dropped.kanban());
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void payloadFilesThatUseUpTheBudgetBlockTheSenderUntilTheReceiverReturns() throws Exception {
+        for (String receiver : List.of("store: {always: yes}", "store: {always: yes, fast: yes}")) {
+            Path ownHome = home.resolve(Integer.toString(receiver.length()));
+            try (SpillScene scene = scene(ownHome, 100 * SpillScene.PAYLOAD_BYTES, "{name: store}", receiver)) {
+                scene.attachPayloads();
+                scene.sendAll(150);
+                soon(
+                        "the queue is full",
+                        () -> scene.owner()
+                                .spills()
+                                .report()
+                                .fullQueues()
+                                .equals(List.of(new FullQueue(STORE_QUEUE, true))));
+                soon("the limit is in place", () -> scene.hasPolicy("aion.before-short"));
+                soon("the queue refuses kanban", () -> scene.refuses(STORE_QUEUE));
+
+                scene.read(STORE_QUEUE);
+                soon("the limit is lifted", () -> !scene.hasPolicy("aion.before-short"));
+                scene.sendAll(300);
+            }
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void dropOldestDeletesThePayloadFilesOfDroppedKanban() throws Exception {
+        try (SpillScene scene = scene(
+                home, 100 * SpillScene.PAYLOAD_BYTES, "{name: store}", "store: {always: yes, whenFull: dropOldest}")) {
+            scene.attachPayloads();
+            // These kanban fill only a twentieth of the queue.
+            beginSpill(scene);
+            scene.sendAll(1_000);
+
+            // The 850 newest kanban fill three packs, which are dropped at once.
+            File files = home.resolve("Data/sensor_1/payload").toFile();
+            soon(
+                    "only the waiting kanban have files",
+                    () -> Objects.requireNonNull(files.list()).length == 1_000 - 3 * 256);
+            soon(
+                    "the loss is reported",
+                    () -> scene.noted().spills().stream()
+                            .anyMatch(one ->
+                                    one.dropped() != null && one.dropped().kanban() == 3 * 256));
         }
     }
 }
