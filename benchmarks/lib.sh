@@ -17,7 +17,7 @@ limit_of() {
   case $1 in
     cpu | rules | limits) echo 300 ;;
     hop | loss | files | bad-link) echo 600 ;;
-    trial-log | rate | cycles | cycles-clients | cycles-chain) echo 900 ;;
+    trial-log | rate | cycles | cycles-clients | cycles-chain | cycles-floor) echo 900 ;;
     first | store | sweep | breaks | inspection | detector | plant) echo 1800 ;;
     offline | hangs | power-cuts | inspection-line | trend) echo 3600 ;;
     pods | away | wear | memory) echo 4800 ;;
