@@ -3,20 +3,28 @@ package io.aion.sweeper.sweep;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.PayloadPolicy;
 import io.aion.kanban.KanbanId;
+import io.aion.spring.AionHome;
+import io.aion.spring.SpillFile;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
 import io.aion.sweeper.rules.SweepTime;
 import io.aion.sweeper.waiting.FilesInUse;
 import io.aion.sweeper.waiting.PathHash;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -32,7 +40,10 @@ final class OrphanedPayloads {
     /** The time between sweeps. A kanban counts as waiting for at least a minute, so a sweep sees each one. */
     static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    /** The size of the released orphans that may stay: a quarter of the payloads' share of the cache. */
+    /** A sender that was blocked gets this long to publish the kanban that it has held back. */
+    private static final int HOUR_OF_SWEEPS = 120;
+
+    /** The size of an instance's released orphans that may stay: a quarter of the payloads' share of the cache. */
     private static final long MAX_RELEASED_BYTES = 16 << 20;
 
     /** Matches a payload's file, its temporary file, and the markers of its readers. */
@@ -48,7 +59,12 @@ final class OrphanedPayloads {
     private long[] seenBefore = {};
 
     private LongStream.Builder seen = LongStream.builder();
-    private long releasedBytes;
+    private final Map<String, Long> releasedBytesByOwner = new HashMap<>();
+    /** When each instance wrote its oldest waiting payload, as of the previous sweep. */
+    private Map<String, Long> oldestWaitingBefore = Map.of();
+
+    private Map<String, Long> oldestWaiting = new HashMap<>();
+    private long sweepsSinceBlock = HOUR_OF_SWEEPS;
     /** Delays deletions after an outage of RabbitMQ, so that senders can publish the kanban that they have held back. */
     private boolean knewQueuesBefore;
 
@@ -66,21 +82,32 @@ final class OrphanedPayloads {
 
     /** Checks every payload once. */
     void sweep(SweepTime now) {
-        releasedBytes = 0;
+        releasedBytesByOwner.clear();
+        sweepsSinceBlock = new SpillFile(new AionHome(home)).read().sendersWait() ? 0 : sweepsSinceBlock + 1;
         seen = LongStream.builder();
-        for (File owner : list(home.resolve(RuleScope.DATA).toFile())) {
-            for (File file : list(new File(owner, RuleSet.PAYLOAD_DIR))) {
+        File[] owners = home.resolve(RuleScope.DATA).toFile().listFiles();
+        Stream.ofNullable(owners).flatMap(Arrays::stream).forEach(owner -> sweepFiles(owner, now));
+        if (!cache.host().isEmpty()) {
+            sweepCache(now);
+        }
+        oldestWaitingBefore = oldestWaiting;
+        oldestWaiting = new HashMap<>();
+        seenBefore = seen.build().sorted().toArray();
+        knewQueuesBefore = filesInUse.uncertaintyReason(now.wallNow()).isEmpty();
+    }
+
+    /** Streams the folder, because the files of a long outage would not fit into the heap. */
+    private void sweepFiles(File owner, SweepTime now) {
+        try (Stream<Path> files = Files.list(owner.toPath().resolve(RuleSet.PAYLOAD_DIR))) {
+            files.map(Path::toFile).forEach(file -> {
                 Matcher name = FILE_NAME.matcher(file.getName());
                 if (name.matches() && isDue(owner.getName(), name.group(1), file.lastModified(), file::length, now)) {
                     boolean _ = file.delete(); // A reader may have been faster.
                 }
-            }
+            });
+        } catch (IOException | UncheckedIOException e) {
+            // Most instances have no payload folder. For any other, the next sweep retries.
         }
-        if (!cache.host().isEmpty()) {
-            sweepCache(now);
-        }
-        seenBefore = seen.build().sorted().toArray();
-        knewQueuesBefore = filesInUse.uncertaintyReason(now.wallNow()).isEmpty();
     }
 
     private void sweepCache(SweepTime now) {
@@ -107,22 +134,24 @@ final class OrphanedPayloads {
         if (isInUse || wasInUse) {
             seen.add(hash);
         }
-        if (isInUse
+        if (isInUse) {
+            oldestWaiting.merge(owner, writtenAt, Math::min);
+            return false;
+        }
+        // A blocked program or rule holds back kanban that are in no queue. They are newer than the queued ones.
+        if ((sweepsSinceBlock < HOUR_OF_SWEEPS && writtenAt >= oldestWaitingBefore.getOrDefault(owner, Long.MAX_VALUE))
                 || !knewQueuesBefore
                 || !filesInUse.uncertaintyReason(writtenAt).isEmpty()) {
             return false;
         }
-        releasedBytes += wasInUse ? bytes.getAsLong() : 0;
+        long releasedBytes = releasedBytesByOwner.getOrDefault(owner, 0L);
+        releasedBytesByOwner.put(owner, releasedBytes + (wasInUse ? bytes.getAsLong() : 0));
         long keepMillis = PayloadPolicy.read(home, owner).keepSeconds() * 1_000L;
-        return (wasInUse && releasedBytes > MAX_RELEASED_BYTES)
+        return (wasInUse && keepMillis > 0 && releasedBytes >= MAX_RELEASED_BYTES)
                 || now.isOlder(writtenAt, keepMillis > 0 ? keepMillis : maxKeep.toMillis());
     }
 
     private static long writtenAt(String key) {
         return KanbanId.timestampMillis(key).orElse(0);
-    }
-
-    private static File[] list(File folder) {
-        return Objects.requireNonNullElse(folder.listFiles(), new File[0]);
     }
 }

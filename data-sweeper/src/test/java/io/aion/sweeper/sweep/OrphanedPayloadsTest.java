@@ -10,6 +10,8 @@ import io.aion.cache.PayloadPolicy;
 import io.aion.cache.Payloads;
 import io.aion.cache.Place;
 import io.aion.kanban.Kanban;
+import io.aion.spring.AionHome;
+import io.aion.spring.SpillFile;
 import io.aion.sweeper.rules.SweepTime;
 import io.aion.sweeper.waiting.FileReferences;
 import io.aion.sweeper.waiting.FilesInUse;
@@ -37,11 +39,13 @@ class OrphanedPayloadsTest {
 
     private final TestRedis redis = TestRedis.own();
     private final Queues queues = new Queues();
+    private final Path home;
     private final Cache cache;
     private final Payloads payloads;
     private final OrphanedPayloads orphans;
 
     OrphanedPayloadsTest(@TempDir Path home) throws IOException {
+        this.home = home;
         Files.writeString(
                 Files.createDirectories(home.resolve(PayloadPolicy.FOLDER)).resolve("scanner_1"), "{\"keep\":86400}");
         URI url = URI.create(redis.url());
@@ -104,6 +108,56 @@ class OrphanedPayloadsTest {
 
         assertThat(handled).filteredOn(this::hasPayload).hasSize(2);
         assertThat(neverQueued).matches(this::hasPayload);
+    }
+
+    @Test
+    void payloadsThatABlockedSenderHoldsBackStayUntilItHasHadTimeToSendThem() throws IOException {
+        SpillFile spills = new SpillFile(new AionHome(home));
+        queues.add(write(Place.FILE, 3));
+        List<Kanban> inRule =
+                Stream.generate(() -> write(Place.FILE, 8 << 20)).limit(4).toList();
+        Kanban inProgram = write(Place.FILE, 3);
+        Set<Long> stalledQueue = Set.copyOf(queues.paths);
+        inRule.forEach(queues::add);
+        spills.write(new SpillFile.State(List.of(), true));
+        sweepAfter(Duration.ZERO);
+
+        queues.paths.retainAll(stalledQueue);
+        sweepAfter(Duration.ofMinutes(2));
+        assertThat(inRule).allMatch(this::hasPayload);
+        sweepAfter(Duration.ofDays(3));
+        spills.write(SpillFile.State.NONE);
+        sweepAfter(Duration.ofDays(3));
+        assertThat(inProgram).matches(this::hasPayload);
+
+        for (int i = 0; i < Duration.ofHours(1).dividedBy(OrphanedPayloads.INTERVAL); i++) {
+            sweepAfter(Duration.ofDays(3));
+        }
+        assertThat(hasPayload(inProgram)).isFalse();
+    }
+
+    @Test
+    void largePayloadOfAStaticKanbanOutlastsTheOrphansOfOtherInstances() throws IOException {
+        Files.writeString(home.resolve(PayloadPolicy.FOLDER).resolve("teach_1"), "{\"keep\":86400}");
+        Files.writeString(home.resolve(PayloadPolicy.FOLDER).resolve("limited_1"), "{\"keep\":0}");
+        List<Kanban> retained = Stream.of("teach_1", "limited_1", "limited_1")
+                .map(this::writeLargeFile)
+                .toList();
+        retained.forEach(queues::add);
+        Stream.generate(() -> write(Place.FILE, 8 << 20)).limit(3).forEach(queues::add);
+        sweepAfter(Duration.ZERO);
+
+        queues.paths.clear();
+        sweepAfter(Duration.ofMinutes(2));
+
+        assertThat(retained).allMatch(this::hasPayload);
+    }
+
+    private Kanban writeLargeFile(String instance) {
+        try (Payloads own = new Payloads(instance, home, cache, CacheSettings.NONE, Clock.systemUTC())) {
+            return own.write(own.attach(Kanban.empty(), Map.of("picture", Payload.of(new byte[17 << 20]))))
+                    .kanban();
+        }
     }
 
     private Kanban write(Place place, int bytes) {
