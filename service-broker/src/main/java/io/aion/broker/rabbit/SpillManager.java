@@ -150,7 +150,7 @@ public final class SpillManager {
     boolean reconcile(SpillObservation observed, boolean isObservationCurrent)
             throws IOException, InterruptedException {
         List<Spill> spills = observed.plan().spills();
-        payloads.measureIfDue(observed.file());
+        payloads.measureIfDue(observed.file(), observed.diskSpace().freeBytes());
         spilledBytes = payloads.bytes()
                 + spills.stream()
                         .mapToLong(spill -> observed.load(spill.packQueue()).bytes())
