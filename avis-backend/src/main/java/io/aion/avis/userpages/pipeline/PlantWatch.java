@@ -100,7 +100,8 @@ public final class PlantWatch implements AutoCloseable {
 
     /** Returns this device's health, with its alerts most severe first. */
     public SourceHealth sources(ServicesFile file) {
-        return new SourceHealth(new SourceGraph(file), troubles, mayBeOutdated() ? Map.of() : runningSince);
+        Map<String, Long> starts = mayBeOutdated() ? Map.of() : runningSince;
+        return new SourceHealth(new SourceGraph(file), troubles, starts, calls.dependencies.servicesDir());
     }
 
     /**

@@ -44,7 +44,7 @@ public final class ServiceCalls {
     private static final String STATUS_KANBAN = "status-kanban";
     private static final String SERVICE_BROKER = "service-broker";
 
-    private final PageDependencies dependencies;
+    final PageDependencies dependencies;
 
     public ServiceCalls(PageDependencies dependencies) {
         this.dependencies = dependencies;

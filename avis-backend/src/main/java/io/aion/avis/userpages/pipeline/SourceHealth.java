@@ -1,9 +1,12 @@
 package io.aion.avis.userpages.pipeline;
 
+import io.aion.catalog.Trait;
 import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
 import io.aion.services.SourceGraph;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +18,10 @@ import java.util.Map;
  * @param troubles this device's health alerts
  * @param runningSince when each microservice started, in epoch milliseconds, or {@link Long#MAX_VALUE} if it does not
  *     run normally. The map is empty while the health is unknown or may be outdated
+ * @param servicesDir the folder with the connectors' lists of machines and tags
  */
-public record SourceHealth(SourceGraph graph, List<DeviceTrouble> troubles, Map<String, Long> runningSince) {
+public record SourceHealth(
+        SourceGraph graph, List<DeviceTrouble> troubles, Map<String, Long> runningSince, Path servicesDir) {
 
     /**
      * The known facts about the values of one microservice, by their event time. If neither fact applies to a value,
@@ -24,8 +29,16 @@ public record SourceHealth(SourceGraph graph, List<DeviceTrouble> troubles, Map<
      *
      * @param lostUntil a value up to this time is unknown, because a source has become unreachable since
      * @param holdsSince a value from this time on is current at any age, because its source would have sent a change
+     * @param mayBeIdle whether a value up to {@code lostUntil} may as well be the steady value of another, healthy
+     *     machine. Such a value is only old, because no reading may replace it for days
      */
-    public record Validity(long lostUntil, long holdsSince) {}
+    public record Validity(long lostUntil, long holdsSince, boolean mayBeIdle) {
+
+        /** Returns whether a value of this time must not be shown. */
+        public boolean isLost(long at) {
+            return at <= lostUntil && !mayBeIdle;
+        }
+    }
 
     /** Returns the facts about the values of a microservice. */
     public Validity validityOf(String service) {
@@ -37,6 +50,10 @@ public record SourceHealth(SourceGraph graph, List<DeviceTrouble> troubles, Map<
         for (Microservice node : path) {
             // A connector sends all values when it starts. An older one is of a tag or machine that it no longer reads.
             long start = node.isRule() ? 0 : runningSince.getOrDefault(node.name(), Long.MAX_VALUE);
+            // A saved list restarts its connector in place, which keeps the start time.
+            for (String list : NamedFiles.ofSettings(node)) {
+                start = Math.max(start, servicesDir.resolve(list).toFile().lastModified());
+            }
             boolean holds = graph.sendsEachChange(node) && troubles.stream().noneMatch(t -> hidesChanges(t, node));
             holdsSince = Math.max(holdsSince, holds ? start : Long.MAX_VALUE);
             for (DeviceTrouble outage : outagesOf(List.of(node.name()))) {
@@ -44,19 +61,30 @@ public record SourceHealth(SourceGraph graph, List<DeviceTrouble> troubles, Map<
                 lostUntil = Math.max(lostUntil, isAllLost ? Long.MAX_VALUE : since);
             }
         }
-        return new Validity(lostUntil, holdsSince);
+        List<Microservice> sources =
+                path.stream().filter(node -> node.has(Trait.SOURCE)).toList();
+        boolean mayBeIdle = sources.stream()
+                .filter(graph::sendsEachChange)
+                .anyMatch(node -> sources.size() > 1 || !(node.setting("machines") + node.setting("units")).isEmpty());
+        return new Validity(lostUntil, holdsSince, mayBeIdle);
     }
 
     /** Returns the alerts about those of the microservices that are down, or can't reach their remote system. */
     public List<DeviceTrouble> outagesOf(List<String> services) {
         return troubles.stream()
-                .filter(trouble -> trouble.kind() == PipelineTrouble.OUTAGE || trouble.kind() == PipelineTrouble.DOWN)
                 .filter(trouble -> services.contains(trouble.subject()))
+                .filter(trouble -> trouble.kind() == PipelineTrouble.OUTAGE || trouble.kind() == PipelineTrouble.DOWN)
                 .toList();
     }
 
     /** Returns whether an alert concerns one of the microservices, or the whole device. A full queue blocks others too. */
     public boolean concerns(DeviceTrouble trouble, List<String> services) {
+        if (trouble.kind() == PipelineTrouble.DEAD && trouble.subject().isEmpty()) {
+            // Their owner is unknown. Sources and alarms report their own failures, but the steps between them do not.
+            return services.stream()
+                    .flatMap(name -> graph.file().microservice(name).stream())
+                    .anyMatch(node -> !node.has(Trait.SOURCE) && !node.has(Trait.RAISES_ALARMS));
+        }
         boolean isAboutDevice = graph.file().microservice(trouble.subject()).isEmpty()
                 && !List.of(PipelineTrouble.DEAD, PipelineTrouble.PAGE).contains(trouble.kind());
         return isAboutDevice || trouble.kind() == PipelineTrouble.FULL || services.contains(trouble.subject());

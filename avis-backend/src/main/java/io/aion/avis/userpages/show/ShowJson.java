@@ -213,12 +213,11 @@ final class ShowJson {
 
     private void putLatest(ObjectNode json, String service, FieldValue value, boolean isLate) {
         SourceHealth.Validity validity = validityByService.computeIfAbsent(service, sources::validityOf);
-        boolean isLost = value.at() <= validity.lostUntil();
         json.putObject("latest")
                 .put("json", value.json())
                 .put("at", value.at())
-                .put("lost", isLost)
-                .put("old", isLost || (isLate && value.at() < validity.holdsSince()));
+                .put("lost", validity.isLost(value.at()))
+                .put("old", value.at() <= validity.lostUntil() || (isLate && value.at() < validity.holdsSince()));
     }
 
     private void putLastWrite(ObjectNode json, ShowControls.Control control) {

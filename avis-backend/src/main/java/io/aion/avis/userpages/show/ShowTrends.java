@@ -91,7 +91,7 @@ public final class ShowTrends {
         for (JsonNode tag : response.path("tags")) {
             String field = tag.path("field").asString();
             ((ObjectNode) tag)
-                    .put("lost", tag.path("at").asLong() <= validity.lostUntil())
+                    .put("lost", validity.isLost(tag.path("at").asLong()))
                     .put("holds", tag.path("at").asLong() >= validity.holdsSince())
                     .put("unit", unit(service, field, tagMetadata))
                     .putPOJO("limits", limits.getOrDefault(Limit.fieldOf(field), List.of()));

@@ -15,11 +15,16 @@ import io.aion.services.SourceGraph;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what health alerts mean for a screen. The connectors start at {@link #START}, and alerts at {@link #ALERT}. */
 class SourceHealthTest {
@@ -40,6 +45,7 @@ class SourceHealthTest {
                       plcs:
                         readyMade: {modbus: {machines: plcs.csv, read: {bar: 40001}}}
                         nextService: {default: [{name: means}]}
+                      idle: {readyMade: {modbus: {machines: plcs.csv, onlyChanges: yes, read: {bar: 40001}}}}
                       means: {readyMade: {window: {every: 10s, by: machine.name, fields: {bar: [mean]}}}}
                     """.getBytes(StandardCharsets.UTF_8), "")
             .file()
@@ -51,7 +57,8 @@ class SourceHealthTest {
     }
 
     private SourceHealth health(DeviceTrouble... troubles) {
-        return new SourceHealth(new SourceGraph(file), List.of(troubles), Map.of("plc", START, "plcs", START));
+        Map<String, Long> starts = Map.of("plc", START, "plcs", START);
+        return new SourceHealth(new SourceGraph(file), List.of(troubles), starts, Path.of(""));
     }
 
     @Test
@@ -73,6 +80,26 @@ class SourceHealthTest {
     }
 
     @Test
+    void oneMachinesOutageHidesNoSteadyValueOfTheOthers() {
+        assertThat(List.of("plc", "plcs", "idle"))
+                .filteredOn(name -> health(alert(OUTAGE, name)).validityOf(name).isLost(START))
+                .containsExactly("plc", "plcs");
+    }
+
+    @Test
+    void aSavedListCountsAsANewStartOfItsConnector(@TempDir Path dir) throws IOException {
+        Files.setLastModifiedTime(Files.createFile(dir.resolve("plcs.csv")), FileTime.fromMillis(ALERT));
+        SourceHealth health = new SourceHealth(new SourceGraph(file), List.of(), Map.of("idle", START), dir);
+
+        assertThat(health.validityOf("idle").holdsSince()).isEqualTo(ALERT);
+    }
+
+    @Test
+    void deadLettersOfAnUnknownOwnerConcernAScreenBehindARule() {
+        assertThat(health().concerns(alert(DEAD, ""), List.of("psi", "plc"))).isTrue();
+    }
+
+    @Test
     void aSenderOfCommandsIsNoSource() {
         assertThat(health(alert(DOWN, "recipes")).validityOf("plc").lostUntil()).isNegative();
         assertThat(health(alert(DOWN, "recipes")).validityOf("psi").lostUntil()).isNegative();
@@ -91,7 +118,7 @@ class SourceHealthTest {
 
     @Test
     void noValueHoldsWhileTheHealthIsUnknown() {
-        SourceHealth health = new SourceHealth(new SourceGraph(file), List.of(), Map.of());
+        SourceHealth health = new SourceHealth(new SourceGraph(file), List.of(), Map.of(), Path.of(""));
 
         assertThat(health.validityOf("plc").holdsSince()).isEqualTo(Long.MAX_VALUE);
     }
