@@ -59,6 +59,13 @@ final class FieldDependencies {
         return isTotal(field) && !plainSums.contains(field);
     }
 
+    /** Returns whether a total among these kept fields reads a previous value among them. */
+    boolean hasTotalOfPreviousValue(Set<String> kept) {
+        return kept.stream()
+                .filter(field -> isComputed(field) && !readsItself(field))
+                .anyMatch(last -> kept.stream().anyMatch(total -> isTotal(total) && reads(total, last, PathUse::all)));
+    }
+
     /**
      * Returns the fields that must miss a reading too, because the failed ones miss it. The search continues from each
      * total that it finds, so that all ratios stay right: {@code sum / parts} finds {@code parts}, and

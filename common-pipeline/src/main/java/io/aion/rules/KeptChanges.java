@@ -150,22 +150,27 @@ final class KeptChanges {
 
     /**
      * Undoes the changes to totals and previous values, except to booleans, resets, and fields that the input has.
-     * Undoes nothing if a peak or a lockout has changed: that may be a trip, and the totals must stay in step with it.
+     * Undoes no total if a peak or a lockout has changed: that may be a trip, and the totals must stay in step with it.
      */
     void undoCounting(RuleInput input) {
         FieldDependencies dependencies = keeper.dependencies;
         valuesByEntry.forEach((name, keptValues) -> {
             Map<String, @Nullable Object> previous = keeper.currentValues(state.value(name));
-            if (keeper.initialValues.keySet().stream()
+            boolean keepsTotals = keeper.initialValues.keySet().stream()
                     .anyMatch(field -> keptValues.get(field) instanceof Number value
                             && dependencies.isDecidingTotal(field)
-                            && !value.equals(previous.get(field)))) {
+                            && !value.equals(previous.get(field)));
+            // With sum + count - last, an undone previous value would add the same difference again.
+            if (keepsTotals && dependencies.hasTotalOfPreviousValue(keeper.initialValues.keySet())) {
                 return;
             }
             for (String field : keeper.initialValues.keySet()) {
                 Object value = keptValues.get(field);
                 boolean isUndone = dependencies.readsItself(field)
-                        ? value instanceof Number && dependencies.isTotal(field) && !isReset(field, value)
+                        ? !keepsTotals
+                                && value instanceof Number
+                                && dependencies.isTotal(field)
+                                && !isReset(field, value)
                         : dependencies.isComputed(field) && !(value instanceof Boolean);
                 if (isUndone && !Metadata.has(input.metadata(), field)) {
                     keptValues.put(field, previous.get(field));

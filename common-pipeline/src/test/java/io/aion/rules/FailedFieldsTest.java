@@ -218,6 +218,19 @@ class FailedFieldsTest {
     }
 
     @Test
+    void theDifferenceOfARejectedReadingCountsOnceBesideAnAverage() {
+        for (String delta : List.of("delta: count - last", "delta: delta + count - last")) {
+            RuleBench bench = compute("keep: {last: 0, delta: 0, smooth: 0}, key: \"hot ? 'a' : 'b'\", "
+                    + "set: {hot: temp > 200, smooth: (smooth + count) / 2, " + delta + ", last: count}");
+            assertThatThrownBy(() -> bench.live(0, "{count: 5" + BROKEN)).isInstanceOf(RuleRefusalException.class);
+
+            assertThat(bench.live(1, "{temp: 20, count: 6" + GOOD).take("delta"))
+                    .as(delta)
+                    .hasToString("[6]");
+        }
+    }
+
+    @Test
     void aFailedTotalHoldsBackTheNumbersThatAreReadWithIt() {
         RuleBench bench = compute("keep: {parts: 0, sum: 0, good: 0, strokes: 0, full: false}, set: {"
                 + "parts: parts + 1, sum: sum + temp, good: good + 1, strokes: strokes + 1, half: sum / 2, "
