@@ -1,5 +1,6 @@
 package io.aion.spring;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.ref.SoftReference;
@@ -33,12 +34,16 @@ public final class ProcessWatch implements ApplicationListener<ApplicationStarte
     private static final int MAX_FAILED_CHECKS = 15;
     /** The number of passed checks in a row after which the process counts as recovered. */
     private static final int RECOVERY_CHECKS = 120;
+    /** The number of checks without a garbage collection after which a cleared canary proves nothing. */
+    private static final int MAX_IDLE_CHECKS = 5;
 
     private final AionHome home;
     private Runnable publishNotice = () -> {};
     /** The JVM clears this reference before it throws an {@link OutOfMemoryError}, wherever that error is caught. */
     private SoftReference<Object> canary = new SoftReference<>(new Object());
 
+    private long collections;
+    private int idleChecks;
     private int failedChecks;
     private int passedChecks;
 
@@ -65,9 +70,24 @@ public final class ProcessWatch implements ApplicationListener<ApplicationStarte
                 .filter(pool -> pool.getName().equals("Tenured Gen"))
                 .findAny();
         scheduler.repeat(Duration.ofSeconds(1), () -> {
-            countCheck(oldGeneration.filter(ProcessWatch::staysFull).isPresent() || canary.get() == null);
-            canary = new SoftReference<>(new Object());
+            boolean hasRunOut = hasRunOut();
+            countCheck(oldGeneration.filter(ProcessWatch::staysFull).isPresent() || hasRunOut);
         });
+    }
+
+    /**
+     * Returns whether memory has run out since the last check. The JVM also clears a soft reference that is older in
+     * seconds than the heap has free megabytes, and it counts that age from the collection before the reference's creation.
+     */
+    private boolean hasRunOut() {
+        boolean hasRunOut = canary.get() == null && idleChecks < MAX_IDLE_CHECKS;
+        long previous = collections;
+        collections = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
+        idleChecks = collections == previous ? idleChecks + 1 : 0;
+        canary = new SoftReference<>(new Object());
+        return hasRunOut;
     }
 
     /**
@@ -81,7 +101,8 @@ public final class ProcessWatch implements ApplicationListener<ApplicationStarte
         if (pool.getUsage().getUsed() > Math.min(fullBytes, dueBytes)) {
             System.gc();
         }
-        return pool.getUsage().getUsed() > fullBytes;
+        // With DisableExplicitGC, the current usage still includes garbage.
+        return pool.getCollectionUsage().getUsed() > fullBytes;
     }
 
     private void countCheck(boolean hasFailed) {

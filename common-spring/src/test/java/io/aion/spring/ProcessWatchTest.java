@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -52,16 +54,26 @@ class ProcessWatchTest {
         assertThat(run("garbage", "-XX:MaxRAM=2g")).as(output()).isZero();
     }
 
-    private int run(String scenario, String memoryOption) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "@../config/java/service.options",
-                        memoryOption,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName(),
-                        scenario,
-                        home.toString())
+    @Test
+    void burstAfterAnIdleTimeIsNoSignOfAFullHeap() throws Exception {
+        // The option shortens the idle time that is needed from about 40 s to 6 s.
+        assertThat(run("burst", "-XX:SoftRefLRUPolicyMSPerMB=150")).as(output()).isZero();
+    }
+
+    @Test
+    void garbageThatMayNotBeCollectedIsNoSignOfAFullHeap() throws Exception {
+        assertThat(run("uncollected", "-Xmx64m", "-XX:+DisableExplicitGC"))
+                .as(output())
+                .isZero();
+    }
+
+    private int run(String scenario, String... options) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@../config/java/service.options"));
+        command.addAll(List.of(options));
+        command.addAll(List.of(
+                "-cp", System.getProperty("java.class.path"), Program.class.getName(), scenario, home.toString()));
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("output").toFile())
                 .start();
@@ -87,15 +99,18 @@ class ProcessWatchTest {
 
         public static void main(String[] args) throws Exception {
             var availability = new ApplicationAvailabilityBean();
+            var watch = new ProcessWatch(new AionHome(Path.of(args[1])));
             new SpringApplicationBuilder(Program.class)
                     .web(WebApplicationType.NONE)
                     .properties("spring.application.name=program")
-                    .listeners(availability, new ProcessWatch(new AionHome(Path.of(args[1]))))
+                    .listeners(availability, watch)
                     .run();
             switch (args[0]) {
                 case "uncaught" -> fillHeap();
                 case "repeated" -> recoverRepeatedly();
                 case "thread" -> loseThreads(availability);
+                case "burst" -> burstAfterIdleTime(watch);
+                case "uncollected" -> leaveGarbage(watch);
                 default -> makeGarbage();
             }
         }
@@ -130,6 +145,36 @@ class ProcessWatchTest {
             System.out.println("after the worker: " + availability.getLivenessState());
             Thread.startVirtualThread(failing).join();
             System.out.println("after the thread: " + availability.getLivenessState());
+        }
+
+        private static void burstAfterIdleTime(ProcessWatch watch) throws InterruptedException {
+            System.gc();
+            Thread.sleep(9_000);
+            for (int i = 0; i < 30_000; i++) {
+                HELD.add(new byte[1_000]);
+                HELD.clear();
+            }
+            assertNoCheckFails(watch);
+        }
+
+        private static void leaveGarbage(ProcessWatch watch) {
+            var pool = ManagementFactory.getMemoryPoolMXBeans().stream()
+                    .filter(candidate -> candidate.getName().equals("Tenured Gen"))
+                    .findAny()
+                    .orElseThrow();
+            // An array that is larger than the young generation goes straight to the old one.
+            HELD.add(
+                    new byte
+                            [(int) (pool.getUsage().getMax() / 100 * 97
+                                    - pool.getUsage().getUsed())]);
+            HELD.clear();
+            assertNoCheckFails(watch);
+        }
+
+        private static void assertNoCheckFails(ProcessWatch watch) {
+            await().during(Duration.ofSeconds(3))
+                    .untilAsserted(
+                            () -> assertThat(watch).extracting("failedChecks").isEqualTo(0));
         }
 
         private static void makeGarbage() {
