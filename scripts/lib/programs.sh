@@ -50,8 +50,9 @@ ready() {
 }
 
 # ran_out_of_memory: succeeds if all-in-one has exited, or is exiting, for lack of memory. It then leaves a notice that says what to change.
+# It renames its hidden notice for that. The time alone proves nothing, because the clock may have been set back.
 # shellcheck disable=SC2154 # of the caller
-ran_out_of_memory() { [ "$home/notices/restarted.all-in-one" -nt "$state/run/all-in-one.pid" ]; }
+ran_out_of_memory() { [ ! -e "$home/notices/.restarted.all-in-one" ] && [ "$home/notices/restarted.all-in-one" -nt "$state/run/all-in-one.pid" ]; }
 
 # unpack_all_in_one JAVA: extracts the nested jar that Maven builds, because that jar takes a quarter longer to start than extracted jars.
 unpack_all_in_one() {

@@ -46,6 +46,18 @@ test_run_restarts_aion_after_it_has_run_out_of_memory() {
   all_ended
 }
 
+test_run_takes_no_notice_from_the_future_for_a_full_heap() {
+  local home=$own state=$own
+  # shellcheck source=SCRIPTDIR/../lib/programs.sh
+  . "$here/lib/programs.sh"
+  mkdir -p "$own/notices" "$own/run"
+  touch "$own/run/all-in-one.pid" "$own/notices/.restarted.all-in-one"
+  touch -t 209901010000 "$own/notices/restarted.all-in-one"
+  ! ran_out_of_memory || bad "a healthy AION would be restarted"
+  rm "$own/notices/.restarted.all-in-one"
+  ran_out_of_memory || bad "a published notice is ignored"
+}
+
 test_run_ends_while_it_builds() {
   a_small_project
   # shellcheck disable=SC2016 # of that script
