@@ -27,12 +27,18 @@ final class FieldDependencies {
     private final List<Set<String>> groups = new ArrayList<>();
     private final Set<String> decisionInputs = new HashSet<>();
     private final Set<String> plainSums = new HashSet<>();
+    /** The paths that another field tests or copies, as in {@code run: strikes < 3}. */
+    private final Set<String> testedPaths = new HashSet<>();
 
     /** Adds the next expression of {@code set}. */
     void add(String field, Expression expression) {
         if (expression.onlyAddsTo(field, paths -> overlap(union(paths, inputsOf(paths, PathUse::all)), field))) {
             plainSums.add(field);
         }
+        PathUse own = expression.pathUse();
+        own.all().stream()
+                .filter(path -> !path.equals(field) && !own.calculated().contains(path))
+                .forEach(testedPaths::add);
         useByField.put(field, resolve(expression));
     }
 
@@ -56,7 +62,7 @@ final class FieldDependencies {
 
     /** Returns whether the field is a total that does more than count, such as a peak or a lockout. */
     boolean isDecidingTotal(String field) {
-        return isTotal(field) && !plainSums.contains(field);
+        return isTotal(field) && (!plainSums.contains(field) || overlap(testedPaths, field));
     }
 
     /** Returns whether a total among these kept fields reads a previous value among them. */

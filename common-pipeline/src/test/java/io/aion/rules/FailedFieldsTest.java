@@ -203,6 +203,7 @@ class FailedFieldsTest {
                 "over: bar - level, level: 'over > 0 ? level + over : level'",
                 "level: 'bar > 10 ? 13 : $max([level - 1, 0])'",
                 "level: 'bar > 10 ? 13 : level - 1'",
+                "level: 'bar > 10 ? level + 12 : level'",
                 "level: 'level + $max([bar - level, 0])'")) {
             RuleBench bench = compute("keep: {level: 0, n: 0}, key: \"hot ? 'a' : 'b'\", "
                     + "set: {hot: temp > 200, n: n + 1, " + trip + ", run: level < 10}");
