@@ -127,6 +127,33 @@ class NewServiceTest {
     }
 
     @Test
+    void anEditDuringTheBuildDoesNotCountAsBuilt() throws IOException, InterruptedException {
+        editDuringBuild("java", "mvn", "src/Late.java", "target/service.jar");
+        editDuringBuild("go", "go", "late.go", "bin/scale-go-Linux-x86_64");
+    }
+
+    /** The build tool is a script that copies the source, as if compiling it. The source changes during the first build. */
+    private void editDuringBuild(String language, String tool, String source, String program)
+            throws IOException, InterruptedException {
+        assertThat(createService("scale-" + language, language).code()).isZero();
+        Path project = folder.resolve("scale-" + language);
+        Files.writeString(project.resolve(source), "old");
+        Path script = Files.writeString(folder.resolve(tool), """
+                #!/bin/sh
+                mkdir -p target bin && install %1$s "$([ "$2" = -o ] && echo "$3" || echo %2$s)" && echo new >%1$s
+                """.formatted(source, program));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        ProcessBuilder prepare = new ProcessBuilder(project.resolve("run").toString(), "--prepare");
+        prepare.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        prepare.environment().put("JAVA_HOME", System.getProperty("java.home"));
+
+        assertThat(prepare.start().waitFor()).isEqualTo(1);
+        assertThat(prepare.start().waitFor()).isZero();
+
+        assertThat(project.resolve(program)).hasContent("new");
+    }
+
+    @Test
     void allPlaceholdersAreReplaced() throws IOException {
         for (String language : LANGUAGES) {
             // Names that are awkward as identifiers: punctuation and a leading digit, keywords, and a single letter.
