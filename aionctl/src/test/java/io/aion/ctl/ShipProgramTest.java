@@ -99,6 +99,20 @@ class ShipProgramTest extends CommandTest {
     }
 
     @Test
+    void rootLearnsWhatToDoIfTheOwnerCannotReachTheFolder() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+        Path scale = program("scale", DIRECTIVE + BUILD);
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
+        Files.setAttribute(scale, "unix:uid", 65_534);
+        aionRunsFromTheFolder().on(APPLY, 200, "{}");
+
+        CommandResult apply = run("apply", "-f", file());
+
+        assertThat(apply.code()).isEqualTo(5);
+        assertThat(apply.err()).contains("user 65534", "chown -R root '" + scale + "'");
+    }
+
+    @Test
     void failsForTheNewProgramButNotForThePreviousOneOrAnotherMicroservice() {
         String services = """
                 [{"name":"scale","instances":[{"name":"scale","since":"%s","failures":1,"reason":"%s"}]},
@@ -115,6 +129,24 @@ class ShipProgramTest extends CommandTest {
 
         assertThat(apply.code()).isEqualTo(5);
         assertThat(apply.err()).contains("gate-1: scale: can't start (no Java)").doesNotContain("(old)", "other");
+    }
+
+    @Test
+    void oneEarlyFailureGetsASecondTry() {
+        String services = """
+                [{"name":"scale","instances":[{"name":"scale","mode":"always","since":"2026-03-01T06:00:02Z",
+                  "failures":%d,"reason":"%s"}]}]""";
+        aion.on(APPLY, 200, """
+                {"workers":[{"name":"gate-1","changes":[{"kind":"ADDED","subject":"microservice","name":"scale"}]}]}""")
+                .on("GET /api/workers", 200, "[{\"name\":\"gate-1\",\"state\":\"current\"}]")
+                .on("GET /api/workers/gate-1/api/file/revisions", 200, "[{\"at\":\"2026-03-01T06:00:00Z\"}]")
+                .on("GET /api/workers/gate-1/api/services", 200, services.formatted(1, "first"))
+                .on("GET /api/workers/gate-1/api/services", 200, services.formatted(2, "second"));
+
+        CommandResult apply = run("apply", "-f", file());
+
+        assertThat(apply.code()).isEqualTo(5);
+        assertThat(apply.err()).contains("gate-1: scale: can't start (second)");
     }
 
     private FakeAion aionRunsFromTheFolder() {

@@ -20,7 +20,9 @@ enum ProgramBuild {
     private static final String PREPARE = """
             grep -qsx '# aion: prepare-before-apply' "$0/run" || exit 0
             [ "$(id -u)" = 0 ] && [ ! -O "$0" ] || exec "$0/run" --prepare 2>&1
-            exec setpriv $(stat -Lc '--reuid=%u --regid=%g' "$0") --clear-groups --reset-env "$0/run" --prepare 2>&1""";
+            setpriv $(stat -Lc '--reuid=%u --regid=%g' "$0") --clear-groups --reset-env "$0/run" --prepare 2>&1 && exit
+            echo "The build ran as the folder's owner, user $(stat -Lc %u "$0"). To build as root: chown -R root '$0'"
+            exit 1""";
 
     /** Calls {@code run --prepare} in a program's folder. That script builds only if the sources have changed. */
     void run(Env env, Path folder) {

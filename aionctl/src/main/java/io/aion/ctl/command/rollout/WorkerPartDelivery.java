@@ -92,9 +92,13 @@ public final class WorkerPartDelivery {
                     Instant applied = Instant.parse(revisions.getFirst().text("at"));
                     String since = instance.text("since");
                     boolean isOld = !since.isEmpty() && Instant.parse(since).isBefore(applied);
+                    // Allow one early failure, such as a port that is still in use. A broken program soon fails again.
+                    boolean mayRetry = instance.text("mode").equals("always")
+                            && !since.isEmpty()
+                            && Instant.parse(since).isBefore(applied.plus(PROGRAM_WAIT.dividedBy(3)));
                     // While an instance is starting again, its reason does not describe the failure.
                     boolean failed = !isOld
-                            && instance.at("failures").number(0) > 0
+                            && instance.at("failures").number(0) > (mayRetry ? 1 : 0)
                             && !instance.text("state").equals("starting");
                     String state = failed ? "can't start" : isOld ? "not restarted yet" : instance.text("state");
                     String line = worker + ": " + instance.text("name") + ": " + state;
