@@ -115,6 +115,26 @@ for (const { name, address, call, original, labels } of FILES) {
   });
 }
 
+test("Ctrl+Z undoes the user's own edits and a discard, but not a change that was merged in", async ({ page, request }) => {
+  const original = FILES[0]?.original ?? "";
+  await put(request, "file", original);
+  await signIn(page);
+  await page.goto("./#file");
+  const field = page.getByRole("textbox", { name: en.file.title, exact: true });
+  await field.press("Control+End");
+  await page.keyboard.insertText("# typo");
+  await page.getByRole("button", { name: en.file.discard }).click();
+  await expect(field).not.toContainText("# typo");
+  await field.press("Control+z");
+  await expect(field).toContainText("# typo");
+
+  await put(request, "file", original.replace("first: 1", "first: 2"));
+  await expect(page.getByRole("alert")).toHaveText(en.file.merged);
+  await field.press("Control+z");
+  await expect(field).toContainText("first: 2");
+  await expect(field).not.toContainText("# typo");
+});
+
 test("two rules that were added at the same place can both be kept", async ({ page, request }) => {
   const rule = (name: string) => `  - name: ${name}\n    pattern: ${name}\n`;
   await put(request, "picks/rules", `rules:\n${rule("old")}`);

@@ -1,10 +1,10 @@
 import { closeCompletion, completionStatus } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { indentUnit } from "@codemirror/language";
 import { diff, getChunks, unifiedMergeView } from "@codemirror/merge";
 import { search, searchKeymap } from "@codemirror/search";
-import { Compartment, EditorState } from "@codemirror/state";
+import { Compartment, EditorState, Transaction } from "@codemirror/state";
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import type { FileFault } from "../api/file";
 import { completion } from "./completion";
@@ -80,13 +80,13 @@ export class Editor {
   }
 
   /** Shows a text that has changed externally. Replaces only the differences, to preserve the cursor and scroll position. */
-  setText(text: string) {
+  setText(text: string, isUndoable: boolean) {
     if (text === this.syncedText) return;
     this.syncedText = text;
     const { state } = this.view;
     const differences = diff(state.doc.toString(), text, { scanLimit: 500 });
     const changes = state.changes(differences.map(({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: text.slice(fromB, toB) })));
-    this.view.dispatch({ changes, effects: this.view.scrollSnapshot().map(changes) ?? [] });
+    this.view.dispatch({ changes, effects: this.view.scrollSnapshot().map(changes) ?? [], annotations: [Transaction.addToHistory.of(isUndoable), isolateHistory.of("full")] });
   }
 
   showFaults(faults: readonly FileFault[]) {

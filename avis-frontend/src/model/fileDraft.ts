@@ -14,6 +14,8 @@ export interface Draft {
   sent?: string;
   /** Whether another user's changes were merged into the text. */
   isMerged?: boolean;
+  /** Whether this edition has no changes of another user, which Ctrl+Z must never undo. */
+  isUndoable?: boolean;
 }
 
 export const draftOf = (base: StoredFile, text = toEditorText(base.text).text, previous?: Draft): Draft => ({ base, text, edition: (previous?.edition ?? 0) + 1 });

@@ -9,6 +9,8 @@ interface CodeFieldProps {
   text: string;
   /** A counter: change it to load `text` into the editor. The editor ignores other changes of `text`, which lags behind the typing. */
   edition?: number;
+  /** Whether Ctrl+Z may undo the loading of this edition. */
+  isUndoable?: boolean | undefined;
   /** Called after each edit. If it is omitted, the editor is read-only. */
   onChange?: (text: string) => void;
   onSubmit?: () => void;
@@ -22,7 +24,7 @@ interface CodeFieldProps {
 const NO_FAULTS: readonly FileFault[] = [];
 
 /** Wraps the services.yml editor as a React component. */
-export function CodeField({ label, text, edition = 0, onChange, onSubmit, faults = NO_FAULTS, compareWith = null, jumpTo = null }: CodeFieldProps) {
+export function CodeField({ label, text, edition = 0, isUndoable = false, onChange, onSubmit, faults = NO_FAULTS, compareWith = null, jumpTo = null }: CodeFieldProps) {
   const words = useWords();
   const isPhone = useMedia(PHONE_QUERY);
   const hostRef = useRef<HTMLDivElement>(null);
@@ -30,6 +32,7 @@ export function CodeField({ label, text, edition = 0, onChange, onSubmit, faults
   const handleChange = useEffectEvent((next: string) => onChange?.(next));
   const handleSubmit = useEffectEvent(() => onSubmit?.());
   const getLatestText = useEffectEvent(() => text);
+  const loadText = useEffectEvent(() => editorRef.current?.setText(text, isUndoable));
   const isEditable = onChange !== undefined;
   const { phrases } = words.file;
   useEffect(() => {
@@ -46,7 +49,7 @@ export function CodeField({ label, text, edition = 0, onChange, onSubmit, faults
     return () => editor.destroy();
   }, [label, phrases, isPhone, isEditable]);
   // A later effect would let a keystroke report the text from before a merge.
-  useLayoutEffect(() => editorRef.current?.setText(getLatestText()), [edition]);
+  useLayoutEffect(() => loadText(), [edition]);
   // The extra dependencies repeat these effects when the editor is recreated.
   useEffect(() => editorRef.current?.showFaults(faults), [faults, label, phrases, isPhone, isEditable]);
   useEffect(() => editorRef.current?.compareWith(compareWith), [compareWith, label, phrases, isPhone, isEditable]);

@@ -146,6 +146,7 @@ export function FileEditor({ serviceName, stored, failure: loadFailure, canEdit,
           label={words.file.title}
           text={text}
           edition={draft.edition}
+          isUndoable={draft.isUndoable}
           {...(isEditable && { onChange })}
           onSubmit={() => setRequestedEdition(draft.edition)}
           faults={isEditable ? faults : undefined}

@@ -26,6 +26,6 @@ export function useDraft(key: string, stored: StoredFile, isEditable: boolean) {
     unresolved: Array.isArray(rebased) ? rebased : null,
     update: (change: Partial<Draft>) => setDraft((previous) => ({ ...previous, ...change })),
     /** Starts again from the stored file, optionally with another text. */
-    replaceText: (text?: string) => setDraft((previous) => draftOf(stored, text, previous)),
+    replaceText: (text?: string) => setDraft((previous) => ({ ...draftOf(stored, text, previous), isUndoable: previous.base === stored })),
   };
 }
