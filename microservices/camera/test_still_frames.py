@@ -63,8 +63,9 @@ def test_repeated_frame_is_complete_but_a_triggered_frame_is_always_new(device, 
     assert np.array_equal(previous[1], current[1]) and current[0]["at"] > previous[0]["at"]
     # The trigger has the fields of a still frame, as the alarm of another camera does.
     device.put({"part": 7, "pictureAge": 1, "aion-still": current[0]["aion-still"]})
+    # Compare with the picture from before the trigger, because a refresh of the stream may take the same frame as the trigger.
     while "part" not in current[0]:
-        previous, current = current, next_frame(device)
+        current = next_frame(device)
     assert not {"pictureAge", "aion-still"} & current[0].keys() and not np.array_equal(previous[1], current[1])
 
 
