@@ -27,9 +27,11 @@ final class TrackRule implements Rule {
     private static final String INTERVAL_KEY = "interval";
 
     private static final String ARRIVED_KEY = "arrivedAt";
+    /** The entry key of the arrival of the latest frame with an object that was too fast to follow. */
+    private static final String TOO_FAST_KEY = "tooFastAt";
     /** The interval at 2 frames a second. The health alert allows a fifth more. */
     private static final long SLOWEST_INTERVAL_MILLIS = 500;
-    /** The health alert about a slow camera ends this long after its last frame, as when the camera was removed. */
+    /** The health alert about a camera ends this long after the last frame that caused it, as when the camera was removed. */
     private static final long ALERT_MILLIS = 600_000;
 
     private final TrackSettings settings;
@@ -52,7 +54,7 @@ final class TrackRule implements Rule {
         }
         String camera = cameraOf(input);
         Map<String, @Nullable Object> stored = state.value(camera);
-        Scene scene = new Scene(settings.lines(), settings.zones(), stored);
+        Scene scene = new Scene(settings.lines(), settings.zones(), settings.countedLabels(), stored);
         Metadata.asObject(stored.get(LINES_KEY)).forEach((name, text) -> {
             if (!lineTexts.getOrDefault(name, "").equals(text)) {
                 scene.forgetSides(name);
@@ -77,6 +79,7 @@ final class TrackRule implements Rule {
 
         Map<String, @Nullable Object> entry = scene.toState();
         entry.putAll(Map.of(LINES_KEY, lineTexts, INTERVAL_KEY, meanInterval, ARRIVED_KEY, input.arrivedAt()));
+        entry.put(TOO_FAST_KEY, scene.hasTooFastObject() ? input.arrivedAt() : Metadata.getLong(stored, TOO_FAST_KEY, 0));
         return state.withEvictions(new Step(
                 List.of(RuleOutput.of(input.kanban(), Kanban.DEFAULT_KEY, metadata, input.time())),
                 Map.of(camera, new StateEntry(entry, StateEntry.NEVER, false)),
@@ -97,7 +100,13 @@ final class TrackRule implements Rule {
                 .sorted()
                 .findFirst()
                 .map(name -> "gets fewer than 2 frames a second from '" + name + "', so its counts may be too low."
-                        + " Shorten the camera's 'every', or use a faster model");
+                        + " Shorten the camera's 'every', or use a faster model")
+                .or(() -> state.entries().keySet().stream()
+                        .filter(name -> Math.abs(now - Metadata.getLong(state.value(name), TOO_FAST_KEY, 0)) < ALERT_MILLIS)
+                        .sorted()
+                        .findFirst()
+                        .map(name -> "can't follow objects of '" + name + "' that move more than their own length between"
+                                + " two frames, so its counts may be wrong. Shorten the camera's 'every'"));
     }
 
     /** Returns the camera, or else the machine, the MQTT device or the sender. */
@@ -160,10 +169,20 @@ final class TrackRule implements Rule {
         return new Box(String.valueOf(label), score.doubleValue(), sides[0], sides[1], sides[2], sides[3]);
     }
 
+    private static Map<String, Object> totalsOf(Scene scene, String name) {
+        Scene.Totals totals = scene.totals(name);
+        return new TreeMap<>(Map.of("in", totals.in(), "out", totals.out()));
+    }
+
     private void addCounts(Scene scene, Map<String, @Nullable Object> metadata) {
         for (String line : settings.lines().keySet()) {
-            Scene.Totals totals = scene.totals(line);
-            metadata.put(line, new TreeMap<>(Map.of("in", totals.in(), "out", totals.out())));
+            Map<String, Object> totals = totalsOf(scene, line);
+            Map<String, Object> totalsByLabel = new TreeMap<>();
+            settings.countedLabels().forEach(label -> totalsByLabel.put(label, totalsOf(scene, line + "." + label)));
+            if (!totalsByLabel.isEmpty()) {
+                totals.put("labels", totalsByLabel);
+            }
+            metadata.put(line, totals);
         }
         for (String zone : settings.zones().keySet()) {
             Scene.Occupancy stays = scene.occupancy(zone);

@@ -33,8 +33,11 @@ class TrackRuleTest {
     private static final String SHOP =
             "track: {label: person, lines: {door: '0.3,0.6 0.7,0.6'}," + " zones: {press: '0.7,0.4 1,0.4 1,1 0.7,1'}}";
 
+    private static final String ROAD = "track: {label: [car, truck], byLabel: true, lines: {road: '0.3,1 0.3,0'}}";
+
     private RuleBench bench = new RuleBench(SHOP);
     private long time;
+    private long interval = 200;
 
     @Test
     void crossingDownwardsCountsAsInAndUpwardsAsOut() {
@@ -95,6 +98,137 @@ class TrackRuleTest {
 
         // A track starts at a score of 0.4, and continues at 0.2.
         assertThat(bench.take("boxes.0.id")).containsExactly(null, 1L, 1L, 1L);
+    }
+
+    @Test
+    void weakBoxKeepsAStayForAsLongAsItIsThere() {
+        walk(0.8, 0.7, 0.7);
+        repeat(300, weakPerson(0.8, 0.7));
+        assertThat(last("press")).isEqualTo(json("{count: 1, seconds: 60.2}"));
+
+        emptyFrames(7);
+        assertThat(last("press.count")).isEqualTo(0L);
+    }
+
+    @Test
+    void personWhoIsWeakAtFirstIsNoClutter() {
+        repeat(4, weakPerson(0.8, 0.7));
+        walk(0.8, 0.7, 0.7);
+        repeat(50, weakPerson(0.8, 0.7));
+
+        assertThat(last("press.count")).isEqualTo(1L);
+    }
+
+    /** The person hides the coat for a minute, and then leaves through a door behind it. */
+    @Test
+    void coatThatWasThereFirstKeepsNoStay() {
+        repeat(10, weakPerson(0.8, 0.7));
+        repeat(300, person(0.81, 0.72));
+        repeat(13, weakPerson(0.8, 0.7));
+
+        assertThat(last("press.count")).isEqualTo(0L);
+    }
+
+    @Test
+    void weakPersonBesideACoatKeepsTheStay() {
+        String coat = weakPerson(0.8, 0.7);
+        repeat(10, coat);
+        repeat(5, coat, person(0.84, 0.7));
+        repeat(50, coat, weakPerson(0.84, 0.7));
+
+        assertThat(last("press.count")).isEqualTo(1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 1", "200, 2", "1000, 1"})
+    void boxThatMissesTheLegsIsNoCrossing(long interval, int frames) {
+        this.interval = interval;
+        repeat(5, person(0.5, 0.64));
+        repeat(frames, box("person", 0.8, 0.5, 0.56, 0.06, 0.22));
+        repeat(5, person(0.5, 0.64));
+
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 0}"));
+    }
+
+    @Test
+    void oneFrameBeyondTheLineIsACrossingAtOneFrameASecond() {
+        interval = 1000;
+        walk(0.5, 0.8, 0.67, 0.54);
+
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 1}"));
+    }
+
+    /** Seen at eye level, the head of a person who walks away stays at one height. */
+    @Test
+    void personWhoShrinksIntoTheDistanceIsCounted() {
+        interval = 1000;
+        for (double foot : new double[] {0.8, 0.66, 0.55, 0.5}) {
+            frame(box("person", 0.9, 0.5, foot, 0.1, foot - 0.1));
+        }
+
+        assertThat(last("door")).isEqualTo(json("{in: 0, out: 1}"));
+    }
+
+    @Test
+    void objectIsCountedUnderTheLabelOfItsWholeTrack() {
+        bench = new RuleBench(ROAD);
+        // The van looks like a car until it has crossed the line.
+        for (int i = 0; i < 12; i++) {
+            frame(box(i < 5 ? "car" : "Truck", 0.9, 0.1 + i * 0.07, 0.5, 0.15, 0.08));
+            bench.change(ROAD);
+        }
+        assertThat(last("road")).isEqualTo(json("{in: 1, out: 0, labels: {car: {in: 0, out: 0}, truck: {in: 0, out: 0}}}"));
+
+        emptyFrames(11);
+        assertThat(last("road.labels")).isEqualTo(json("{car: {in: 0, out: 0}, truck: {in: 1, out: 0}}"));
+    }
+
+    @Test
+    void objectThatParksInViewIsCountedAfterTenSecondsAndKeepsItsLabel() {
+        bench = new RuleBench(ROAD);
+        for (double x : new double[] {0.2, 0.25, 0.3, 0.33, 0.35}) {
+            frame(box("car", 0.9, x, 0.5, 0.15, 0.08));
+        }
+        repeat(50, box("car", 0.9, 0.35, 0.5, 0.15, 0.08));
+        assertThat(last("road.labels.car.in")).isEqualTo(1L);
+
+        repeat(200, box("truck", 0.9, 0.35, 0.5, 0.15, 0.08));
+        for (double x : new double[] {0.33, 0.3, 0.25, 0.2}) {
+            frame(box("truck", 0.9, x, 0.5, 0.15, 0.08));
+        }
+        assertThat(last("road.labels")).isEqualTo(json("{car: {in: 1, out: 1}, truck: {in: 0, out: 0}}"));
+    }
+
+    @Test
+    void gapInTheFramesLosesNoCrossingOfALabel() {
+        bench = new RuleBench(ROAD);
+        for (double x : new double[] {0.2, 0.28, 0.36}) {
+            frame(box("car", 0.9, x, 0.5, 0.15, 0.08));
+        }
+        time += 60_000;
+        frame();
+
+        assertThat(last("road.labels.car.in")).isEqualTo(1L);
+    }
+
+    /** The step is in lengths of the object for each frame. Several objects follow each other at two lengths, as on a belt. */
+    @ParameterizedTest
+    @CsvSource({"0.9, 1, false", "1.2, 1, true", "3, 1, true", "0.5, 20, false", "1.3, 20, true"})
+    void objectsThatAreTooFastRaiseAHealthAlert(double step, int objects, boolean isRaised) {
+        bench = new RuleBench(ROAD);
+        for (int i = 0; i < 120; i++) {
+            double first = i * step * 0.06;
+            frame(IntStream.range(0, objects)
+                    .mapToDouble(n -> first - n * 0.12)
+                    .filter(x -> x > 0.03 && x < 0.97)
+                    .mapToObj(x -> box("car", 0.9, x, 0.5, 0.06, 0.05))
+                    .toArray(String[]::new));
+        }
+        Rule rule = RuleBench.rule(ROAD);
+
+        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time).isPresent()).isEqualTo(isRaised);
+        assertThat(Long.valueOf(objects).equals(last("road.in"))).isNotEqualTo(isRaised);
+        assertThat(rule.healthAlert(bench.state, RuleBench.ZERO + time + 600_000)).isEmpty();
     }
 
     /** An object has left a zone when it has not been seen there for 1.2 s. */
@@ -257,6 +391,7 @@ class TrackRuleTest {
             zones: {a: '0,0 1,1'}                              | has 2       | 26
             zones: {a: '0,0 1,1 1,0 0,1'}                      | cross       | 26
             zones: {a: '0,0 0.5,0.5 1,1'}                      | no area     | 26
+            byLabel: true                                      | needs 'label' | 24
             lines: {boxes: '0,0 1,1'}                          | 'boxes'     | 30
             zones: {a: '0,0 1,0 1,1'}, lines: {a: '0,0 1,1'}   | both        | 26
             """)
@@ -276,12 +411,16 @@ class TrackRuleTest {
     }
 
     private void emptyFrames(int frames) {
-        IntStream.range(0, frames).forEach(_ -> frame());
+        repeat(frames);
     }
 
-    /** Sends the next frame of the camera "a", 200 ms after the previous one. */
+    private void repeat(int frames, String... boxes) {
+        IntStream.range(0, frames).forEach(_ -> frame(boxes));
+    }
+
+    /** Sends the next frame of the camera "a", one interval after the previous one. */
     private void frame(String... boxes) {
-        bench.live(time += 200, "{camera: a, boxes: [" + String.join(", ", boxes) + "]}");
+        bench.live(time += interval, "{camera: a, boxes: [" + String.join(", ", boxes) + "]}");
     }
 
     /** Returns a field of the latest output. */
@@ -291,6 +430,10 @@ class TrackRuleTest {
 
     private static String person(double x, double y) {
         return box("Person", 0.9, x, y, 0.06, 0.3);
+    }
+
+    private static String weakPerson(double x, double y) {
+        return box("Person", 0.3, x, y, 0.06, 0.3);
     }
 
     private static String box(String label, double score, double x, double y, double width, double height) {

@@ -30,6 +30,10 @@ public record Box(String label, double score, double left, double top, double ri
         return new Point(Math.clamp((left + right) / 2, EDGE, 1 - EDGE), Math.clamp(bottom, EDGE, 1 - EDGE));
     }
 
+    boolean contains(Point point) {
+        return left < point.x() && point.x() < right && top < point.y() && point.y() < bottom;
+    }
+
     /**
      * Returns whether both boxes probably show one object. A box inside a box of another label, such as a person before
      * a truck, is a second object.

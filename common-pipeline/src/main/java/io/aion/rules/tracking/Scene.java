@@ -1,5 +1,6 @@
 package io.aion.rules.tracking;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -20,7 +21,15 @@ public final class Scene {
     private static final long MAX_MISS_MILLIS = 1_200;
 
     /** The crossings of a line since the rule first saw the camera. */
-    public record Totals(long in, long out) {}
+    public record Totals(long in, long out) {
+        Totals plus(Totals other) {
+            return new Totals(in + other.in, out + other.out);
+        }
+
+        List<Long> toPair() {
+            return List.of(in, out);
+        }
+    }
 
     /**
      * The present stays in a zone.
@@ -35,21 +44,32 @@ public final class Scene {
 
     private final Map<String, Line> lines;
     private final Map<String, Zone> zones;
+    private final List<String> countedLabels;
     private final Tracker tracker = new Tracker();
-    /** Includes removed lines, so that their totals continue after a rollback. */
+    private final SpeedWatch speedWatch = new SpeedWatch();
+    /** Also has each {@code line.label}. Includes removed lines, so that their totals continue after a rollback. */
     private final Map<String, Totals> totalsByLine = new HashMap<>();
 
     private final Map<String, Interruption> interruptionByZone = new HashMap<>();
     private long time;
+    private boolean hasTooFastObject;
 
-    /** Restores a scene from the result of {@link #toState}, or creates one from an empty map. The shapes may have changed. */
-    public Scene(Map<String, Line> lines, Map<String, Zone> zones, Map<String, @Nullable Object> state) {
+    /**
+     * Restores a scene from the result of {@link #toState}, or creates one from an empty map. The shapes may have changed.
+     *
+     * @param countedLabels the labels that get totals of their own, in any case
+     */
+    public Scene(Map<String, Line> lines, Map<String, Zone> zones, List<String> countedLabels, Map<String, @Nullable Object> state) {
+        this.countedLabels = countedLabels;
         this.lines = lines;
         this.zones = zones;
         time = state.get("time") instanceof Number number ? number.longValue() : 0;
         tracker.lastId = state.get("lastId") instanceof Number number ? number.longValue() : 0;
         readPairs(state.get("totals"), totalsByLine, Totals::new);
         readPairs(state.get("interruptions"), interruptionByZone, Interruption::new);
+        tracker.clutter.spots.addAll(Spot.readAll(state.get("clutter")));
+        speedWatch.previous = Spot.readAll(state.get("starts"));
+        speedWatch.earlier = Spot.readAll(state.get("earlierStarts"));
         if (state.get("tracks") instanceof List<?> tracks) {
             tracks.forEach(track -> tracker.tracks.add(new Track((List<?>) track)));
         }
@@ -60,9 +80,12 @@ public final class Scene {
         Map<String, @Nullable Object> state = new HashMap<>();
         state.put("time", time);
         state.put("lastId", tracker.lastId);
-        state.put("totals", writePairs(totalsByLine, totals -> List.of(totals.in, totals.out)));
+        state.put("totals", writePairs(totalsByLine, Totals::toPair));
         state.put("interruptions", writePairs(interruptionByZone, gap -> List.of(gap.stayMillis, gap.resumedAt)));
         state.put("tracks", tracker.tracks.stream().map(Track::toState).toList());
+        state.put("clutter", tracker.clutter.spots.stream().map(Spot::toState).toList());
+        state.put("starts", speedWatch.previous.stream().map(Spot::toState).toList());
+        state.put("earlierStarts", speedWatch.earlier.stream().map(Spot::toState).toList());
         return state;
     }
 
@@ -76,6 +99,7 @@ public final class Scene {
      * overtaken changes nothing. A frame that is far older follows a clock that was set back, and counts as a gap.
      */
     public Map<Integer, Long> advance(List<Box> boxes, long frameTime) {
+        List<Track> earlierTracks = List.copyOf(tracker.tracks);
         if (Math.abs(frameTime - time) > MAX_GAP_MILLIS) {
             interrupt(frameTime);
         } else if (frameTime <= time) {
@@ -83,17 +107,28 @@ public final class Scene {
         }
         time = frameTime;
         Map<Integer, Long> idByBox = new HashMap<>();
+        List<Box> starts = new ArrayList<>();
         tracker.assign(boxes, time).forEach((index, track) -> {
             idByBox.put(index, track.id);
-            lines.forEach((name, line) -> count(name, track.cross(name, line)));
+            countCrossings(track, boxes.get(index));
             zones.forEach((name, zone) -> track.visit(name, zone));
+            if (!track.isConfirmed()) {
+                starts.add(boxes.get(index));
+            }
         });
+        earlierTracks.forEach(track -> track.label.release(time, !tracker.tracks.contains(track), this::count));
+        hasTooFastObject = speedWatch.advance(starts, time);
         tracker.tracks.forEach(track -> track.stayByZone.values().removeIf(s -> time - s.until() > MAX_MISS_MILLIS));
         interruptionByZone.entrySet().removeIf(entry -> isResolved(entry.getValue(), staysIn(entry.getKey())));
         return idByBox;
     }
 
-    /** Returns the totals of a line. */
+    /** Returns whether the frame of the last {@link #advance} has shown an object that is too fast to follow. */
+    public boolean hasTooFastObject() {
+        return hasTooFastObject;
+    }
+
+    /** Returns the totals of a line, or with the name {@code line.label} those of one label. */
     public Totals totals(String line) {
         return totalsByLine.getOrDefault(line, new Totals(0, 0));
     }
@@ -109,11 +144,23 @@ public final class Scene {
         tracker.tracks.forEach(track -> track.sideByLine.remove(line));
     }
 
-    private void count(String line, int direction) {
-        if (direction != 0) {
-            Totals old = totals(line);
-            totalsByLine.put(line, direction > 0 ? new Totals(old.in + 1, old.out) : new Totals(old.in, old.out + 1));
-        }
+    private void countCrossings(Track track, Box box) {
+        Map<String, Totals> crossings = new HashMap<>();
+        lines.forEach((name, line) -> {
+            int direction = track.cross(name, line);
+            if (direction != 0) {
+                crossings.put(name, direction > 0 ? new Totals(1, 0) : new Totals(0, 1));
+            }
+        });
+        crossings.forEach(this::count);
+        countedLabels.stream()
+                .filter(box.label()::equalsIgnoreCase)
+                .findFirst()
+                .ifPresent(label -> track.label.add(label, box.score(), crossings, time));
+    }
+
+    private void count(String line, Totals crossings) {
+        totalsByLine.merge(line, crossings, Totals::plus);
     }
 
     private void interrupt(long resumedAt) {
@@ -145,6 +192,10 @@ public final class Scene {
 
     static Number number(List<?> list, int index) {
         return (Number) list.get(index);
+    }
+
+    static Point point(List<?> list, int index) {
+        return new Point(number(list, index).doubleValue(), number(list, index + 1).doubleValue());
     }
 
     /** Reads a stored object whose values are pairs of whole numbers. */

@@ -26,6 +26,7 @@ final class Track {
     final long id;
     final Map<String, Side> sideByLine = new HashMap<>();
     final Map<String, Stay> stayByZone = new HashMap<>();
+    final LabelVote label = new LabelVote();
 
     long sightings = 1;
     long seenAt;
@@ -36,6 +37,9 @@ final class Track {
     private Point center;
     private Point foot;
     private Point previousFoot;
+    /** How far the latest box ends above the object's foot, if only its lower edge has moved up. Otherwise 0. */
+    private double cutOffHeight;
+
     private double speedX;
     private double speedY;
 
@@ -54,14 +58,15 @@ final class Track {
         seenAt = Scene.number(state, 2).longValue();
         strongAt = Scene.number(state, 3).longValue();
         height = Scene.number(state, 4).doubleValue();
-        center = new Point(
-                Scene.number(state, 5).doubleValue(), Scene.number(state, 6).doubleValue());
-        foot = previousFoot = new Point(
-                Scene.number(state, 7).doubleValue(), Scene.number(state, 8).doubleValue());
+        center = Scene.point(state, 5);
+        foot = previousFoot = Scene.point(state, 7);
         speedX = Scene.number(state, 9).doubleValue();
         speedY = Scene.number(state, 10).doubleValue();
         Scene.readPairs(state.get(11), sideByLine, (sign, through) -> new Side(sign.intValue(), through == 1));
         Scene.readPairs(state.get(12), stayByZone, Stay::new);
+        if (state.size() > 13) { // 0.2.0 stored no label
+            label.restore((List<?>) state.get(13));
+        }
     }
 
     /** Returns the track as JSON values. It is a list, because it is stored with every frame. */
@@ -79,7 +84,8 @@ final class Track {
                 speedX,
                 speedY,
                 Scene.writePairs(sideByLine, side -> List.of((long) side.sign, side.wentThrough ? 1L : 0L)),
-                Scene.writePairs(stayByZone, stay -> List.of(stay.since, stay.until)));
+                Scene.writePairs(stayByZone, stay -> List.of(stay.since, stay.until)),
+                label.toState());
     }
 
     /** Returns whether the track has been seen twice, so that its speed is known. */
@@ -99,6 +105,8 @@ final class Track {
         double weight = Math.max(1 - StrictMath.exp(-seconds / SMOOTHING_SECONDS), 1.0 / sightings);
         speedX += weight * ((box.center().x() - center.x()) / seconds - speedX);
         speedY += weight * ((box.center().y() - center.y()) / seconds - speedY);
+        boolean hasSameTop = Math.abs(box.top() - (2 * center.y() - foot.y())) < DEAD_BAND * height;
+        cutOffHeight = hasSameTop && height - box.height() > DEAD_BAND * height ? height - box.height() : 0;
         height += weight * (box.height() - height);
         center = box.center();
         previousFoot = foot;
@@ -113,7 +121,10 @@ final class Track {
         Side before = sideByLine.getOrDefault(name, new Side(0, false));
         boolean hasPassed = (offset > 0) != (line.offsetOf(previousFoot) > 0);
         boolean wentThrough = hasPassed ? new Line(previousFoot, foot).pointsAt(line) : before.wentThrough;
-        int sign = Math.abs(offset) > DEAD_BAND * height ? (int) Math.signum(offset) : before.sign;
+        // A box that misses the legs proves no side on which the whole object would not be.
+        boolean isCertain = Math.abs(offset) > DEAD_BAND * height
+                && offset * line.offsetOf(new Point(foot.x(), foot.y() + cutOffHeight)) > 0;
+        int sign = isCertain ? (int) Math.signum(offset) : before.sign;
         sideByLine.put(name, new Side(sign, wentThrough));
         return wentThrough && sign == -before.sign ? sign : 0;
     }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Assigns the boxes of each frame to tracks, best pair first. It compares a box with a track's predicted position, and
@@ -19,11 +20,11 @@ final class Tracker {
     private static final double WEAK_SCORE = 0.2;
 
     private static final int MAX_TRACKS = 2 * Scene.MAX_BOXES;
-    /** How long a track survives on weak boxes, or after a single sighting. It allows for jitter at 1 frame a second. */
-    private static final long DOUBT_MILLIS = 1_100;
+    /** How long a track survives on clutter, or after a single sighting. It allows for jitter at 1 frame a second. */
+    static final long DOUBT_MILLIS = 1_100;
 
     /** The distance by which a detector's boxes jitter. */
-    private static final double JITTER = 0.3;
+    static final double JITTER = 0.3;
     /** The distance per second by which an object may stray from its predicted path. */
     private static final double DRIFT = 0.5;
     /** The distance per second that an object of unknown speed may cover. */
@@ -36,7 +37,13 @@ final class Tracker {
     private record Pair(boolean isWeak, double cost, Track track, int boxIndex) {}
 
     final List<Track> tracks = new ArrayList<>();
+    final Clutter clutter = new Clutter();
     long lastId;
+
+    /** Returns whether the box can continue a track, but not begin one. */
+    static boolean isWeak(Box box) {
+        return box.score() >= WEAK_SCORE && box.score() < STRONG_SCORE;
+    }
 
     /** Advances to a frame that is later than all before it. Returns the track of each box that has one, by index. */
     Map<Integer, Track> assign(List<Box> boxes, long time) {
@@ -61,16 +68,19 @@ final class Tracker {
             tracks.sort(Comparator.comparingLong(track -> -track.seenAt));
             tracks.subList(MAX_TRACKS, tracks.size()).clear();
         }
+        clutter.update(boxes, trackByBox.keySet().stream().map(boxes::get).toList(), time);
         return trackByBox;
     }
 
     /** Returns the pairs that may show one object: those with a strong box first, and then by their cost. */
     private List<Pair> possiblePairs(List<Box> boxes, long time) {
         List<Pair> pairs = new ArrayList<>();
+        Set<Box> clutterBoxes = clutter.find(boxes);
         for (Track track : tracks) {
             double seconds = (time - track.seenAt) / 1000.0;
             double reach = Math.min(JITTER + seconds * (track.isConfirmed() ? DRIFT : UNKNOWN_SPEED), MAX_DISTANCE);
-            double weakReach = track.isConfirmed() && time - track.strongAt <= DOUBT_MILLIS ? JITTER : 0;
+            double weakReach = track.isConfirmed() ? JITTER : 0;
+            boolean takesClutter = time - track.strongAt <= DOUBT_MILLIS;
             Point predicted = track.predictCenter(time);
             for (int i = 0; i < boxes.size(); i++) {
                 Box box = boxes.get(i);
@@ -80,7 +90,7 @@ final class Tracker {
                     double growth = Math.abs(StrictMath.log(box.height() / track.height));
                     // Prefer tracks that are confirmed and were seen recently.
                     double cost = distance + growth / 2 + seconds / 10 + (track.isConfirmed() ? 0 : 0.2);
-                    if (growth < MAX_GROWTH) {
+                    if (growth < MAX_GROWTH && (takesClutter || !clutterBoxes.contains(box))) {
                         pairs.add(new Pair(isWeak, cost, track, i));
                     }
                 }
