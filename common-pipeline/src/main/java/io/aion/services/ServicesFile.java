@@ -5,6 +5,8 @@ import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleContext;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,6 +147,18 @@ public record ServicesFile(
         return Optional.ofNullable(microservices.get(name));
     }
 
+    /** Returns the microservices that send directly to each name, in file order. */
+    Map<String, List<Microservice>> sendersByName() {
+        Map<String, List<Microservice>> senders = new HashMap<>();
+        for (Microservice sender : microservices.values()) {
+            Set<String> targets = new HashSet<>();
+            sender.nextService().values().forEach(entry -> entry.forEach(next -> targets.add(next.name())));
+            targets.forEach(name ->
+                    senders.computeIfAbsent(name, _ -> new ArrayList<>()).add(sender));
+        }
+        return senders;
+    }
+
     /** Creates the rule for a microservice, which must {@linkplain Microservice#isRule be a rule}. */
     public Rule createRule(Microservice service) {
         return createRule(service, LimitTable.NONE);
@@ -162,13 +176,14 @@ public record ServicesFile(
                 .flatMap(List::stream)
                 .flatMap(next -> microservice(next.name()).flatMap(Microservice::readyMade).stream())
                 .anyMatch(next -> next.settings().containsKey("query"));
+        SourceGraph graph = new SourceGraph(this);
         return new RuleContext(
                 timeZone,
                 triggersQuery,
                 mayFeedCompute(service, new HashSet<>()),
                 limits,
-                ArrivalOrderAnalysis.analyze(this, service),
-                new SourceGraph(this).sourcesOf(service));
+                ArrivalOrderAnalysis.analyze(graph, service),
+                graph.sourcesOf(service));
     }
 
     /** A receiver on another device counts, because its settings are unknown here. */
