@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +40,15 @@ import java.util.stream.Stream;
  *
  * <p>A rule is a built-in microservice that only computes. It can remember fields between kanban ({@code keep}), or
  * aggregate them over time (a window). It groups that state by the field in its setting {@code by}.
+ *
+ * @param sendersByName the direct senders of each microservice, in file order
  */
-public record SourceGraph(ServicesFile file) {
+public record SourceGraph(ServicesFile file, Map<String, List<Microservice>> sendersByName) {
+
+    /** Indexes the edges of a file. */
+    public SourceGraph(ServicesFile file) {
+        this(file, file.sendersByName());
+    }
 
     /** A warning that a rule mixes values, and what to write instead. */
     public record MixingWarning(String message, String hint) {}
@@ -119,11 +128,7 @@ public record SourceGraph(ServicesFile file) {
 
     /** Returns the microservices that send directly to this one. */
     public List<Microservice> senders(Microservice service) {
-        return file.microservices().values().stream()
-                .filter(sender -> sender.nextService().values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(next -> next.name().equals(service.name())))
-                .toList();
+        return sendersByName.getOrDefault(service.name(), List.of());
     }
 
     /**
@@ -308,10 +313,11 @@ public record SourceGraph(ServicesFile file) {
      */
     List<Microservice> upstream(Microservice service, Predicate<Microservice> shouldContinuePast) {
         List<Microservice> senders = new ArrayList<>(senders(service));
+        Set<String> names = senders.stream().map(Microservice::name).collect(Collectors.toSet());
         for (int i = 0; i < senders.size(); i++) {
             if (!senders.get(i).has(Trait.SOURCE) && shouldContinuePast.test(senders.get(i))) {
                 senders(senders.get(i)).stream()
-                        .filter(node -> !senders.contains(node))
+                        .filter(node -> names.add(node.name()))
                         .forEach(senders::add);
             }
         }
