@@ -19,6 +19,9 @@ public final class StateBudget {
     /** Half of Redis's memory. Payloads may take the other half. */
     private static final long REDIS_BYTES = 64 << 20;
 
+    /** The limit for running and removed rules together. It leaves room for their overrun, and for 10 MiB of snapshots. */
+    private static final long REDIS_BYTES_WITH_UNUSED = 96 << 20;
+
     private static final int WARNING_PERCENT = 80;
     /** Rules of equal size overtake each other, so refusing only the largest would not stop them. */
     private static final int OVERRUN_PERCENT = 110;
@@ -33,6 +36,7 @@ public final class StateBudget {
     private final Map<Instance, Member> members = new ConcurrentHashMap<>();
     private final long heapBytes;
     private final String heapAdvice;
+    private volatile long unusedBytes;
 
     /**
      * Creates a budget of a third of the heap. A rule that restarts holds its state twice, and AION needs the rest.
@@ -53,6 +57,11 @@ public final class StateBudget {
     /** Stops counting all rules but these. */
     public void retain(List<Instance> instances) {
         members.keySet().retainAll(instances);
+    }
+
+    /** Sets the bytes that Redis holds for removed rules, and for other states that are set aside. */
+    public void setUnusedBytes(long bytes) {
+        unusedBytes = bytes;
     }
 
     /** Returns the text of a health alert if the budget is nearly used up. */
@@ -77,7 +86,10 @@ public final class StateBudget {
     /** Returns the usage of the heap or of Redis, whichever is higher. */
     private Usage usage() {
         Usage heap = usage(StateSize::heapBytes, heapBytes, "on the heap. " + heapAdvice);
-        Usage redis = usage(StateSize::redisBytes, REDIS_BYTES, "in Redis.");
+        long redisBytes = Math.clamp(REDIS_BYTES_WITH_UNUSED - unusedBytes, 1 << 20, REDIS_BYTES);
+        String cause = ", because the states of removed or changed rules take " + (unusedBytes >> 20)
+                + " MiB. AION deletes those states after " + RuleState.UNUSED_RETENTION_DAYS + " days.";
+        Usage redis = usage(StateSize::redisBytes, redisBytes, "in Redis" + (redisBytes < REDIS_BYTES ? cause : "."));
         return heap.percent > redis.percent ? heap : redis;
     }
 

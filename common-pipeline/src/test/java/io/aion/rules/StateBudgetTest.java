@@ -92,6 +92,21 @@ class StateBudgetTest {
         assertThat(rules.getLast().until(3_600_001).take()).hasSize(150);
     }
 
+    @Test
+    void statesOfRemovedRulesReduceTheBudgetInRedis() {
+        RuleBench notes = add("notes", "compute: {by: m, keep: {v: 0}}");
+        IntStream.range(0, 100).forEach(key -> notes.old(0, Kanban.of(Map.of("m", key, "v", "x".repeat(100_000)))));
+        budget.setUnusedBytes(32 << 20);
+        assertThat(budget.warning()).isEmpty();
+
+        budget.setUnusedBytes(90 << 20);
+        assertThatThrownBy(() -> notes.old(0, "{m: new, v: x}"))
+                .hasMessageContainingAll("notes can't take", "6 MiB in Redis", "removed or changed rules take 90 MiB");
+
+        budget.setUnusedBytes(0);
+        assertThat(notes.old(0, "{m: new, v: x}").state.entries()).hasSize(101);
+    }
+
     private RuleBench add(String name, String yaml) {
         RuleBench bench = new RuleBench(yaml);
         budget.add(new Instance(name, 1), RuleBench.rule(yaml), bench.state);

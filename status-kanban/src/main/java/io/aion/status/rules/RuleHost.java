@@ -215,6 +215,11 @@ public final class RuleHost implements AutoCloseable {
         return budget.warning();
     }
 
+    /** Counts the states that no rule uses against the memory budget. May throw {@link DataAccessException}. */
+    public void measureUnusedStates() {
+        budget.setUnusedBytes(initialized ? store.unusedBytes(runningInstances()) : 0);
+    }
+
     /** Returns snapshots of all rules, except those in groups that don't respond within 5 s. */
     public List<RuleSnapshot> snapshots() {
         return groups.values().stream()
@@ -345,11 +350,8 @@ public final class RuleHost implements AutoCloseable {
         groupedFile = appliedFile;
         stopGroups(outdatedGroups);
         groups.keySet().retainAll(desiredGroups);
-        budget.retain(desiredGroups.stream()
-                .flatMap(List::stream)
-                .map(RuleDefinition::instance)
-                .toList());
         desiredGroups.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
+        budget.retain(runningInstances());
         revision = routes.adoption().isComplete() ? groupedRevision : revision;
         routes.updatePauses(groups, groupedRevision);
         rules.stream().filter(rule -> !routes.isHeld(rule.instance().service())).forEach(limitAudit::recordChanges);

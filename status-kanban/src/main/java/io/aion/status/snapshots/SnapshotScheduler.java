@@ -39,7 +39,7 @@ public final class SnapshotScheduler implements AutoCloseable {
             Thread.ofVirtual().name("rule-snapshots"),
             // The health check already reports that Redis is unreachable.
             e -> LOG.debug(
-                    "could not save a snapshot of the rules' state, so dry runs will start from an earlier snapshot: {}",
+                    "could not measure or save the rules' state, so dry runs may start from an earlier snapshot: {}",
                     e.toString()));
 
     /** Creates the scheduler, which does nothing until {@link #start}. */
@@ -64,6 +64,8 @@ public final class SnapshotScheduler implements AutoCloseable {
         }
         services.onChange(_ -> scheduler.runAfter(STARTUP_DELAY, this::takeSnapshot));
         scheduler.repeat(INTERVAL, this::takeSnapshot);
+        // This thread may wait for Redis, unlike that of the rule host.
+        scheduler.repeat(STARTUP_DELAY, ruleHost::measureUnusedStates);
     }
 
     /**

@@ -133,6 +133,10 @@ public final class RuleStore {
             return count
             """, Long.class);
 
+    /** Measures every field of a hash. Redis's default sample of five would miss the large ones. */
+    private static final RedisScript<Long> SIZE_SCRIPT =
+            RedisScript.of("return redis.call('MEMORY', 'USAGE', KEYS[1], 'SAMPLES', 0) or 0", Long.class);
+
     private static final Duration LOSS_SHOWN_FOR = Duration.ofHours(1);
 
     private final StringRedisTemplate redis;
@@ -290,6 +294,13 @@ public final class RuleStore {
     /** Adds the given hours to the age of every state that is not in use, and deletes the states that are too old. */
     public void ageUnused(Collection<Instance> usedInstances, int hours) {
         unusedKeys(usedInstances).forEach(key -> redis.execute(AGE_SCRIPT, List.of(key), Integer.toString(hours)));
+    }
+
+    /** Returns the memory that the states which are not in use take in Redis, in bytes. */
+    public long unusedBytes(Collection<Instance> usedInstances) {
+        return unusedKeys(usedInstances).stream()
+                .mapToLong(key -> Objects.requireNonNull(redis.execute(SIZE_SCRIPT, List.of(key))))
+                .sum();
     }
 
     /**
