@@ -13,6 +13,7 @@ import io.aion.status.api.AlarmController;
 import io.aion.status.api.RuleController;
 import io.aion.status.api.SnapshotController;
 import io.aion.status.api.TagController;
+import io.aion.status.cache.RedisConnections;
 import io.aion.status.rules.CoverageWatch;
 import io.aion.status.rules.FileLockOwnership;
 import io.aion.status.rules.LeaseOwnership;
@@ -31,6 +32,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
@@ -49,7 +51,7 @@ class RuleConfiguration {
             AionHome home,
             BrokerAddress address,
             ServicesView file,
-            StringRedisTemplate template,
+            RedisConnectionFactory redis,
             LiveBoard board,
             Environment environment,
             Clock clock) {
@@ -63,7 +65,7 @@ class RuleConfiguration {
                         aion.deviceName(),
                         cache),
                 file,
-                template,
+                RedisConnections.createWaitingTemplate(redis),
                 board::oldestUnfinishedFlowStart,
                 clock);
         // Rules acknowledge a kanban seconds after processing it, so RabbitMQ overstates their backlog. The live status

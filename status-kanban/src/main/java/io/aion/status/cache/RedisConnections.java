@@ -4,11 +4,16 @@ import io.aion.spring.AionProperties;
 import io.aion.spring.ServerCa;
 import java.net.URI;
 import java.time.Duration;
+import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration.JedisClientConfigurationBuilder;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.RedisCallback;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.util.JedisURIHelper;
 
@@ -50,10 +55,32 @@ public final class RedisConnections {
                 server, clientConfiguration(tls, timeout).build());
     }
 
+    /**
+     * Creates a template for rules, whose commands wait for as long as all pooled connections are busy. Other callers
+     * fail after the timeout, because their clients expect a quick answer.
+     */
+    public static StringRedisTemplate createWaitingTemplate(RedisConnectionFactory connections) {
+        return new StringRedisTemplate(connections) {
+            @Override
+            public <T extends @Nullable Object> T execute(RedisCallback<T> action, boolean expose, boolean pipeline) {
+                while (true) {
+                    try {
+                        return super.execute(action, expose, pipeline);
+                    } catch (DataAccessException e) {
+                        // The pool's timeout has this cause. The command has then not been sent.
+                        if (!e.contains(NoSuchElementException.class)) {
+                            throw e;
+                        }
+                    }
+                }
+            }
+        };
+    }
+
     private static JedisClientConfigurationBuilder clientConfiguration(RedisTls tls, Duration timeout) {
         ConnectionPoolConfig pool = new ConnectionPoolConfig();
         pool.setMaxTotal(MAX_CONNECTIONS);
-        pool.setMaxIdle(2);
+        pool.setFairness(true);
         pool.setMaxWait(timeout);
         pool.setJmxEnabled(false);
         return JedisClientConfiguration.builder()
