@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class ReadyMadeCatalog {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return declarations;
+        return new LinkedHashMap<>(declarations); // The same order, but a faster lookup.
     }
 
     /** Lists the files in the jar or folder of this class, because a class loader cannot list a package. */

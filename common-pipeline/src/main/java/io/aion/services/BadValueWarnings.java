@@ -33,18 +33,24 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
             Pattern.compile("\\$not\\(\\s*(?:\\$exists\\(\\s*)?machine\\.faults(?:\\.(\\w+))?");
 
     Optional<Fault> first(Microservice rule) {
+        // The search below is long, and only a filter or an empty window can give a warning.
+        if (!rule.isRule()
+                || rule.has(Trait.RAISES_ALARMS)
+                || (rule.setting("where") + rule.setting("key") + rule.setting("empty")).isEmpty()) {
+            return Optional.empty();
+        }
         List<Microservice> readers = feeders(rule).stream()
                 .filter(node -> node.has(Trait.REACHES_MACHINE))
                 .toList();
-        if (!rule.isRule() || rule.has(Trait.RAISES_ALARMS) || readers.isEmpty()) {
-            return Optional.empty();
-        }
         return graph.file().microservices().values().stream()
-                .filter(alarm -> (hasCondition(alarm) || hasLimits(alarm))
+                .filter(alarm -> !readers.isEmpty()
+                        && (hasCondition(alarm) || hasLimits(alarm))
                         && feeders(alarm).contains(rule))
                 .flatMap(alarm -> rule.isWindow()
                         ? emptyWindowWarning(rule, alarm, readers).stream()
-                        : Stream.of("where", "key").flatMap(setting -> filterWarnings(rule, setting, alarm, readers)))
+                        : Stream.of("where", "key")
+                                .filter(setting -> !rule.setting(setting).isEmpty())
+                                .flatMap(setting -> filterWarnings(rule, setting, alarm, readers)))
                 .findFirst();
     }
 
@@ -59,7 +65,7 @@ record BadValueWarnings(SourceGraph graph, Function<Microservice, Collection<Str
         // A program may compute the alarm's fields from any tag.
         List<Microservice> rules = graph.upstream(alarm, node -> node.isRule() && !node.has(Trait.RAISES_ALARMS));
         String filter = rule.setting(setting);
-        if (filter.isEmpty() || !rules.contains(rule)) {
+        if (!rules.contains(rule)) {
             return Stream.of();
         }
         List<String> rejected = Stream.concat(NullTests.rejectedIfNull(filter).stream(), rejectedIfFaulty(filter, tags))

@@ -145,7 +145,8 @@ final class Feeds {
     /** Returns whether an expression picks one value of the field, unlike {@code a = 1 or a = 2}, or is that field. */
     private static boolean selects(String expression, String field) {
         String test = "(?<![\\w.])" + Pattern.quote(field) + "\\s*(=|$)";
-        return Pattern.compile(test).matcher(expression).find()
+        return expression.contains(field)
+                && Pattern.compile(test).matcher(expression).find()
                 && !Pattern.compile("\\bor\\s+" + test).matcher(expression).find();
     }
 

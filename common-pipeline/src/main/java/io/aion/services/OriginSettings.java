@@ -13,11 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the settings of connectors and rules that tell which origins they produce, keep apart or merge. */
 final class OriginSettings {
+
+    /** Each rule asks for the fields of all rules before it, so a chain would parse each expression many times. */
+    private static final Map<String, List<String>> FIELDS_BY_EXPRESSION =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private OriginSettings() {}
 
@@ -100,7 +105,9 @@ final class OriginSettings {
         try {
             return expression.isEmpty()
                     ? List.of()
-                    : List.copyOf(FieldsRead.analyze(expression).all());
+                    : FIELDS_BY_EXPRESSION.computeIfAbsent(
+                            expression,
+                            text -> List.copyOf(FieldsRead.analyze(text).all()));
         } catch (RuntimeException | StackOverflowError e) {
             return List.of(); // The rule's own validation reports this error.
         }

@@ -54,7 +54,6 @@ final class SafeValueWarnings {
 
     private final SourceGraph graph;
     private final Function<Microservice, Collection<String>> tagsOfLimits;
-    private final Map<String, List<String>> fieldsByExpression = new HashMap<>();
     /** The fields that rules set or keep. */
     private final Set<String> ownFields = new HashSet<>();
     /** For the current tag, the effects with which each microservice has been visited. */
@@ -76,9 +75,9 @@ final class SafeValueWarnings {
             Stream.concat(
                             objectSetting(rule, "set").values().stream(),
                             Stream.of(rule.setting("where"), rule.setting("key")))
-                    .forEach(text -> read.addAll(fieldsOf(text.toString())));
+                    .forEach(text -> read.addAll(fieldsReadBy(text.toString())));
             objectSetting(rule, "set").forEach((field, text) -> {
-                if (!fieldsOf(text.toString()).contains(field.toString())
+                if (!fieldsReadBy(text.toString()).contains(field.toString())
                         || objectSetting(rule, "keep").containsKey(field)) {
                     noTags.add(PartialReadings.rootField(field.toString()));
                 }
@@ -110,8 +109,11 @@ final class SafeValueWarnings {
                 .filter(route -> sender.isRule() || !Set.of("offline", "online").contains(route.getKey()))
                 .flatMap(route -> route.getValue().stream())
                 .flatMap(next -> graph.file().microservice(next.name()).stream())
-                .filter(receiver -> bringsNewEffect(receiver, fields, decision))
+                .toList() // Recursing inside the stream would overflow the stack in a long chain.
                 .forEach(receiver -> {
+                    if (!bringsNewEffect(receiver, fields, decision)) {
+                        return;
+                    }
                     if (isKind(receiver, "compute")) {
                         compute(receiver, new HashMap<>(fields), decision);
                     } else if (receiver.isWindow()) {
@@ -145,7 +147,7 @@ final class SafeValueWarnings {
         objectSetting(rule, "set").forEach((field, text) -> {
             Affected result = evaluate(new Setting(rule, field.toString(), text.toString()), fields);
             if (objectSetting(rule, "keep").containsKey(field)
-                    && fieldsOf(text.toString()).contains(field.toString())) {
+                    && fieldsReadBy(text.toString()).contains(field.toString())) {
                 checkLatch(result, text.toString());
             }
             fields.compute(field.toString(), (_, _) -> Effect.ANY.containsAll(result.effects()) ? null : result);
@@ -174,7 +176,7 @@ final class SafeValueWarnings {
     private Affected evaluate(Setting setting, Map<String, Affected> fields) {
         Set<String> roots =
                 fields.keySet().stream().map(PartialReadings::rootField).collect(Collectors.toSet());
-        if (fieldsOf(setting.text()).stream().noneMatch(roots::contains)) {
+        if (fieldsReadBy(setting.text()).stream().noneMatch(roots::contains)) {
             return new Affected(Effect.ANY, setting, Set.of());
         }
         Set<String> causes = new TreeSet<>();
@@ -282,7 +284,7 @@ final class SafeValueWarnings {
                         Effect.offValue(setting.text()).replace("false", "true"));
             }
             // A condition takes a failed field for a reader's null, and may ring for that.
-            if (fieldsOf(when).contains(PartialReadings.rootField(name))
+            if (fieldsReadBy(when).contains(PartialReadings.rootField(name))
                     && !Effect.of(when, path -> path.equals(name) ? Set.of(Effect.NULL) : Effect.ANY).stream()
                             .allMatch(Effect::isTrue)) {
                 report(
@@ -324,9 +326,5 @@ final class SafeValueWarnings {
                                         : "if " + finding.safeValue() + " is the safe value",
                                 setting.name(),
                                 expression.replace("\\", "\\\\").replace("\"", "\\\"")));
-    }
-
-    private List<String> fieldsOf(String expression) {
-        return fieldsByExpression.computeIfAbsent(expression, _ -> fieldsReadBy(expression));
     }
 }

@@ -4,15 +4,16 @@ import io.aion.catalog.Trait;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
 import io.aion.services.NamedQueues;
+import io.aion.services.SourceGraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds routing loops that no kanban can leave. A loop with a reachable exit is not reported, because the microservices
@@ -58,30 +59,17 @@ public final class LoopCheck implements ServicesCheck {
 
     /** Returns the microservices from which no exit is reachable, in file order. */
     private static Set<String> findTrapped(ServicesDraft draft) {
-        Map<String, List<String>> senders = new HashMap<>();
-        Deque<String> pending = new ArrayDeque<>();
-        Set<String> reachingExit = new HashSet<>();
-        for (Microservice service : draft.file().microservices().values()) {
-            if (isExit(draft, service)) {
-                pending.add(service.name());
-                reachingExit.add(service.name());
-            }
-            service.nextService()
-                    .values()
-                    .forEach(targets ->
-                            targets.forEach(next -> senders.computeIfAbsent(next.name(), n -> new ArrayList<>())
-                                    .add(service.name())));
-        }
-        // Search backwards from the exits: the senders of a microservice that reaches an exit reach it too.
-        while (!pending.isEmpty()) {
-            for (String sender : senders.getOrDefault(pending.remove(), List.of())) {
-                if (reachingExit.add(sender)) {
-                    pending.add(sender);
-                }
-            }
-        }
+        SourceGraph graph = new SourceGraph(draft.file());
         Set<String> trapped = new LinkedHashSet<>(draft.file().microservices().keySet());
-        trapped.removeAll(reachingExit);
+        Deque<Microservice> pending = draft.file().microservices().values().stream()
+                .filter(service -> isExit(draft, service))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        // Search backwards from the exits: the senders of a microservice that reaches an exit reach it too.
+        while (pending.poll() instanceof Microservice service) {
+            if (trapped.remove(service.name())) {
+                pending.addAll(graph.senders(service));
+            }
+        }
         return trapped;
     }
 
@@ -113,10 +101,8 @@ public final class LoopCheck implements ServicesCheck {
     }
 
     private static String firstTarget(ServicesDraft draft, String name) {
-        Microservice service = draft.file().microservices().get(name);
-        return service == null
-                ? name
-                : service.nextService().values().iterator().next().getFirst().name();
+        Microservice service = draft.file().microservice(name).orElseThrow();
+        return service.nextService().values().iterator().next().getFirst().name();
     }
 
     /** Returns the part of the path that forms the loop, which starts at {@code first}. */

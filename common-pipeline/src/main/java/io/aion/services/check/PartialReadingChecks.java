@@ -74,8 +74,10 @@ public final class PartialReadingChecks implements ServicesCheck {
                     .filter(route -> !route.getKey().equals("offline"))
                     .flatMap(route -> route.getValue().stream())
                     .flatMap(next -> draft.file().microservice(next.name()).stream())
-                    .filter(target -> visited.add(List.of(target.name(), presentFields)))
-                    .forEach(target -> target.readyMade().ifPresent(builtIn -> visit(target, builtIn, presentFields)));
+                    .toList() // Recursing inside the stream would overflow the stack in a long chain.
+                    .forEach(target -> target.readyMade()
+                            .filter(_ -> visited.add(List.of(target.name(), presentFields)))
+                            .ifPresent(builtIn -> visit(target, builtIn, presentFields)));
         }
 
         private void visit(Microservice target, ReadyMade builtIn, Set<String> incomingFields) {

@@ -5,6 +5,7 @@ import io.aion.kanban.Kanban;
 import io.aion.rules.InvalidSettingsException;
 import io.aion.rules.LimitTable;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleContext;
 import io.aion.services.Faults;
 import io.aion.services.FilePosition;
 import io.aion.services.Microservice;
@@ -69,11 +70,12 @@ public final class RuleChecks implements ServicesCheck {
 
     private static void checkSettings(ServicesDraft draft, Microservice service, ReadyMade builtIn, Faults faults) {
         try {
-            Rule.warnings(builtIn.name(), builtIn.settings(), draft.file().ruleContext(service, LimitTable.NONE))
+            RuleContext context = draft.file().ruleContext(service, LimitTable.NONE);
+            Rule.warnings(builtIn.name(), builtIn.settings(), context)
                     .forEach(problem ->
                             faults.warning(position(draft, service, problem), problem.message(), problem.hint()));
             if (draft.isValid(service, READY_MADE_KEY) && draft.isValid(service, "nextService")) {
-                checkConnectionKeys(draft, service, faults);
+                checkConnectionKeys(draft, service, Rule.of(builtIn.name(), builtIn.settings(), context), faults);
             }
             checkMidnight(draft, service, faults);
             new SourceGraph(draft.file())
@@ -141,8 +143,7 @@ public final class RuleChecks implements ServicesCheck {
      * Warns about routes for keys that the rule never sends, and requires a separate route for a window's interim
      * results.
      */
-    private static void checkConnectionKeys(ServicesDraft draft, Microservice service, Faults faults) {
-        Rule rule = draft.file().createRule(service);
+    private static void checkConnectionKeys(ServicesDraft draft, Microservice service, Rule rule, Faults faults) {
         ReadyMade builtIn = service.readyMade().orElseThrow();
         for (String key : service.nextService().keySet()) {
             if (!key.equals(Kanban.DEFAULT_KEY) && !rule.canSendKey(key)) {

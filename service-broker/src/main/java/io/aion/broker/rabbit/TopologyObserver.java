@@ -9,6 +9,7 @@ import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
 import io.aion.broker.topology.QueueLoad;
+import io.aion.broker.topology.Topology;
 import io.aion.messaging.message.ReadingBatch;
 import io.aion.time.SteadyClock;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -135,10 +135,7 @@ final class TopologyObserver {
 
     private Map<String, ObservedQueue> readQueues(Set<Binding> bindings) throws IOException, InterruptedException {
         Map<String, ObservedQueue> queues = new LinkedHashMap<>();
-        Set<String> boundQueues = bindings.stream()
-                .filter(Binding::toQueue)
-                .map(Binding::destination)
-                .collect(Collectors.toSet());
+        Set<String> boundQueues = Topology.boundQueues(bindings);
         Instant now = clock.now();
         Map<String, QueueLoad> newLoads = new HashMap<>();
         for (JsonNode node :

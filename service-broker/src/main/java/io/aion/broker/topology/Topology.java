@@ -55,7 +55,7 @@ public record Topology(
     }
 
     /** Returns the destination queues of the given bindings. */
-    static Set<String> boundQueues(Set<Binding> bindings) {
+    public static Set<String> boundQueues(Set<Binding> bindings) {
         return bindings.stream()
                 .filter(Binding::toQueue)
                 .map(Binding::destination)

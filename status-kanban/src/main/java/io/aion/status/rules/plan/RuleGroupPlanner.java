@@ -48,6 +48,7 @@ public final class RuleGroupPlanner {
     private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
     private final Map<Instance, Microservice> serviceByInstance = new LinkedHashMap<>();
     private final Map<Instance, Set<Instance>> sendersByReceiver = new HashMap<>();
+    private final Map<Instance, Set<Instance>> upstreamByRule = new HashMap<>();
 
     private RuleGroupPlanner(
             RuleAdoption adoption,
@@ -130,8 +131,7 @@ public final class RuleGroupPlanner {
 
     /** Derives a rule's definition from its position in the pipeline. {@link RuleDefinition} explains each set. */
     private RuleDefinition define(Instance rule, String deviceName) {
-        Set<Instance> upstream = findReachable(rule, sendersByReceiver, this::forwardsQueuedKanban);
-        upstream.remove(rule);
+        Set<Instance> upstream = queuedUpstream(rule);
         // The rule's timers wait for the kanban that upstream programs are handling. An alarm waits only for built-in
         // programs, because with a user's program, AION may learn only seconds later that a kanban is finished.
         Set<Instance> awaitedPrograms = upstream.stream()
@@ -142,9 +142,7 @@ public final class RuleGroupPlanner {
         Microservice service = serviceOf(rule);
         // Exclude the rules that are in a loop with this one.
         Set<Instance> upstreamRules = upstream.stream()
-                .filter(other -> isRule(other)
-                        && !findReachable(other, sendersByReceiver, this::forwardsQueuedKanban)
-                                .contains(rule))
+                .filter(other -> isRule(other) && !queuedUpstream(other).contains(rule))
                 .collect(Collectors.toSet());
         // Where routes join, at this rule or upstream, kanban can arrive out of order.
         boolean hasMergingRoutes = Stream.concat(Stream.of(rule), upstream.stream())
@@ -184,6 +182,15 @@ public final class RuleGroupPlanner {
                         && (hasMergingRoutes
                                 || upstreamRules.stream()
                                         .anyMatch(other -> serviceOf(other).isWindow())));
+    }
+
+    /** Returns the other instances whose queued kanban may still reach a rule. */
+    private Set<Instance> queuedUpstream(Instance rule) {
+        return upstreamByRule.computeIfAbsent(rule, _ -> {
+            Set<Instance> upstream = findReachable(rule, sendersByReceiver, this::forwardsQueuedKanban);
+            upstream.remove(rule);
+            return upstream;
+        });
     }
 
     /**
