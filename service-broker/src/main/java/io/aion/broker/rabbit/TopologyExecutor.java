@@ -3,6 +3,7 @@ package io.aion.broker.rabbit;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.topology.Binding;
+import io.aion.broker.topology.DirectExchanges;
 import io.aion.broker.topology.Exchange;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.Policy;
@@ -264,8 +265,8 @@ final class TopologyExecutor {
 
     private static boolean isRemoval(TopologyAction action) {
         return switch (action) {
+            case TopologyAction.Switch _ -> !DirectExchanges.changesFilter(action);
             case TopologyAction.Unbind _,
-                    TopologyAction.Switch _,
                     TopologyAction.DeleteQueue _,
                     TopologyAction.DeleteExchange _,
                     TopologyAction.DeletePolicy _ -> true;

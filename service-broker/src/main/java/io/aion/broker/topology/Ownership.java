@@ -79,13 +79,14 @@ public final class Ownership {
                         || exchange.name().equals(Names.UNROUTED)
                         || RouteSwitch.EXCHANGES.contains(exchange);
             case Exchange.TOPIC ->
-                publisherOf(exchange.name())
-                        .filter(service -> List.of(
-                                        Names.afterExchange(service),
-                                        Names.routeExchange(service),
-                                        Names.defaultRouteExchange(service))
-                                .contains(exchange.name()))
-                        .isPresent();
+                exchange.equals(DirectExchanges.FILTER)
+                        || publisherOf(exchange.name())
+                                .filter(service -> List.of(
+                                                Names.afterExchange(service),
+                                                Names.routeExchange(service),
+                                                Names.defaultRouteExchange(service))
+                                        .contains(exchange.name()))
+                                .isPresent();
             case Exchange.DIRECT -> DIRECT_EXCHANGE.matcher(exchange.name()).matches();
             default -> false;
         };

@@ -86,48 +86,27 @@ public final class TopologyPlan {
     }
 
     /**
-     * Adds the missing exchanges and the binding changes. A direct exchange is declared only immediately before its
-     * first binding, because a client may send to it as soon as services.yml is applied. While the exchange is missing,
-     * the client waits. If it existed without bindings, the client's kanban would go to {@code unrouted}.
+     * Adds the missing exchanges and the binding changes. A direct exchange is declared only together with its
+     * bindings, because a client may send to it as soon as services.yml is applied, and waits while it is missing.
      */
     private void addRoutes(BindingPlan bindingPlan) {
-        Map<String, TopologyAction> deferredDeclarations = new HashMap<>();
+        Map<String, Exchange> directExchanges = new HashMap<>();
         for (Exchange exchange : desired.exchanges().values()) {
             // A frozen exchange lies on a route that must not change yet.
             if (observed.exchanges().containsKey(exchange.name()) || bindingPlan.isFrozen(exchange.name())) {
                 continue;
             }
-            TopologyAction declaration = new TopologyAction.DeclareExchange(exchange);
             if (exchange.type().equals(Exchange.DIRECT) && bindingPlan.getsNewBinding(exchange.name())) {
-                deferredDeclarations.put(exchange.name(), declaration);
+                directExchanges.put(exchange.name(), exchange);
             } else {
-                actions.add(declaration);
+                actions.add(new TopologyAction.DeclareExchange(exchange));
             }
         }
-        actions.addAll(withDeclarations(deferredDeclarations, bindingPlan.actions()));
-    }
-
-    /**
-     * Inserts each declaration before the first binding of its exchange, even if that binding is inside a hand-over (a
-     * move of kanban, followed by binding changes).
-     */
-    private static List<TopologyAction> withDeclarations(
-            Map<String, TopologyAction> declarations, List<TopologyAction> changes) {
-        List<TopologyAction> result = new ArrayList<>();
-        for (TopologyAction change : changes) {
-            if (change instanceof TopologyAction.Bind(Binding binding)
-                    && declarations.remove(binding.source()) instanceof TopologyAction declaration) {
-                result.add(declaration);
-            }
-            if (change instanceof TopologyAction.HandOver(String sender, List<Move> moves, var then, var meanwhile)) {
-                // Only one of the two lists is executed, so each needs the declarations.
-                List<TopologyAction> interim = withDeclarations(new HashMap<>(declarations), meanwhile);
-                result.add(new TopologyAction.HandOver(sender, moves, withDeclarations(declarations, then), interim));
-            } else {
-                result.add(change);
-            }
-        }
-        return result;
+        // While 'unrouted' is unbound, RabbitMQ returns kanban anyway. This plan removes a leftover filter.
+        boolean needsFilter = observed.bindings().contains(DirectExchanges.UNFILTERED)
+                && isOwned(DirectExchanges.UNFILTERED)
+                && !observed.exchanges().containsKey(DirectExchanges.FILTER.name());
+        actions.addAll(DirectExchanges.declare(directExchanges, bindingPlan.actions(), needsFilter));
     }
 
     /** Adds the policies. They precede the queues, so that no queue ever exists without limits. */

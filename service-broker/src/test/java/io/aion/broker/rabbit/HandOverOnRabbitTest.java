@@ -7,6 +7,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.SetClock;
 import io.aion.broker.topology.Files;
 import io.aion.services.Microservice;
@@ -155,6 +156,34 @@ class HandOverOnRabbitTest {
             awaitTrue(() -> reconciler.status().inPlace());
             assertThat(drain("before.new.001", 301).stream().distinct())
                     .containsExactlyElementsOf(IntStream.range(0, 301).boxed().toList());
+        }
+    }
+
+    @Test
+    void senderThatWaitsForTheNewNameLosesNothingToUnrouted() throws Exception {
+        try (TopologyReconciler reconciler = Owners.open(host, home)) {
+            apply(reconciler, OLD);
+            reconciler.setDesired(RENAMED);
+            // Retries without a pause, so that a publish falls between the declaration and the binding.
+            AtomicBoolean isAccepted = new AtomicBoolean();
+            await().pollInterval(Duration.ofNanos(1)).pollInSameThread().until(() -> {
+                if (!channel.isOpen()) {
+                    channel = connection.createChannel();
+                    channel.confirmSelect();
+                }
+                isAccepted.set(true);
+                channel.addReturnListener(_ -> isAccepted.set(false));
+                channel.basicPublish("before.new", "1", true, properties(1), body(1));
+                try {
+                    return channel.waitForConfirms() && isAccepted.get();
+                } catch (ShutdownSignalException _) {
+                    return false; // The exchange is still missing.
+                }
+            });
+
+            awaitTrue(() -> reconciler.status().inPlace());
+            assertThat(host.countMessages("unrouted")).isZero();
+            assertThat(drain("before.new.001", 1)).containsExactly(1);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.aion.broker.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.services.Microservice;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +83,50 @@ class HandOverTest {
         assertThat(world.messages).containsEntry("before.new.001", 6);
         converge(desired);
         assertThat(world.queues.keySet()).noneMatch(name -> name.startsWith("before.b."));
+    }
+
+    @Test
+    void directKanbanIsNeverUnroutedWhileANewNameIsBound() {
+        Topology desired = TopologyCompiler.compile(RENAMED_WITH_NEIGHBOURS, Files.LIMITS);
+        world.messages.put("before.b.001", 3);
+        reconcileOnce(desired);
+        advanceSeconds(2);
+
+        world.carryOut(
+                TopologyPlan.plan(desired, world.observe(), world.now, DELAYS).actions(), desired, step -> {
+                    assertThat(world.reach("before.new", "1"))
+                            .as("after %s", step)
+                            .doesNotContain("unrouted");
+                    assertThat(world.reach("before.history", "1"))
+                            .as("after %s", step)
+                            .doesNotContain("unrouted");
+                    assertThat(world.reach("unrouted", "misspelt.1"))
+                            .as("after %s", step)
+                            .containsExactly("unrouted");
+                });
+
+        assertThat(world.reach("before.new", "1")).containsExactly("before.new.001");
+        assertThat(world.reach("before.new", "7")).containsExactly("unrouted");
+    }
+
+    @Test
+    void crashWhileANewNameIsBoundLeavesNoFilter() {
+        Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
+        reconcileOnce(desired);
+        advanceSeconds(2);
+        List<TopologyAction> actions =
+                TopologyPlan.plan(desired, world.observe(), world.now, DELAYS).actions();
+        assertThatThrownBy(() -> world.carryOut(actions, desired, _ -> {
+                    if (world.exchanges.containsKey("before.new")) {
+                        throw new CancellationException();
+                    }
+                }))
+                .isInstanceOf(CancellationException.class);
+
+        converge(desired);
+
+        assertThat(world.exchanges).isEqualTo(desired.exchanges());
+        assertThat(world.bindings).isEqualTo(desired.bindings());
     }
 
     @Test
