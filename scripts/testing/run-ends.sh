@@ -46,6 +46,23 @@ test_run_restarts_aion_after_it_has_run_out_of_memory() {
   all_ended
 }
 
+test_run_restarts_a_disk_guard_that_has_died() {
+  a_small_project
+  (cd "$own/project" && exec scripts/run --ports "$base" >"$own/out" 2>&1) &
+  local run=$! guard=$own/project/.run/run/disk-guard.pid
+  until_true 180 grep -q live "$own/out" || bad "$(cat "$own/out")"
+  if running "$guard"; then
+    kill -KILL "$(pid_in "$guard")"
+    until_true 5 gone "$guard" || true # It may be back already.
+    until_true 30 running "$guard" || bad "the guard was not restarted"
+  else
+    left_out "this RabbitMQ needs no disk guard"
+  fi
+  kill -TERM "$run"
+  wait "$run" || true
+  all_ended
+}
+
 test_run_takes_no_notice_from_the_future_for_a_full_heap() {
   local home=$own state=$own
   # shellcheck source=SCRIPTDIR/../lib/programs.sh
