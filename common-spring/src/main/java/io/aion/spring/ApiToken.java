@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Map;
 
 /** The API token in {@code AION_HOME/token}. Anyone who can read that file can change what this device runs. */
 public final class ApiToken {
@@ -43,6 +44,11 @@ public final class ApiToken {
     /** Returns the {@code Authorization} header for calls between AION's services. */
     public String authorization() {
         return "Bearer " + new String(secret, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the headers for a call between AION's services: this token, and AION as the client. */
+    public Map<String, String> headers() {
+        return Map.of("Authorization", authorization(), CallerHeaders.CLIENT, CallerHeaders.AION_CLIENT);
     }
 
     /**

@@ -2,20 +2,18 @@ package io.aion.spring;
 
 import io.aion.json.JsonErrors;
 import io.aion.messaging.BrokerAddress;
-import io.aion.messaging.BrokerTls;
 import io.aion.messaging.connection.ManagementAddress;
 import io.aion.messaging.connection.UriText;
 import io.aion.messaging.message.PublishTarget;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import javax.net.ssl.HttpsURLConnection;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the queues and bindings of AION's virtual host from RabbitMQ's management API. */
 public final class ManagementQueues {
 
-    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String COLUMNS = "name,messages_ready,messages_unacknowledged,arguments,exclusive,"
             + "message_stats.ack,message_stats.deliver_no_ack,message_stats.get_no_ack,"
             + "message_stats.ack_details.rate,message_stats.deliver_no_ack_details.rate";
@@ -71,7 +69,7 @@ public final class ManagementQueues {
         return read(ownVhost);
     }
 
-    /** Returns the queues of any virtual host. Throws {@link java.io.FileNotFoundException} if it does not exist. */
+    /** Returns the queues of any virtual host. Throws {@link FileNotFoundException} if it does not exist. */
     public Map<String, QueueStats> read(String virtualHost) throws IOException {
         Map<String, QueueStats> queues = new HashMap<>();
         for (JsonNode queue :
@@ -128,17 +126,14 @@ public final class ManagementQueues {
     }
 
     private JsonNode fetchJson(String path) throws IOException {
-        // For one request every five seconds, the JDK's HttpClient would waste threads and buffers.
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(apiUrl + path).toURL().openConnection();
-        if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(BrokerTls.createSslContext(managementUrl).getSocketFactory());
-        }
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        connection.setRequestProperty("Authorization", authorization);
-        try (InputStream in = connection.getInputStream()) {
-            return JsonMapper.shared().readTree(in);
+        // A new client reads the CA file again, so renewing it needs no restart.
+        try (ServiceResponse response = ServiceClient.forRabbitMq(managementUrl, TIMEOUT)
+                .send("GET", apiUrl + path, Map.of("Authorization", authorization), new byte[0])) {
+            if (response.status() != 200) {
+                String problem = "Server returned HTTP response code: " + response.status() + " for URL: " + apiUrl + path;
+                throw response.status() == 404 ? new FileNotFoundException(apiUrl + path) : new IOException(problem);
+            }
+            return JsonMapper.shared().readTree(response.body());
         } catch (JacksonException e) {
             throw new IOException("unexpected response from RabbitMQ's management API: " + JsonErrors.describe(e), e);
         }

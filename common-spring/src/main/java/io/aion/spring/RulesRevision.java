@@ -31,9 +31,8 @@ public record RulesRevision(String name, String readyFor) {
 
     private static boolean namesRevisionInEffect(
             String statusKanbanUrl, AionHome home, Function<RulesRevision, String> field) {
-        ServiceRequest request =
-                new ServiceRequest("GET", statusKanbanUrl.replaceAll("/$", "") + PATH, Duration.ofSeconds(1));
-        try (ServiceResponse response = request.send()) {
+        String url = statusKanbanUrl.replaceAll("/$", "") + PATH;
+        try (ServiceResponse response = new ServiceClient(Duration.ofSeconds(1)).get(url)) {
             String answer = field.apply(response.orThrow().readJson(RulesRevision.class));
             return RevisionHistory.nameInEffect(home.config().resolve("revisions"))
                     .filter(revision -> revision.equals(answer))

@@ -5,38 +5,36 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.Optional;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.util.FileCopyUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The streamed response to a {@link ServiceRequest}. The reading thread must close it. */
-public final class ServiceResponse implements AutoCloseable {
+/**
+ * The response to a call of {@link ServiceClient}. If the client streams, the reading thread must close the response.
+ *
+ * @param body the body, also for an error status
+ */
+public record ServiceResponse(int status, HttpHeaders headers, InputStream body) implements AutoCloseable {
 
     /** The body for every 401 response, because the JDK drops the real one if the request had a body. */
     private static final String UNAUTHORIZED_BODY = """
             {"status":401,"detail":"the called service rejected the API token; all services need the same AION_HOME/token"}""";
 
-    private final HttpURLConnection connection;
-    private final int status;
-    private final InputStream body;
-
-    ServiceResponse(HttpURLConnection connection, int status) throws IOException {
-        this.connection = connection;
-        this.status = status;
+    static ServiceResponse of(ClientHttpResponse response, boolean isStreaming) throws IOException {
+        int status = response.getStatusCode().value();
         if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-            connection.disconnect();
-            body = new ByteArrayInputStream(UNAUTHORIZED_BODY.getBytes(StandardCharsets.UTF_8));
-        } else if (isError()) {
-            body = Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream);
-        } else {
-            body = connection.getInputStream();
+            response.getBody().close();
+            HttpHeaders headers = new HttpHeaders();
+            headers.set("Content-Type", "application/problem+json");
+            return new ServiceResponse(status, headers, new ByteArrayInputStream(UNAUTHORIZED_BODY.getBytes(StandardCharsets.UTF_8)));
         }
-    }
-
-    /** Returns the HTTP status. */
-    public int status() {
-        return status;
+        InputStream body = isStreaming
+                ? response.getBody()
+                : new ByteArrayInputStream(FileCopyUtils.copyToByteArray(response.getBody()));
+        return new ServiceResponse(status, response.getHeaders(), body);
     }
 
     /** Returns whether the status is 400 or above. */
@@ -45,25 +43,17 @@ public final class ServiceResponse implements AutoCloseable {
     }
 
     /**
-     * Returns the last header with this name, ignoring case. A 401 response has only the {@code Content-Type} of its
+     * Returns the first header with this name, ignoring case. A 401 response has only the {@code Content-Type} of its
      * replaced body.
      */
     public Optional<String> header(String name) {
-        if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
-            return Optional.of("application/problem+json").filter(_ -> name.equalsIgnoreCase("Content-Type"));
-        }
-        return Optional.ofNullable(connection.getHeaderField(name));
-    }
-
-    /** Returns the body, also for an error status. */
-    public InputStream body() {
-        return body;
+        return Optional.ofNullable(headers.getFirst(name));
     }
 
     /**
      * Returns this response if it was successful.
      *
-     * @throws IOException with the {@link #readErrorDetail}, for an error status
+     * @throws IOException with the server's reason, for an error status
      */
     public ServiceResponse orThrow() throws IOException {
         if (isError()) {
@@ -89,7 +79,7 @@ public final class ServiceResponse implements AutoCloseable {
     /**
      * Reads the body as an RFC 9457 error, and returns its {@code detail}. Without one, returns a text with the status.
      */
-    public String readErrorDetail() {
+    private String readErrorDetail() {
         try {
             String detail = JsonMapper.shared().readTree(body).path("detail").asString("");
             return detail.isEmpty() ? "status " + status : detail;
@@ -104,7 +94,7 @@ public final class ServiceResponse implements AutoCloseable {
         try {
             body.close();
         } catch (IOException e) {
-            connection.disconnect();
+            // The JDK does not reuse such a connection.
         }
     }
 }

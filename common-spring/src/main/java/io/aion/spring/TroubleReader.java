@@ -35,8 +35,7 @@ public final class TroubleReader {
      */
     public List<DeviceTrouble> read() {
         if (baseUrl.get().orElse(null) instanceof URI uri) {
-            try (ServiceResponse response =
-                    new ServiceRequest("GET", uri + "/api/health?readDead=false", TIMEOUT).send()) {
+            try (ServiceResponse response = new ServiceClient(TIMEOUT).get(uri + "/api/health?readDead=false")) {
                 lastAlerts = response.orThrow().readJson(HealthResponse.class).troubles();
             } catch (IOException e) {
                 DeviceTrouble alert =

@@ -3,7 +3,7 @@ package io.aion.avis.gateway;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
-import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,10 +76,10 @@ public final class GatewayController {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String service = GatewayRoutes.serviceFor(path)
                 .orElseThrow(() -> ProblemException.notFound("no service of AION has a call " + path));
-        ServiceRequest upstreamRequest = buildRequest(
-                request, Objects.requireNonNull(settings.addresses().get(service)), path);
+        // Buffer the body, because the services require its length. It is already limited to aion.api.max-body-bytes.
+        byte[] body = request.getInputStream().readAllBytes();
         activeRequests.register();
-        try (ServiceResponse upstreamResponse = send(upstreamRequest, service, ApiGuard.isReadOnly(request))) {
+        try (ServiceResponse upstreamResponse = send(request, service, path, body)) {
             // The target service writes the audit entry.
             AuditFilter.skip(request);
             response.setStatus(upstreamResponse.status());
@@ -91,32 +91,21 @@ public final class GatewayController {
         }
     }
 
-    private ServiceRequest buildRequest(HttpServletRequest request, URI address, String path) throws IOException {
+    private ServiceResponse send(HttpServletRequest request, String service, String path, byte[] body) {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
-        // Buffer the body, because the services require its length. It is already limited to aion.api.max-body-bytes.
-        ServiceRequest upstreamRequest = new ServiceRequest(
-                        request.getMethod(), address + path + query, settings.responseTimeout())
-                .connectTimeout(settings.connectTimeout())
-                .readTimeout(settings.idleTimeout())
-                .body(request.getInputStream().readAllBytes());
-        for (String name : REQUEST_HEADERS) {
-            @Nullable String value = request.getHeader(name);
-            if (value != null) {
-                upstreamRequest.header(name, value);
-            }
-        }
-        return upstreamRequest.header(CallerHeaders.ADDRESS, CallerHeaders.address(request));
-    }
-
-    private ServiceResponse send(ServiceRequest upstreamRequest, String service, boolean isReadOnly) {
+        Map<String, String> headers = new HashMap<>(Map.of(CallerHeaders.ADDRESS, CallerHeaders.address(request)));
+        REQUEST_HEADERS.forEach(name -> headers.computeIfAbsent(name, request::getHeader));
         try {
-            return upstreamRequest.send();
+            return new ServiceClient(settings.responseTimeout())
+                    .connectTimeout(settings.connectTimeout())
+                    .streaming(settings.idleTimeout())
+                    .send(request.getMethod(), settings.addresses().get(service) + path + query, headers, body);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("could not forward this call: " + e.getMessage());
         } catch (SocketTimeoutException e) {
             throw unavailable(
                     service,
-                    isReadOnly
+                    ApiGuard.isReadOnly(request)
                             ? "does not answer in time"
                             : "may still complete the request, but does not answer in time",
                     e);

@@ -1,7 +1,7 @@
 package io.aion.avis.picks;
 
 import io.aion.avis.gateway.ServiceLocations;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.URI;
@@ -40,7 +40,7 @@ public final class CrashPoller {
         if (address.isEmpty()) {
             return;
         }
-        try (ServiceResponse response = new ServiceRequest("GET", address.get() + "/api/services", TIMEOUT).send()) {
+        try (ServiceResponse response = new ServiceClient(TIMEOUT).get(address.get() + "/api/services")) {
             Set<String> running = new HashSet<>();
             for (JsonNode service : json.readTree(response.orThrow().body())) {
                 for (JsonNode instance : service.path("instances")) {

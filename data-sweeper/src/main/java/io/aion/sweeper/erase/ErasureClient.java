@@ -1,7 +1,7 @@
 package io.aion.sweeper.erase;
 
 import io.aion.spring.ApiToken;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.SocketException;
@@ -33,11 +33,8 @@ public final class ErasureClient {
     <T> T post(PersonalDataService target, String path, Object body, Class<T> type) throws IOException {
         URI address =
                 addresses.of(target).orElseThrow(() -> new IOException(target.serviceName() + " has not started yet"));
-        ServiceRequest request = new ServiceRequest("POST", address + path, RESPONSE_TIMEOUT)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .token(token)
-                .json(body);
-        try (ServiceResponse response = request.send()) {
+        ServiceClient client = new ServiceClient(RESPONSE_TIMEOUT).connectTimeout(CONNECT_TIMEOUT);
+        try (ServiceResponse response = client.post(address + path, token.headers(), body)) {
             return response.orThrow().readJson(type);
         } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
             throw new IOException(target.serviceName() + " did not respond", e);

@@ -1,8 +1,7 @@
 package io.aion.fleet.help;
 
 import io.aion.fleet.help.EventPlanner.DueEvent;
-import io.aion.spring.ServiceRequest;
-import io.aion.spring.ServiceResponse;
+import io.aion.spring.ServiceClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,13 +41,9 @@ public record EventWriter(Clock clock) implements Consumer<DueEvent> {
         try {
             String namespace = readServiceAccountFile("namespace");
             String url = apiServerUrl() + "/api/v1/namespaces/" + namespace + "/events";
-            try (ServiceResponse response = new ServiceRequest("POST", url, TIMEOUT)
-                    .tls(clusterSocketFactory())
-                    .header("Authorization", "Bearer " + readServiceAccountFile("token"))
-                    .json(toRequestBody(dueEvent, namespace))
-                    .send()) {
-                response.orThrow();
-            }
+            Map<String, String> headers = Map.of("Authorization", "Bearer " + readServiceAccountFile("token"));
+            ServiceClient client = new ServiceClient(TIMEOUT).tls(clusterSocketFactory());
+            client.post(url, headers, toRequestBody(dueEvent, namespace)).orThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

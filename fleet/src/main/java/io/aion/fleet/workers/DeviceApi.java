@@ -4,7 +4,7 @@ import io.aion.fleet.health.HealthSource;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.OpenPath;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class DeviceApi implements HealthSource {
             return LinkAnswer.failed(400, "a call to another device needs a normalized path that starts with /api/");
         }
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        try (ServiceResponse response = request(call, timeout).send()) {
+        try (ServiceResponse response = send(call, timeout)) {
             if (response.header("Content-Type").orElse("").startsWith("text/event-stream")) {
                 return LinkAnswer.failed(400, "event streams cannot be forwarded to another device; poll instead");
             }
@@ -89,16 +89,11 @@ public final class DeviceApi implements HealthSource {
         }
     }
 
-    private ServiceRequest request(LinkCall call, Duration timeout) {
-        ServiceRequest request = new ServiceRequest(call.method(), url + call.path(), timeout)
-                .header("Authorization", call.operator() ? token.authorization() : token.viewerAuthorization())
-                .body(call.body());
-        for (String name : REQUEST_HEADERS) {
-            if (call.headers().get(name) instanceof String value) {
-                request.header(name, value);
-            }
-        }
-        return request;
+    private ServiceResponse send(LinkCall call, Duration timeout) throws IOException {
+        Map<String, String> headers = new HashMap<>(call.headers());
+        headers.keySet().retainAll(REQUEST_HEADERS);
+        headers.put("Authorization", call.operator() ? token.authorization() : token.viewerAuthorization());
+        return new ServiceClient(timeout).streaming(timeout).send(call.method(), url + call.path(), headers, call.body());
     }
 
     /** Reads a body, and stops once it exceeds the limit. */

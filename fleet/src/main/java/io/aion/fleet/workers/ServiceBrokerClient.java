@@ -2,7 +2,7 @@ package io.aion.fleet.workers;
 
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
@@ -10,6 +10,7 @@ import io.aion.spring.WorkerReport.Roster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ public final class ServiceBrokerClient {
     }
 
     FileStatus fileStatus() throws IOException, InterruptedException {
-        return JsonMapper.shared().convertValue(call(request("GET", "/api/file/status")), FileStatus.class);
+        return JsonMapper.shared().convertValue(call("GET", "/api/file/status", Map.of()), FileStatus.class);
     }
 
     /**
@@ -49,16 +50,15 @@ public final class ServiceBrokerClient {
      * author.
      */
     public void apply(String masterName, String partText) throws IOException, InterruptedException {
-        call(request("PUT", "/api/file")
-                .header("Content-Type", "application/yaml")
-                .header(CallerHeaders.CLIENT, "master")
-                .header(CallerHeaders.USER, CallerHeaders.encode(masterName))
-                .body(partText.getBytes(StandardCharsets.UTF_8)));
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/yaml"));
+        headers.put(CallerHeaders.CLIENT, "master");
+        headers.put(CallerHeaders.USER, CallerHeaders.encode(masterName));
+        call("PUT", "/api/file", headers, partText.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the program folders, with their version IDs, that this device has yet to fetch. */
     Map<String, String> missingPrograms(Map<String, String> programs) throws IOException, InterruptedException {
-        JsonNode response = call(request("POST", "/api/programs/lacking").json(programs));
+        JsonNode response = call("POST", "/api/programs/lacking", programs);
         Map<String, String> missing = new LinkedHashMap<>();
         response.forEachEntry((folder, id) -> missing.put(folder, id.asString()));
         return missing;
@@ -66,7 +66,7 @@ public final class ServiceBrokerClient {
 
     /** Returns the response of {@code GET /api/workers}, or an empty array without a service broker. */
     JsonNode workers() throws IOException, InterruptedException {
-        return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call(request("GET", "/api/workers"));
+        return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call("GET", "/api/workers", Map.of());
     }
 
     /**
@@ -74,24 +74,28 @@ public final class ServiceBrokerClient {
      * one.
      */
     Map<String, Assignment> reportRoster(Roster roster) throws IOException, InterruptedException {
-        JsonNode response = call(request("PUT", "/api/workers").json(roster));
+        JsonNode response = call("PUT", "/api/workers", roster);
         Map<String, Assignment> parts = new LinkedHashMap<>();
         response.forEachEntry(
                 (name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
         return parts;
     }
 
-    private ServiceRequest request(String method, String path) throws IOException {
+    /** Sends a value as JSON. A GET request ignores the value. */
+    private JsonNode call(String method, String path, Object value) throws IOException, InterruptedException {
+        byte[] json = JsonMapper.shared().writeValueAsBytes(value);
+        return call(method, path, Map.of("Content-Type", "application/json"), json);
+    }
+
+    private JsonNode call(String method, String path, Map<String, String> ownHeaders, byte[] content) throws IOException, InterruptedException {
         if (url.isEmpty()) {
             throw new IOException("aion.send-anything.broker-url is empty");
         }
-        return new ServiceRequest(method, url + path, TIMEOUT).token(token);
-    }
-
-    private JsonNode call(ServiceRequest request) throws IOException, InterruptedException {
+        Map<String, String> headers = new HashMap<>(token.headers());
+        headers.putAll(ownHeaders);
         int status;
         JsonNode body;
-        try (ServiceResponse response = request.send()) {
+        try (ServiceResponse response = new ServiceClient(TIMEOUT).send(method, url + path, headers, content)) {
             status = response.status();
             body = JsonMapper.shared().readTree(response.body());
         } catch (IOException | RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.aion.broker.reconciler;
 
 import io.aion.broker.instances.InstanceId.InstanceNumber;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class BatchedBacklogs {
     public void refresh(Set<String> queuesWithBatches) {
         Map<InstanceNumber, Integer> counts = new HashMap<>();
         if (!queuesWithBatches.isEmpty()) {
-            try (ServiceResponse response = new ServiceRequest("GET", url, TIMEOUT).send()) {
+            try (ServiceResponse response = new ServiceClient(TIMEOUT).get(url)) {
                 for (JsonNode line : response.orThrow().readJson(JsonNode.class).path("services")) {
                     InstanceNumber instance = new InstanceNumber(
                             line.path("service").asString(), line.path("number").asInt());

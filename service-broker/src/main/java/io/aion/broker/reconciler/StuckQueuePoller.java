@@ -1,7 +1,7 @@
 package io.aion.broker.reconciler;
 
 import io.aion.spring.SerialScheduler;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class StuckQueuePoller implements AutoCloseable {
     }
 
     private List<StuckQueue> fetch() {
-        try (ServiceResponse response = new ServiceRequest("GET", baseUrl + "/api/board/stuck", POLL_INTERVAL).send()) {
+        try (ServiceResponse response = new ServiceClient(POLL_INTERVAL).get(baseUrl + "/api/board/stuck")) {
             List<StuckQueue> reports = Stream.of(response.orThrow().readJson(StuckQueue[].class))
                     .map(queue -> queue.withOutage(masker.apply(queue.outage())))
                     .toList();

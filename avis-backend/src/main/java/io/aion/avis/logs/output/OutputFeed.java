@@ -6,7 +6,7 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.store.LogSourceRunner;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.json.JsonErrors;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -81,10 +81,8 @@ public final class OutputFeed implements AutoCloseable {
         if (address.isEmpty()) {
             return;
         }
-        ServiceRequest request = new ServiceRequest("POST", address.get() + OUTPUT_PATH, IDLE_TIMEOUT)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .json(new ResumeRequest(readPositions));
-        try (ServiceResponse response = request.send()) {
+        ServiceClient client = new ServiceClient(IDLE_TIMEOUT).connectTimeout(CONNECT_TIMEOUT).streaming(IDLE_TIMEOUT);
+        try (ServiceResponse response = client.post(address.get() + OUTPUT_PATH, Map.of(), new ResumeRequest(readPositions))) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(response.orThrow().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !runner.isClosed(); line = lines.readLine()) {

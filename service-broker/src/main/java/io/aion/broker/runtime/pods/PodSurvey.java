@@ -1,7 +1,7 @@
 package io.aion.broker.runtime.pods;
 
 import io.aion.spring.AionService;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +70,7 @@ public final class PodSurvey {
      * unhealthy service responds with 503.
      */
     private static JsonNode fetchJson(String url) {
-        try (ServiceResponse response = new ServiceRequest("GET", url, REQUEST_TIMEOUT).send()) {
+        try (ServiceResponse response = new ServiceClient(REQUEST_TIMEOUT).get(url)) {
             return response.readJson(JsonNode.class);
         } catch (IOException e) {
             return MissingNode.getInstance();
