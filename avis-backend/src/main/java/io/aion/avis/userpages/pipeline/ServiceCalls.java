@@ -4,7 +4,7 @@ import io.aion.avis.signin.ProblemResponses;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.spring.ProblemException;
-import io.aion.spring.ServiceRequest;
+import io.aion.spring.ServiceClient;
 import io.aion.spring.ServiceResponse;
 import java.io.IOException;
 import java.net.URI;
@@ -184,12 +184,9 @@ public final class ServiceCalls {
                 .addressOf(service)
                 .orElseThrow(() -> ProblemException.unavailable("AION is starting"));
         try {
-            ServiceRequest request = new ServiceRequest(method, address + path, REQUEST_TIMEOUT)
-                    .readTimeout(READ_TIMEOUT)
-                    .token(dependencies.token())
-                    .body(body);
-            headers.forEach(request::header);
-            return request.send();
+            Map<String, String> all = new HashMap<>(dependencies.token().headers());
+            all.putAll(headers);
+            return new ServiceClient(REQUEST_TIMEOUT).streaming(READ_TIMEOUT).send(method, address + path, all, body);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("the URL of the request contains invalid characters");
         } catch (IOException e) {
