@@ -1,17 +1,13 @@
 package io.aion.avis.picks;
 
+import io.aion.spring.ServiceClient;
+import io.aion.spring.ServiceResponse;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.MalformedURLException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Posts a notification about a pick (an important log line) to exactly the configured address, without redirects or
@@ -32,35 +28,23 @@ final class NotificationRequest {
      */
     static int post(String address, String token, byte[] json, Duration timeout)
             throws IOException, InterruptedException {
-        HttpRequest request;
-        try {
-            HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address))
-                    .header("Content-Type", "application/json")
-                    .POST(BodyPublishers.ofByteArray(json));
-            request = (token.isEmpty() ? builder : builder.header("Authorization", "Bearer " + token)).build();
-        } catch (IllegalArgumentException e) {
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+        if (!token.isEmpty()) {
+            headers.put("Authorization", "Bearer " + token);
+        }
+        ServiceClient client = new ServiceClient(timeout).connectTimeout(CONNECT_TIMEOUT).streaming(timeout);
+        try (ServiceResponse response = client.send("POST", address, headers, json)) {
+            return response.status();
+        } catch (IllegalArgumentException | MalformedURLException e) {
             throw new IOException(
                     "the webhook's address or token contains invalid characters after AION replaced the ${secret:NAME} placeholders");
-        }
-        // Use a new client each time: notifications are rare, and an idle client's threads wake up every few seconds.
-        HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
-        try {
-            HttpResponse<InputStream> response = client.sendAsync(request, BodyHandlers.ofInputStream())
-                    .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            response.body().close();
-            return response.statusCode();
-        } catch (TimeoutException e) {
+        } catch (SocketTimeoutException e) {
             throw new IOException("the webhook did not respond within " + timeout.toSeconds() + " s");
-        } catch (ExecutionException e) {
-            throw new IOException(
-                    e.getCause() == null ? "no answer" : e.getCause().getClass().getSimpleName());
-        } finally {
-            client.shutdownNow();
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw new IOException(e.getClass().getSimpleName());
         }
     }
 }
