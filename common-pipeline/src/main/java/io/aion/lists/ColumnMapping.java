@@ -44,7 +44,7 @@ public record ColumnMapping(Map<String, String> columnByKey) {
         return !columnByKey.getOrDefault(key, "").isEmpty();
     }
 
-    /** Returns whether the list has no header: the mapping names none, and gives the number of the identifying column. */
+    /** Returns whether the list needs no header: the mapping names none, and gives the number of the identifying column. */
     boolean isHeaderless() {
         return (maps("tag") || maps("name")) && missingHeaders(List.of()).isEmpty();
     }

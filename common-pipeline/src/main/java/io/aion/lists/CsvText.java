@@ -38,6 +38,11 @@ record CsvText(List<String> lines) {
      * and Japanese code pages.
      */
     static List<CsvText> decodings(byte[] content) {
+        // In UTF-16, ASCII characters put zeros at only even or only odd offsets. A list need not start with one.
+        int oddZerosExcess = IntStream.range(0, content.length).map(i -> content[i] != 0 ? 0 : i % 2 * 2 - 1).sum();
+        if (Math.abs(oddZerosExcess) > Math.max(content.length / 10, 1)) {
+            return List.of(of(new String(content, oddZerosExcess > 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE)));
+        }
         try {
             return List.of(of(TextEncoding.decode(content)));
         } catch (CharacterCodingException e) {
@@ -83,6 +88,14 @@ record CsvText(List<String> lines) {
         return sample(likeliestDelimiter(), SAMPLE_LINES)
                 .max(Comparator.comparing(line ->
                         line.cells.stream().filter(cell -> !cell.isEmpty()).count()))
+                .orElse(new Line(List.of(), 0));
+    }
+
+    /** Returns the first line with more than one filled cell, which passes over a title. */
+    Line firstLineWithSeveralCells(char delimiter) {
+        return sample(delimiter, SAMPLE_LINES)
+                .filter(line -> line.cells.stream().filter(cell -> !cell.isEmpty()).count() > 1)
+                .findFirst()
                 .orElse(new Line(List.of(), 0));
     }
 

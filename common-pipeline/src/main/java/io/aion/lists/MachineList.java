@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -90,13 +91,15 @@ public final class MachineList extends ListFile {
     private void checkMachine(int line, Map<String, String> row) {
         row.replaceAll((key, cell) -> key.equals("name") ? cell : Numerals.plain(cell));
         row.putIfAbsent("name", "");
-        schemaByColumn.forEach((key, column) -> {
-            String cell = row.get(key);
-            String problem = cell == null ? "" : problemWith(cell, column);
+        boolean isValid = true;
+        for (Map.Entry<String, SettingsSchema> column : schemaByColumn.entrySet()) {
+            String cell = row.get(column.getKey());
+            String problem = cell == null ? "" : problemWith(cell, column.getValue());
             if (!problem.isEmpty()) {
-                error(line, "the " + key + " '" + cell + "' " + problem);
+                error(line, "the " + column.getKey() + " '" + cell + "' " + problem);
+                isValid = false;
             }
-        });
+        }
         String machine = row.get("name");
         describe(
                 line,
@@ -106,11 +109,16 @@ public final class MachineList extends ListFile {
                                 .map(key -> key + " " + row.get(key))
                                 .collect(Collectors.joining(", ")));
         // The name must be unique. So must the rest of the row, which is the machine's full address.
-        for (Object identity : new Object[] {row.remove("name"), row}) {
-            Integer firstLine = firstLines.putIfAbsent(identity, line);
-            if (firstLine != null) {
+        // The connector skips a row with an error, so such a row claims neither.
+        List<Object> identities = List.of(Objects.requireNonNull(row.remove("name")), row);
+        for (Object identity : identities) {
+            if (firstLines.get(identity) instanceof Integer firstLine) {
                 error(line, "line " + firstLine + " has the same " + (identity instanceof Map ? "address" : "name"));
+                isValid = false;
             }
+        }
+        if (isValid) {
+            identities.forEach(identity -> firstLines.put(identity, line));
         }
     }
 

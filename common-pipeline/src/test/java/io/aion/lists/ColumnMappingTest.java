@@ -159,6 +159,28 @@ class ColumnMappingTest {
     }
 
     @Test
+    void columnNumbersLeaveTheBuiltInHeadersOfATagListInEffect() {
+        ReadyMade plc = readyMade("modbus: {host: plc, read: t.csv, columns: {tag: 2, address: 3}}");
+
+        TagList list = TagList.of("t.csv", bytes("No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1\n2,flow,40003,FLOAT32,"), plc);
+
+        assertThat(list.describeRows()).containsExactly("t.csv:2: heat: address 40001, factor 0.1, type INT", "t.csv:3: flow: address 40003, type FLOAT32");
+        // The address shows that this line is data, although it has two built-in headers.
+        assertThat(TagList.of("t.csv", bytes("1,Signal,40001,Count"), plc).names()).containsExactly("Signal");
+        // One built-in header is not proof enough.
+        assertThat(TagList.of("t.csv", bytes("No,Point,Reg,Factor\n1,heat,40001,0.1"), plc).faults())
+                .singleElement().asString().contains("t.csv:1: warning", "'Factor'", "only numbers");
+    }
+
+    @Test
+    void firstAlarmOfAListWithoutAHeaderIsNeverTakenForOne() {
+        LimitsFile file = limits("{text: 1, tag: 2}", "Text,jam,Priority\nStop,halt,Low");
+
+        assertThat(file.limits().tags()).contains("jam", "halt");
+        assertThat(file.faults()).singleElement().asString().contains("a.csv:1: warning", "'Priority'", "only numbers");
+    }
+
+    @Test
     void theSchemaOfEachSettingHasAKeyForEachColumn() {
         assertThat(keysOf("alarm"))
                 .containsExactlyInAnyOrderElementsOf(LimitColumns.HEADERS.keySet().stream()
