@@ -1,6 +1,7 @@
 package io.aion.spring;
 
 import io.aion.messaging.connection.UriText;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 public final class BootConnections {
 
     private static final String RABBITMQ_PREFIX = "spring.rabbitmq";
+    private static final String RABBITMQ_BUNDLE = RABBITMQ_PREFIX + ".ssl.bundle";
     private static final String REDIS_PREFIX = "spring.data.redis";
     private static final String MONGODB_PREFIX = "spring.mongodb";
 
@@ -69,7 +71,8 @@ public final class BootConnections {
             return;
         }
         for (String key : UNSUPPORTED_PROPERTIES) {
-            if (binder.bind(prefix + "." + key, String[].class).isBound()) {
+            boolean isSupported = (prefix + "." + key).equals(RABBITMQ_BUNDLE);
+            if (!isSupported && binder.bind(prefix + "." + key, String[].class).isBound()) {
                 throw new IllegalArgumentException(
                         "AION does not support " + prefix + "." + key + "; set " + property + " instead");
             }
@@ -85,11 +88,11 @@ public final class BootConnections {
             throw new IllegalArgumentException(
                     "AION accepts only one RabbitMQ address; list only one in " + RABBITMQ_PREFIX + ".addresses");
         }
-        String address = addresses.length == 1
-                ? addresses[0]
-                : hostAndPort(RABBITMQ_PREFIX, isTlsEnabled(RABBITMQ_PREFIX) ? 5671 : 5672);
+        String bundle = propertyOrDefault(RABBITMQ_BUNDLE, "");
+        boolean isTls = isTlsEnabled(RABBITMQ_PREFIX) || !bundle.isEmpty();
+        String address = addresses.length == 1 ? addresses[0] : hostAndPort(RABBITMQ_PREFIX, isTls ? 5671 : 5672);
         UriComponentsBuilder url = UriComponentsBuilder.fromUriString(
-                address.contains("://") ? address : (isTlsEnabled(RABBITMQ_PREFIX) ? "amqps://" : "amqp://") + address);
+                address.contains("://") ? address : (isTls ? "amqps://" : "amqp://") + address);
         UriComponents parsed = url.build();
         if (parsed.getUserInfo() == null) {
             url.userInfo(encodedProperty(RABBITMQ_PREFIX + ".username", "guest") + ":"
@@ -100,7 +103,15 @@ public final class BootConnections {
         }
         String management = ("amqps".equals(parsed.getScheme()) ? "https://%s@%s:15671" : "http://%s@%s:15672")
                 .formatted(url.build().getUserInfo(), parsed.getHost());
-        derivedUrls.put("aion.rabbitmq.management-url", propertyOrDefault("aion.rabbitmq.management-url", management));
+        management = propertyOrDefault("aion.rabbitmq.management-url", management);
+        if (!bundle.isEmpty()) {
+            AionHome home = new AionHome(binder.bind("aion.home", Path.class).orElseGet(() -> Path.of("/var/lib/aion")));
+            String parameter = "cacertfile=" + UriText.encode(BundleCaFile.write(binder, bundle, home).toString());
+            url.query(parameter);
+            // An address that names a CA file keeps it.
+            management += management.contains("?") ? "" : "?" + parameter;
+        }
+        derivedUrls.put("aion.rabbitmq.management-url", management);
         return url.build().toUriString();
     }
 

@@ -86,7 +86,7 @@ class BootConnectionsTest {
     }
 
     /** Starts an empty application with only these environment variables, and returns its bound properties. */
-    private static AionProperties startedWith(String... variables) {
+    static AionProperties startedWith(String... variables) {
         Map<String, Object> all = new HashMap<>();
         for (String variable : variables) {
             String[] parts = variable.split("=", 2);

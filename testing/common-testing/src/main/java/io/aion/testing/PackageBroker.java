@@ -28,8 +28,12 @@ record PackageBroker(
     private static final Duration EVALUATION_TIMEOUT = Duration.ofSeconds(180);
 
     static PackageBroker open() throws NotOpen {
+        return open("");
+    }
+
+    static PackageBroker open(String extraSettings) throws NotOpen {
         requirePrograms();
-        return start(ServerProcess.newFolder("rabbitmq"), List.of(), "");
+        return start(ServerProcess.newFolder("rabbitmq"), List.of(), extraSettings);
     }
 
     /** Starts a broker whose data and logs are on a file system of this size. */

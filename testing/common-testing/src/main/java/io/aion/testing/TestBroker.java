@@ -113,6 +113,21 @@ public final class TestBroker implements AutoCloseable {
         }
     }
 
+    /**
+     * Starts the distribution's package with further lines of {@code rabbitmq.conf}, which may name local files and
+     * ports. The caller closes the broker. Returns empty if the package is not installed.
+     */
+    public static Optional<TestBroker> fromPackage(String settings) {
+        ServerUse.checkRabbitMq();
+        try {
+            TestBroker broker = new TestBroker(PackageBroker.open(settings));
+            broker.unmodified = false;
+            return Optional.of(broker);
+        } catch (Choice.NotOpen e) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns the disk of a broker that was started {@linkplain #onSmallDisk on a small disk}. */
     public SmallDisk disk() {
         if (node instanceof SmallDiskBroker small) {
