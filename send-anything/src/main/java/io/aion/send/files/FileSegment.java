@@ -1,5 +1,6 @@
 package io.aion.send.files;
 
+import io.aion.send.protocol.FieldCodec;
 import io.aion.send.protocol.ProtocolViolationException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -62,11 +63,11 @@ record FileSegment(String name, boolean isFolder, long fileSize, long offset, By
     static FileSegment read(ByteBuffer in) throws ProtocolViolationException {
         try {
             byte kind = in.get();
-            byte[] name = new byte[readLength(in)];
+            byte[] name = new byte[FieldCodec.readLength(in)];
             in.get(name);
             long fileSize = in.getLong();
             long offset = in.getLong();
-            ByteBuffer data = in.slice(in.position() + Integer.BYTES, readLength(in));
+            ByteBuffer data = in.slice(in.position() + Integer.BYTES, FieldCodec.readLength(in));
             in.position(in.position() + data.remaining());
             return new FileSegment(
                     new String(name, StandardCharsets.UTF_8), kind == KIND_FOLDER, fileSize, offset, data);
@@ -74,13 +75,5 @@ record FileSegment(String name, boolean isFolder, long fileSize, long offset, By
             throw new ProtocolViolationException(
                     "a received chunk of file data is truncated in the middle of a segment");
         }
-    }
-
-    private static int readLength(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        return length;
     }
 }

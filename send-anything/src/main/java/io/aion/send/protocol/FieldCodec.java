@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Encodes strings and AMQP header values. A value is a type letter followed by its data. The decoder checks each length
  * against the remaining input before it allocates memory.
  */
-final class FieldCodec {
+public final class FieldCodec {
 
     /** Limits the recursion of the decoder. Real headers are never nested this deeply. */
     private static final int MAX_DEPTH = 16;
@@ -161,7 +161,7 @@ final class FieldCodec {
      * Reads a byte or element count. Each element takes at least one byte, so the count cannot exceed the remaining
      * input.
      */
-    private static int readLength(ByteBuffer in) {
+    public static int readLength(ByteBuffer in) {
         int length = in.getInt();
         if (length < 0 || length > in.remaining()) {
             throw new BufferUnderflowException();
