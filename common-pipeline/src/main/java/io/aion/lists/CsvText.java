@@ -39,9 +39,12 @@ record CsvText(List<String> lines) {
      */
     static List<CsvText> decodings(byte[] content) {
         // In UTF-16, ASCII characters put zeros at only even or only odd offsets. A list need not start with one.
-        int oddZerosExcess = IntStream.range(0, content.length).map(i -> content[i] != 0 ? 0 : i % 2 * 2 - 1).sum();
+        int oddZerosExcess = IntStream.range(0, content.length)
+                .map(i -> content[i] != 0 ? 0 : i % 2 * 2 - 1)
+                .sum();
         if (Math.abs(oddZerosExcess) > Math.max(content.length / 10, 1)) {
-            return List.of(of(new String(content, oddZerosExcess > 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE)));
+            return List.of(of(
+                    new String(content, oddZerosExcess > 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE)));
         }
         try {
             return List.of(of(TextEncoding.decode(content)));
@@ -94,7 +97,8 @@ record CsvText(List<String> lines) {
     /** Returns the first line with more than one filled cell, which passes over a title. */
     Line firstLineWithSeveralCells(char delimiter) {
         return sample(delimiter, SAMPLE_LINES)
-                .filter(line -> line.cells.stream().filter(cell -> !cell.isEmpty()).count() > 1)
+                .filter(line ->
+                        line.cells.stream().filter(cell -> !cell.isEmpty()).count() > 1)
                 .findFirst()
                 .orElse(new Line(List.of(), 0));
     }

@@ -154,7 +154,10 @@ public abstract class ListFile {
         List<CsvText> texts = CsvText.decodings(content);
         likeliestText = texts.getFirst();
         if (mapping.isHeaderless()) {
-            return isHeader.test(mapping.indexesIn(List.of(), this::columnIndexes).keySet()) ? readNumberedColumns() : 0;
+            return isHeader.test(
+                            mapping.indexesIn(List.of(), this::columnIndexes).keySet())
+                    ? readNumberedColumns()
+                    : 0;
         }
         for (CsvText text : texts) {
             for (int i = 0; i < text.lines().size(); i++) {
@@ -186,19 +189,31 @@ public abstract class ListFile {
         Map<String, Integer> indexes = mapping.indexesIn(first.cells(), this::columnIndexes);
         Map<String, String> titles = new TreeMap<>();
         indexes.forEach((key, index) -> titles.put(key, CsvText.cellAt(first.cells(), index)));
-        if (titles.keySet().stream().noneMatch(key -> mapping.maps(key) && titles.getOrDefault(key, "").matches("(?sU).*\\d.*"))) {
-            titles.entrySet().removeIf(title -> !columnIndexes(List.of(title.getValue())).containsKey(title.getKey()));
+        if (titles.keySet().stream()
+                .noneMatch(
+                        key -> mapping.maps(key) && titles.getOrDefault(key, "").matches("(?sU).*\\d.*"))) {
+            titles.entrySet()
+                    .removeIf(title -> !columnIndexes(List.of(title.getValue())).containsKey(title.getKey()));
             if (titles.size() > 1 && !hasRowsLikeHeaders()) {
                 readRows(likeliestText.lines(), first.end(), csv, first.cells(), indexes);
                 return first.end();
             }
             titles.keySet().removeIf(mapping::maps);
-            titles.values().stream().findFirst().ifPresent(title -> warning(first.end(),
-                    "AION reads this line as data and ignores the column '" + title + "', because 'columns' has only numbers"
-                            + " (if the line is a header, map a column by its header)"));
+            titles.values().stream()
+                    .findFirst()
+                    .ifPresent(title -> warning(
+                            first.end(),
+                            "AION reads this line as data and ignores the column '" + title
+                                    + "', because 'columns' has only numbers"
+                                    + " (if the line is a header, map a column by its header)"));
         }
         List<String> blankHeader = Collections.nCopies(likeliestText.width(delimiter), "");
-        readRows(likeliestText.lines(), likeliestText.firstRow(), csv, blankHeader, mapping.indexesIn(List.of(), this::columnIndexes));
+        readRows(
+                likeliestText.lines(),
+                likeliestText.firstRow(),
+                csv,
+                blankHeader,
+                mapping.indexesIn(List.of(), this::columnIndexes));
         return 1;
     }
 

@@ -162,14 +162,22 @@ class ColumnMappingTest {
     void columnNumbersLeaveTheBuiltInHeadersOfATagListInEffect() {
         ReadyMade plc = readyMade("modbus: {host: plc, read: t.csv, columns: {tag: 2, address: 3}}");
 
-        TagList list = TagList.of("t.csv", bytes("No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1\n2,flow,40003,FLOAT32,"), plc);
+        TagList list = TagList.of(
+                "t.csv", bytes("No,Point,Address,Data type,Factor\n1,heat,40001,INT,0.1\n2,flow,40003,FLOAT32,"), plc);
 
-        assertThat(list.describeRows()).containsExactly("t.csv:2: heat: address 40001, factor 0.1, type INT", "t.csv:3: flow: address 40003, type FLOAT32");
+        assertThat(list.describeRows())
+                .containsExactly(
+                        "t.csv:2: heat: address 40001, factor 0.1, type INT",
+                        "t.csv:3: flow: address 40003, type FLOAT32");
         // The address shows that this line is data, although it has two built-in headers.
-        assertThat(TagList.of("t.csv", bytes("1,Signal,40001,Count"), plc).names()).containsExactly("Signal");
+        assertThat(TagList.of("t.csv", bytes("1,Signal,40001,Count"), plc).names())
+                .containsExactly("Signal");
         // One built-in header is not proof enough.
-        assertThat(TagList.of("t.csv", bytes("No,Point,Reg,Factor\n1,heat,40001,0.1"), plc).faults())
-                .singleElement().asString().contains("t.csv:1: warning", "'Factor'", "only numbers");
+        assertThat(TagList.of("t.csv", bytes("No,Point,Reg,Factor\n1,heat,40001,0.1"), plc)
+                        .faults())
+                .singleElement()
+                .asString()
+                .contains("t.csv:1: warning", "'Factor'", "only numbers");
     }
 
     @Test

@@ -105,8 +105,10 @@ public final class BootConnections {
                 .formatted(url.build().getUserInfo(), parsed.getHost());
         management = propertyOrDefault("aion.rabbitmq.management-url", management);
         if (!bundle.isEmpty()) {
-            AionHome home = new AionHome(binder.bind("aion.home", Path.class).orElseGet(() -> Path.of("/var/lib/aion")));
-            String parameter = "cacertfile=" + UriText.encode(BundleCaFile.write(binder, bundle, home).toString());
+            AionHome home =
+                    new AionHome(binder.bind("aion.home", Path.class).orElseGet(() -> Path.of("/var/lib/aion")));
+            String parameter = "cacertfile="
+                    + UriText.encode(BundleCaFile.write(binder, bundle, home).toString());
             url.query(parameter);
             // An address that names a CA file keeps it.
             management += management.contains("?") ? "" : "?" + parameter;

@@ -25,23 +25,29 @@ final class BundleCaFile {
      * @throws IllegalArgumentException if the bundle does not exist, is more than a trust store, or can't be exported
      */
     static Path write(Binder binder, String name, AionHome home) {
-        SslProperties.Bundles bundles = binder.bindOrCreate("spring.ssl", SslProperties.class).getBundle();
+        SslProperties.Bundles bundles =
+                binder.bindOrCreate("spring.ssl", SslProperties.class).getBundle();
         SslBundle bundle = bundles.getPem().containsKey(name)
                 ? PropertiesSslBundle.get(bundles.getPem().get(name))
-                : bundles.getJks().containsKey(name) ? PropertiesSslBundle.get(bundles.getJks().get(name)) : null;
+                : bundles.getJks().containsKey(name)
+                        ? PropertiesSslBundle.get(bundles.getJks().get(name))
+                        : null;
         if (bundle == null
                 || !(bundle.getStores().getTrustStore() instanceof KeyStore trusted)
                 || bundle.getStores().getKeyStore() != null
                 || bundle.getOptions().isSpecified()) {
-            throw new IllegalArgumentException("spring.rabbitmq.ssl.bundle names '" + name + "', which must be a bundle below"
-                    + " spring.ssl.bundle with only a truststore. AION can't pass a keystore or options on to microservices");
+            throw new IllegalArgumentException(
+                    "spring.rabbitmq.ssl.bundle names '" + name + "', which must be a bundle below"
+                            + " spring.ssl.bundle with only a truststore. AION can't pass a keystore or options on to microservices");
         }
         Path path = home.root().resolve("rabbitmq-ca-" + name + ".crt");
         try {
             StringBuilder pem = new StringBuilder();
-            for (String alias : Collections.list(trusted.aliases()).stream().sorted().toList()) {
+            for (String alias :
+                    Collections.list(trusted.aliases()).stream().sorted().toList()) {
                 pem.append("-----BEGIN CERTIFICATE-----\n")
-                        .append(Base64.getMimeEncoder().encodeToString(trusted.getCertificate(alias).getEncoded()))
+                        .append(Base64.getMimeEncoder()
+                                .encodeToString(trusted.getCertificate(alias).getEncoded()))
                         .append("\n-----END CERTIFICATE-----\n");
             }
             AtomicFile file = AtomicFile.shared(path);
@@ -50,7 +56,8 @@ final class BundleCaFile {
             }
             return path;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("could not export the SSL bundle '" + name + "' to " + path + ": " + e, e);
+            throw new IllegalArgumentException(
+                    "could not export the SSL bundle '" + name + "' to " + path + ": " + e, e);
         }
     }
 }

@@ -130,7 +130,8 @@ public final class ManagementQueues {
         try (ServiceResponse response = ServiceClient.forRabbitMq(managementUrl, TIMEOUT)
                 .send("GET", apiUrl + path, Map.of("Authorization", authorization), new byte[0])) {
             if (response.status() != 200) {
-                String problem = "Server returned HTTP response code: " + response.status() + " for URL: " + apiUrl + path;
+                String problem =
+                        "Server returned HTTP response code: " + response.status() + " for URL: " + apiUrl + path;
                 throw response.status() == 404 ? new FileNotFoundException(apiUrl + path) : new IOException(problem);
             }
             return JsonMapper.shared().readTree(response.body());

@@ -29,7 +29,8 @@ public record ServiceResponse(int status, HttpHeaders headers, InputStream body)
             response.getBody().close();
             HttpHeaders headers = new HttpHeaders();
             headers.set("Content-Type", "application/problem+json");
-            return new ServiceResponse(status, headers, new ByteArrayInputStream(UNAUTHORIZED_BODY.getBytes(StandardCharsets.UTF_8)));
+            return new ServiceResponse(
+                    status, headers, new ByteArrayInputStream(UNAUTHORIZED_BODY.getBytes(StandardCharsets.UTF_8)));
         }
         InputStream body = isStreaming
                 ? response.getBody()

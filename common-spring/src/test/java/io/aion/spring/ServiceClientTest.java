@@ -91,7 +91,8 @@ class ServiceClientTest {
     void deadlineCoversABodyThatNeverEnds() {
         String url = serve(ServiceClientTest::streamForever);
 
-        assertThatThrownBy(() -> new ServiceClient(Duration.ofMillis(200)).get(url)).isInstanceOf(SocketTimeoutException.class);
+        assertThatThrownBy(() -> new ServiceClient(Duration.ofMillis(200)).get(url))
+                .isInstanceOf(SocketTimeoutException.class);
     }
 
     @Test
@@ -125,19 +126,28 @@ class ServiceClientTest {
 
     @Test
     void requestHasItsLengthAndItsEncodedUrl() throws IOException {
-        String url = serve(exchange -> answer(exchange, 200, "%s %s".formatted(
-                exchange.getRequestURI(),
-                exchange.getRequestHeaders().getFirst("Content-Length"))));
+        String url = serve(exchange -> answer(
+                exchange,
+                200,
+                "%s %s"
+                        .formatted(
+                                exchange.getRequestURI(),
+                                exchange.getRequestHeaders().getFirst("Content-Length"))));
 
-        assertThat(client.send("POST", url + "/a%2Fb?q=%7B+", Map.of(), new byte[3]).body()).hasContent("/api/a%2Fb?q=%7B+ 3");
+        assertThat(client.send("POST", url + "/a%2Fb?q=%7B+", Map.of(), new byte[3])
+                        .body())
+                .hasContent("/api/a%2Fb?q=%7B+ 3");
     }
 
     @Test
     void unsupportedMethodOrInvalidHeaderIsTheCallersError() {
         String url = serve(_ -> {});
 
-        assertThatThrownBy(() -> client.send("PATCH", url, Map.of(), new byte[0])).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("PATCH");
-        assertThatThrownBy(() -> client.send("GET", url, Map.of("Range", "a\nb"), new byte[0])).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> client.send("PATCH", url, Map.of(), new byte[0]))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("PATCH");
+        assertThatThrownBy(() -> client.send("GET", url, Map.of("Range", "a\nb"), new byte[0]))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     /** Starts a response, and leaves it open. */

@@ -55,14 +55,18 @@ class SslBundleTest {
                 try (Connection connection = address.factory().newConnection()) {
                     connection.createChannel().queueDeclare("secured", true, false, false, null);
                 }
-                assertThat(new ManagementQueues(urls.managementUrl(), address).read()).containsKey("secured");
+                assertThat(new ManagementQueues(urls.managementUrl(), address).read())
+                        .containsKey("secured");
             }
 
             AionProperties.RabbitMq foreign = urls(folder, PEM + certificate(folder, "other"));
             BrokerAddress address = new BrokerAddress(foreign.url());
             assertThatThrownBy(address.factory()::newConnection).isInstanceOf(SSLHandshakeException.class);
-            assertThatThrownBy(new ManagementQueues(foreign.managementUrl(), address)::read).isInstanceOf(SSLHandshakeException.class);
-            assertThatThrownBy(() -> urls(folder, PEM + own,
+            assertThatThrownBy(new ManagementQueues(foreign.managementUrl(), address)::read)
+                    .isInstanceOf(SSLHandshakeException.class);
+            assertThatThrownBy(() -> urls(
+                            folder,
+                            PEM + own,
                             "SPRING_SSL_BUNDLE_PEM_PLANT_KEYSTORE_CERTIFICATE=file:" + own,
                             "SPRING_SSL_BUNDLE_PEM_PLANT_KEYSTORE_PRIVATEKEY=file:" + folder.resolve("own.key")))
                     .hasMessageContaining("only a truststore");
@@ -78,7 +82,9 @@ class SslBundleTest {
                 "SPRING_RABBITMQ_PASSWORD=aion",
                 "SPRING_RABBITMQ_VIRTUAL_HOST=/",
                 "SPRING_RABBITMQ_SSL_BUNDLE=plant");
-        return BootConnectionsTest.startedWith(Stream.concat(connection, Stream.of(bundle)).toArray(String[]::new)).rabbitmq();
+        return BootConnectionsTest.startedWith(
+                        Stream.concat(connection, Stream.of(bundle)).toArray(String[]::new))
+                .rabbitmq();
     }
 
     /** Puts a certificate into a PKCS #12 file, and returns the variables of a bundle with that trust store. */
@@ -88,11 +94,13 @@ class SslBundleTest {
         store.load(null, null);
         try (InputStream in = Files.newInputStream(certificate);
                 OutputStream out = Files.newOutputStream(file)) {
-            store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            store.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
             store.store(out, "password".toCharArray());
         }
         return new String[] {
-            "SPRING_SSL_BUNDLE_JKS_PLANT_TRUSTSTORE_LOCATION=file:" + file, "SPRING_SSL_BUNDLE_JKS_PLANT_TRUSTSTORE_PASSWORD=password"
+            "SPRING_SSL_BUNDLE_JKS_PLANT_TRUSTSTORE_LOCATION=file:" + file,
+            "SPRING_SSL_BUNDLE_JKS_PLANT_TRUSTSTORE_PASSWORD=password"
         };
     }
 
@@ -100,7 +108,11 @@ class SslBundleTest {
     private static Path certificate(Path folder, String name) throws Exception {
         String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
                 + " -addext subjectAltName=IP:127.0.0.1 -subj /CN=%1$s -keyout %1$s.key -out %1$s.crt".formatted(name);
-        assertThat(new ProcessBuilder(command.split(" ")).directory(folder.toFile()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder(command.split(" "))
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
         return folder.resolve(name + ".crt");
     }
 }

@@ -32,7 +32,8 @@ final class NotificationRequest {
         if (!token.isEmpty()) {
             headers.put("Authorization", "Bearer " + token);
         }
-        ServiceClient client = new ServiceClient(timeout).connectTimeout(CONNECT_TIMEOUT).streaming(timeout);
+        ServiceClient client =
+                new ServiceClient(timeout).connectTimeout(CONNECT_TIMEOUT).streaming(timeout);
         try (ServiceResponse response = client.send("POST", address, headers, json)) {
             return response.status();
         } catch (IllegalArgumentException | MalformedURLException e) {

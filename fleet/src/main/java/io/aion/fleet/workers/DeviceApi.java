@@ -93,7 +93,9 @@ public final class DeviceApi implements HealthSource {
         Map<String, String> headers = new HashMap<>(call.headers());
         headers.keySet().retainAll(REQUEST_HEADERS);
         headers.put("Authorization", call.operator() ? token.authorization() : token.viewerAuthorization());
-        return new ServiceClient(timeout).streaming(timeout).send(call.method(), url + call.path(), headers, call.body());
+        return new ServiceClient(timeout)
+                .streaming(timeout)
+                .send(call.method(), url + call.path(), headers, call.body());
     }
 
     /** Reads a body, and stops once it exceeds the limit. */

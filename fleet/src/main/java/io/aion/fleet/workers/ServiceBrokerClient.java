@@ -87,7 +87,8 @@ public final class ServiceBrokerClient {
         return call(method, path, Map.of("Content-Type", "application/json"), json);
     }
 
-    private JsonNode call(String method, String path, Map<String, String> ownHeaders, byte[] content) throws IOException, InterruptedException {
+    private JsonNode call(String method, String path, Map<String, String> ownHeaders, byte[] content)
+            throws IOException, InterruptedException {
         if (url.isEmpty()) {
             throw new IOException("aion.send-anything.broker-url is empty");
         }

@@ -149,8 +149,7 @@ final class ManagementApi implements AutoCloseable {
             String body = status == UNAUTHORIZED
                     ? "access refused, for a missing permission or a reserved name; RabbitMQ's log has the cause"
                     : new String(response.body().readAllBytes(), StandardCharsets.UTF_8);
-            String reason = "RabbitMQ's management API answered " + status + " to " + method + " " + path + ": "
-                    + body;
+            String reason = "RabbitMQ's management API answered " + status + " to " + method + " " + path + ": " + body;
             throw status < SERVER_ERROR ? new ManagementRefusedException(reason) : new IOException(reason);
         }
     }

@@ -81,8 +81,10 @@ public final class OutputFeed implements AutoCloseable {
         if (address.isEmpty()) {
             return;
         }
-        ServiceClient client = new ServiceClient(IDLE_TIMEOUT).connectTimeout(CONNECT_TIMEOUT).streaming(IDLE_TIMEOUT);
-        try (ServiceResponse response = client.post(address.get() + OUTPUT_PATH, Map.of(), new ResumeRequest(readPositions))) {
+        ServiceClient client =
+                new ServiceClient(IDLE_TIMEOUT).connectTimeout(CONNECT_TIMEOUT).streaming(IDLE_TIMEOUT);
+        try (ServiceResponse response =
+                client.post(address.get() + OUTPUT_PATH, Map.of(), new ResumeRequest(readPositions))) {
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(response.orThrow().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !runner.isClosed(); line = lines.readLine()) {
