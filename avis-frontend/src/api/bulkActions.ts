@@ -1,4 +1,6 @@
-import { RequestError, errorMessage } from "./calls";
+import type { ParkedCounts } from "../model/parked";
+import { RequestError, dropOldestParked, errorMessage } from "./calls";
+import type { ParkedQueue } from "./records";
 
 export interface BulkResult {
   /** The number of kanban that this call resent or deleted. It excludes kanban that were already gone (404). */
@@ -16,12 +18,12 @@ export interface BulkResult {
  */
 export async function applyToEach(
   action: (id: string) => Promise<unknown>,
-  ids: readonly string[],
+  ids: Iterable<string> | AsyncIterable<string>,
   onRemoved: (id: string) => void,
   signal: AbortSignal,
 ): Promise<BulkResult> {
   const result: BulkResult = { removedCount: 0, lastError: "" };
-  for (const id of ids) {
+  for await (const id of ids) {
     if (signal.aborted) break;
     try {
       await action(id);
@@ -36,4 +38,30 @@ export async function applyToEach(
     }
   }
   return result;
+}
+
+/**
+ * Yields at most `total` ids from a list that shows only the oldest dead letters, and so reveals more as they leave. Yields each id once,
+ * because a resent kanban may fail again.
+ */
+export async function* idsInBatches(list: () => Promise<{ id: string }[]>, total: number) {
+  const seen = new Set<string>();
+  for (let previousSize = -1; seen.size > previousSize; ) {
+    previousSize = seen.size;
+    for (const { id } of await list()) if (seen.size < total && !seen.has(id) && seen.add(id)) yield id;
+  }
+}
+
+/** The number of dead letters that one request deletes, so that the user sees progress and can cancel. */
+const DROP_BATCH = 2_000;
+
+/** Deletes the counted dead letters of each microservice, but none that have arrived since. */
+export async function dropCounted(queue: ParkedQueue, counts: ParkedCounts, onProgress: (removedCount: number) => void, signal: AbortSignal): Promise<BulkResult> {
+  let removedCount = 0;
+  for (const [service, { count }] of Object.entries(counts)) {
+    for (let left = count; left > 0 && !signal.aborted; left -= DROP_BATCH) {
+      onProgress((removedCount += await dropOldestParked(queue, service, Math.min(left, DROP_BATCH))));
+    }
+  }
+  return { removedCount, lastError: "" };
 }

@@ -1,4 +1,5 @@
 import { parseExactly } from "../model/exactJson";
+import { serviceOf, type ParkedCounts } from "../model/parked";
 import { storedLanguage, wordsOf } from "../words";
 import { deviceUrl, isWorkerPath } from "./address";
 import { refreshUser, authHeaders, handleUnauthorized } from "./session";
@@ -188,12 +189,20 @@ export async function sendKanban(service: string, instanceNumber: number, connec
   return (await sendChange(`api/services/${encode(service)}/${instanceNumber}/kanban`, "POST", body)).json() as Promise<{ id: string; flow: string }>;
 }
 
-/** Fetches the dead letters: kanban that failed (`dead`) or matched no route (`unrouted`). */
-export const fetchParked = async (queue: ParkedQueue | "unrouted,dead") => (await fetchExactJson(`api/dead?queue=${queue}`)) as Parked[];
+/** Fetches the oldest dead letters, or with `newest` the newest: kanban that failed (`dead`) or matched no route (`unrouted`). */
+export async function fetchParked(queue: ParkedQueue | "unrouted,dead", filter: { service?: string; flow?: string; newest?: "true" } = {}) {
+  const parked = (await fetchExactJson(`api/dead?${new URLSearchParams({ ...filter, queue })}`)) as Parked[];
+  // A worker with release 0.2.0 ignores `service`.
+  return parked.filter((kanban) => filter.service === undefined || serviceOf(kanban) === filter.service);
+}
+
+/** Counts all dead letters of a queue by microservice. */
+export const countParked = async (queue: ParkedQueue) => (await fetchExactJson(`api/dead/by/service?queue=${queue}`)) as ParkedCounts;
 
 export const resendParked = (id: string): Promise<unknown> => sendChange(`api/dead/${encode(id)}/resend`, "POST");
 
 export const dropParked = (id: string): Promise<unknown> => sendChange(`api/dead/${encode(id)}`, "DELETE");
 
-/** Deletes all kanban in the queue, including unlisted ones, and returns their number. */
-export const dropAllParked = async (queue: ParkedQueue) => ((await (await sendChange(`api/dead?queue=${queue}`, "DELETE")).json()) as { count: number }).count;
+/** Deletes at most `count` of a microservice's oldest dead letters, and returns their number. */
+export const dropOldestParked = async (queue: ParkedQueue, service: string, count: number) =>
+  ((await (await sendChange(`api/dead/by/service?${new URLSearchParams({ queue, service, count: `${count}` })}`, "DELETE")).json()) as { count: number }).count;

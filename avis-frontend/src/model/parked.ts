@@ -12,8 +12,19 @@ export const withoutRemoved = <K extends { id: string }>(kanban: readonly K[], h
 /** Returns a dead letter's owner: the microservice that rejected or sent it. Falls back to its origin, `from`, if AION names no service. */
 export const ownerOf = ({ service, from }: { service: string; from: string }) => service || from;
 
-/** Returns the distinct owners, sorted by name. */
-export const ownersOf = (kanban: readonly { service: string; from: string }[]) => [...new Set(kanban.map(ownerOf))].sort();
+/** Returns the microservice for which AION counts a dead letter. It is empty if the sender is unknown. */
+export const serviceOf = ({ service, trail }: { service: string; trail: { service?: string } }) => service || (trail.service ?? "");
+
+/** The number of dead letters of each microservice. */
+export type ParkedCounts = Record<string, { count: number }>;
+
+/** Stands for a microservice in the counts, for the dead letters beyond what AION can hold. */
+export const UNREAD = "(not read yet)";
+
+export const totalOf = (counts: ParkedCounts) => Object.values(counts).reduce((sum, { count }) => sum + count, 0);
+
+export const countsOf = (kanban: readonly Parameters<typeof serviceOf>[0][]): ParkedCounts =>
+  Object.fromEntries([...new Set(kanban.map(serviceOf))].map((name) => [name, { count: kanban.filter((one) => serviceOf(one) === name).length }]));
 
 /** Matches the variable parts of a reason: ids and numbers. */
 const VARIABLE_PARTS = /\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{12,}\b|\d+(?:[.:]\d+)*/gi;
@@ -48,12 +59,6 @@ export function groupsByReason(kanban: readonly { service: string; from: string;
   }
   return [...groups.values()].sort((a, b) => b.count - a.count);
 }
-
-/** How far RabbitMQ's count, which may be a few seconds old, may exceed the length of a complete list. */
-const COUNT_TOLERANCE = 10;
-
-/** Returns whether AION has cut off a list of dead letters, which then holds only the oldest ones. */
-export const isTruncated = (brokerCount: number, length: number) => brokerCount > length + COUNT_TOLERANCE;
 
 /** Returns the plain-text stack trace that starts at `first`. It ends before the next line that names the kanban, which announces the dead letter. */
 export function plainStackTrace(first: Pick<LogLine, "id" | "number" | "text">, context: readonly (typeof first)[], kanbanId: string): string {

@@ -107,8 +107,7 @@ async function loadFleetFlow(flow: string, previous: LoadedFlow | undefined): Pr
 }
 
 async function loadFlow(flow: string): Promise<LoadedFlow> {
-  const [trace, dead, unrouted] = await Promise.all([api.fetchTrace(flow), api.fetchParked("dead"), api.fetchParked("unrouted")]);
-  const parked = [...dead, ...unrouted].filter(({ trail }) => trail.flow === flow);
+  const [trace, parked] = await Promise.all([api.fetchTrace(flow), api.fetchParked("unrouted,dead", { flow })]);
   if (!trace && parked.length === 0) await redirectToKanban(flow);
   return { trace, parked };
 }

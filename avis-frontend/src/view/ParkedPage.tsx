@@ -2,7 +2,7 @@ import { useState } from "react";
 import * as api from "../api/calls";
 import type { Parked, ParkedQueue } from "../api/records";
 import type { DeviceFacts } from "../model/headline";
-import { groupsByReason, isTruncated, ownersOf, ownerOf, reasonKeyOf, withoutRemoved } from "../model/parked";
+import { groupsByReason, reasonKeyOf, totalOf, UNREAD, withoutRemoved } from "../model/parked";
 import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { AllParkedButton } from "./AllParkedButton";
@@ -20,8 +20,6 @@ import { CauseText } from "./ServiceDiagnosis";
 const POLL_INTERVAL_MS = 3_000;
 /** Maximum number of kanban to show. Further ones appear as these are removed. */
 const MAX_ROWS = 100;
-/** Maximum age of RabbitMQ's message count. */
-const MAX_COUNT_AGE_MS = 10_000;
 
 /**
  * Lists the "parked" kanban with their reasons: those that a service failed to handle (`dead`), and those that matched no route
@@ -29,12 +27,12 @@ const MAX_COUNT_AGE_MS = 10_000;
  */
 export function ParkedPage({ facts, canEdit }: { facts: DeviceFacts | undefined; canEdit: boolean }) {
   const words = useWords();
-  const { lost = 0, dead = 0, unrouted = 0 } = facts ?? {};
+  const { lost = 0 } = facts ?? {};
   return (
     <div className="parked">
       {lost > 0 && <LostKanban count={lost} />}
-      <ParkedQueueSection queue="dead" brokerCount={dead} title={words.dead} description={words.deadHelp} canEdit={canEdit} />
-      <ParkedQueueSection queue="unrouted" brokerCount={unrouted} title={words.unroutedTitle} description={words.unroutedHelp} canEdit={canEdit} />
+      <ParkedQueueSection queue="dead" title={words.dead} description={words.deadHelp} canEdit={canEdit} />
+      <ParkedQueueSection queue="unrouted" title={words.unroutedTitle} description={words.unroutedHelp} canEdit={canEdit} />
     </div>
   );
 }
@@ -65,77 +63,68 @@ function LostKanban({ count }: { count: number }) {
 
 interface ParkedQueueProps {
   queue: ParkedQueue;
-  /** The message count reported by RabbitMQ, which may be a few seconds old. */
-  brokerCount: number;
   title: string;
   description: string;
   canEdit: boolean;
 }
 
-function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }: ParkedQueueProps) {
+function ParkedQueueSection({ queue, title, description, canEdit }: ParkedQueueProps) {
   const words = useWords();
   // The ids of the kanban just resent or dropped, each with the time until which outdated responses may still list that kanban.
   const [hiddenUntil, setHiddenUntil] = useState<ReadonlyMap<string, number>>(new Map());
   const [notice, setNotice] = useState("");
-  const { value, failure, receivedAt } = usePolled(queue, () => api.fetchParked(queue), POLL_INTERVAL_MS);
-  const parked = value && withoutRemoved(value, hiddenUntil, receivedAt ?? 0);
-  // A kanban's owner is the service that rejected or sent it. The list can be filtered by owner, and then by reason.
-  const owners = ownersOf(parked ?? []);
+  // The list can be filtered by service, and then by reason.
   const [selectedOwner, setSelectedOwner] = useState("");
+  const { value: allCounts } = usePolled(queue, () => api.countParked(queue), POLL_INTERVAL_MS);
+  const { [UNREAD]: unread, ...counts } = allCounts ?? {};
+  // Ignore the selected service once it has no parked kanban left.
+  const owner = selectedOwner in counts ? selectedOwner : "";
+  const { value, failure, receivedAt } = usePolled(`${queue} ${owner}`, () => api.fetchParked(queue, owner ? { service: owner } : {}), POLL_INTERVAL_MS);
+  const ownerKanban = value && withoutRemoved(value, hiddenUntil, receivedAt ?? 0);
   const [selectedReason, setSelectedReason] = useState("");
   const [resendController, setResendController] = useAbortController();
   const [dropController, setDropController] = useAbortController();
   const busy = resendController !== null || dropController !== null;
-  // Ignore the selected owner once it has no parked kanban left.
-  const owner = owners.includes(selectedOwner) ? selectedOwner : "";
-  const ownerKanban = owner ? parked?.filter((entry) => ownerOf(entry) === owner) : parked;
   const groups = groupsByReason(ownerKanban ?? []);
   const reason = groups.some(({ key }) => key === selectedReason) ? selectedReason : "";
   const kanban = reason ? ownerKanban?.filter((entry) => reasonKeyOf(entry) === reason) : ownerKanban;
-  const ids = kanban?.map(({ id }) => id) ?? [];
-  // AION limits the length of the list, so a much higher count means that the list is truncated. Right after a removal, RabbitMQ's count is
-  // still too high, so wait until the count is current.
-  const isCountCurrent = [...hiddenUntil.values()].every((until) => (receivedAt ?? 0) > until + MAX_COUNT_AGE_MS);
-  const isPartial = isCountCurrent && ids.length > 0 && isTruncated(brokerCount, value?.length ?? 0);
-  // For a truncated, unfiltered list, the count and "drop all" cover the whole queue.
-  const coversWholeQueue = isPartial && !owner && !reason;
+  const ownerCounts = Object.fromEntries(Object.entries(counts).filter(([name]) => !owner || name === owner));
+  const isPartial = Boolean(value?.length) && totalOf(ownerCounts) > (value?.length ?? 0);
+  // AION limits the length of the list. Without a selected reason, the count and the buttons also cover the rest.
+  const whole = isPartial && !reason ? { queue, counts: ownerCounts } : undefined;
+  const total = whole ? totalOf(ownerCounts) : (kanban?.length ?? 0);
+  const shownCount = Math.min(MAX_ROWS, kanban?.length ?? 0);
   const hide = (id: string) => setHiddenUntil((previous) => new Map(previous).set(id, Date.now() + POLL_INTERVAL_MS));
   const onRemoved = (id: string, text: string) => {
     hide(id);
     setNotice(text);
   };
-  const dropWholeQueue = async () => setNotice(words.queue.dropped(words.format.count(await api.dropAllParked(queue))));
+  const bulkProps = { kanban: kanban ?? [], whole, onRemoved: hide, onResult: setNotice };
   return (
     <section aria-label={title}>
       <h2>
-        {title} {kanban && kanban.length > 0 && <span className="quiet">{words.format.count(coversWholeQueue ? brokerCount : kanban.length)}</span>}
+        {title} {total > 0 && <span className="quiet">{words.format.count(total)}</span>}
       </h2>
       <p className="quiet">
-        {description} {isPartial && words.queue.onlyOldest(words.format.count(value?.length ?? 0))}
+        {description} {isPartial && words.queue.onlyOldest(words.format.count(value?.length ?? 0))} {unread && words.queue.unread(words.format.count(unread.count))}
       </p>
       {groups.some(({ count }) => count > 1) && <ParkedReasons groups={groups} selectedKey={reason} onSelect={setSelectedReason} disabled={busy} />}
       <div className="together">
-        {owners.length > 1 && (
+        {Object.keys(counts).length > 1 && (
           <label>
             {words.service}
             <select value={owner} disabled={busy} onChange={({ target }) => setSelectedOwner(target.value)}>
               <option value="">{words.any}</option>
-              {owners.map((name) => (
-                <option key={name}>{name}</option>
+              {Object.entries(counts).map(([name, { count }]) => (
+                <option key={name} value={name} disabled={!name}>{words.queue.share(escapeHidden(name), words.format.count(count))}</option>
               ))}
             </select>
           </label>
         )}
-        {canEdit && (ids.length > 1 || busy) && (
+        {canEdit && (total > 1 || busy) && (
           <span className="act" key={`${selectedOwner} ${selectedReason}`}>
-            {!dropController && <AllParkedButton action="send" ids={ids} onRemoved={hide} onResult={setNotice} controller={resendController} setController={setResendController} />}
-            {coversWholeQueue && !busy ? (
-              <ConfirmButton call={dropWholeQueue} onDone={() => ids.forEach(hide)} question={words.queue.confirmDropAll(words.format.count(brokerCount))} cancelLabel={words.disk.cancel}>
-                {words.queue.dropAll}
-              </ConfirmButton>
-            ) : (
-              !resendController && <AllParkedButton action="drop" ids={ids} onRemoved={hide} onResult={setNotice} controller={dropController} setController={setDropController} />
-            )}
+            {!dropController && <AllParkedButton action="send" {...bulkProps} controller={resendController} setController={setResendController} />}
+            {!resendController && <AllParkedButton action="drop" {...bulkProps} controller={dropController} setController={setDropController} />}
           </span>
         )}
       </div>
@@ -148,7 +137,7 @@ function ParkedQueueSection({ queue, brokerCount, title, description, canEdit }:
           <ParkedEntry key={entry.id} parked={entry} canEdit={canEdit} onRemoved={onRemoved} />
         ))}
       </ul>
-      {kanban && kanban.length > MAX_ROWS && <p className="quiet">{words.andMore(words.format.count(kanban.length - MAX_ROWS))}</p>}
+      {total > shownCount && <p className="quiet">{words.andMore(words.format.count(total - shownCount))}</p>}
     </section>
   );
 }

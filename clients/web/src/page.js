@@ -100,7 +100,7 @@ function connect(options = {}) {
   const topicFollowers = new Set();
   /** @type {Map<string, (answer: Kanban | null) => void>} */
   const pendingAsks = new Map();
-  /** @type {Set<{ listener: (show: Show) => void }>} */
+  /** @type {Set<{ listener: (show: Show) => void, brief?: boolean }>} */
   const showFollowers = new Set();
   /** @type {Set<(status: Status) => void>} */
   const statusListeners = new Set();
@@ -157,7 +157,8 @@ function connect(options = {}) {
       if (socket?.readyState !== WebSocket.OPEN) return;
       const subscriptions = { services: [...serviceFollowers].map((follower) => follower.service), topics: [...topicFollowers].map((follower) => follower.topic), flows: [...pendingAsks.keys()] };
       const latest = [...serviceFollowers].flatMap((follower) => (follower.latest ? [follower.service] : []));
-      socket.send(JSON.stringify({ session, position, round, latest, show: showFollowers.size > 0, ...subscriptions }));
+      const allAlarms = [...showFollowers].some((follower) => !follower.brief);
+      socket.send(JSON.stringify({ session, position, round, latest, show: showFollowers.size > 0, allAlarms, ...subscriptions }));
     });
   }
 
@@ -231,7 +232,8 @@ function connect(options = {}) {
       if (options.deviceClock) show.now = message.now;
       if (message.operator) show.operator = true;
       if (message.mayShelve) show.mayShelve = true;
-      showFollowers.forEach((follower) => callSafely(() => follower.listener(show)));
+      // An update that omits alarms may still arrive after a listener has asked for all.
+      showFollowers.forEach((follower) => (follower.brief || show.omittedUnseen === undefined) && callSafely(() => follower.listener(show)));
     } else if (message.type === "static") {
       topicFollowers.forEach((follower) => follower.topic === message.topic && callSafely(() => follower.listener(message.entries)));
     } else if (message.type === "answer") {
@@ -340,9 +342,9 @@ function connect(options = {}) {
       return toBrowserClock(curve, curve.to);
     },
     show: {
-      follow(listener) {
+      follow(listener, { brief = false } = {}) {
         round++;
-        return follow(showFollowers, { listener });
+        return follow(showFollowers, { listener, brief });
       },
       send: (index, value = "") => request("POST", `show/${index}`, encodeJson({ revision, value: String(value) })),
       sendFor: (index, thing, item, value = "") => request("POST", `show/${index}`, encodeJson({ revision, thing, item, value: String(value) })),

@@ -46,8 +46,8 @@ import org.springframework.util.unit.DataSize;
  * @param requestTimeout timeout of a request to RabbitMQ. The default is twice the 5 s after which RabbitMQ's own
  *     operations time out
  * @param deadHeld maximum number of dead letters per queue that the API shows at once
- * @param deadHeldBytes total memory for the dead letters that the API shows. Each queue is guaranteed an equal share,
- *     and at least one kanban. The default is a sixth of the service broker's smallest heap
+ * @param deadHeldBytes maximum total size of the dead letters that the API shows at once. Each queue gets an equal
+ *     share, and at least one kanban. The default keeps a list quick to load
  * @param kanbanAddr address of the gRPC gateway, which microservices get as {@code KANBAN_ADDR}
  * @param kanbanUrl HTTP address of the status-kanban service, which microservices get as {@code AION_KANBAN_URL} for
  *     static kanban (retained values). If it is set, the service broker also asks status-kanban which instances are

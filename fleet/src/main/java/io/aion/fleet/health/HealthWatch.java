@@ -57,8 +57,6 @@ public final class HealthWatch {
     private long checkedAtMs = -CHECK_INTERVAL.toMillis();
 
     private HealthFacts facts = HealthFacts.NONE;
-    /** The total number of dead letters when their details were last read; 0 if no details are cached. */
-    private long deadLettersAtLastRead;
 
     /**
      * Creates a watcher.
@@ -100,7 +98,7 @@ public final class HealthWatch {
      * Returns a result that is at most 2 s old, and runs a check if necessary.
      *
      * @param includeDeadLetters whether to group dead letters by microservice. That requires reading the dead letters,
-     *     which briefly hides them from other readers
+     *     which hides them from other readers
      */
     public synchronized WorkerHealth current(boolean includeDeadLetters) {
         WorkerHealth health = latestHealth;
@@ -174,29 +172,21 @@ public final class HealthWatch {
     }
 
     /**
-     * Returns the dead letters by microservice. Fetches them only if their total has changed, and only if the caller
-     * asks for them or an earlier check has fetched them. {@code uncountedMs} is null while RabbitMQ reports its queue
+     * Returns the dead letters by microservice. Fetches them only if the caller asks for them, or an earlier check has
+     * fetched them. {@code uncountedMs} is null while RabbitMQ reports its queue
      * lengths.
      */
     private Map<String, HealthFacts.ParkedCount> fetchDeadLetters(HealthFacts.Board board, boolean includeDeadLetters) {
         if (board.uncountedMs() == null && board.parked() == 0) {
-            // The total is 0, so do not fetch the list. The list could contain dead letters that the total does not
-            // count yet. If those were then deleted, the total would never change, and the cached list would stay
-            // outdated.
-            deadLettersAtLastRead = 0;
             return Map.of();
         }
-        if (board.uncountedMs() != null
-                || board.parked() == deadLettersAtLastRead
-                || (!includeDeadLetters && deadLettersAtLastRead == 0)) {
+        if (board.uncountedMs() != null || (!includeDeadLetters && facts.parked().isEmpty())) {
             return facts.parked();
         }
         try {
-            Map<String, HealthFacts.ParkedCount> deadLetters = JsonMapper.shared()
+            return JsonMapper.shared()
                     .readerForMapOf(HealthFacts.ParkedCount.class)
                     .readValue(api.get("/api/dead/by/service", TIMEOUT));
-            deadLettersAtLastRead = board.parked();
-            return deadLetters;
         } catch (IOException | JacksonException _) {
             // The total from the live status raises an alert even without the details.
             return facts.parked();

@@ -8,8 +8,8 @@ import io.aion.spring.ProblemException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,30 +39,40 @@ public final class DeadController {
      *
      * @param queue {@code dead}, {@code unrouted}, or both separated by a comma
      * @param flow the flow ID to filter by; empty for all
+     * @param service the microservice to filter by, as {@code GET /api/dead/by/service} names it
+     * @param newest whether a list that exceeds its limits keeps the newest kanban instead
      */
     @GetMapping
     public List<ParkedKanban> list(
-            @RequestParam(defaultValue = "dead") String queue, @RequestParam(defaultValue = "") String flow)
+            @RequestParam(defaultValue = "dead") String queue,
+            @RequestParam(defaultValue = "") String flow,
+            @RequestParam(required = false) @Nullable String service,
+            @RequestParam(defaultValue = "false") boolean newest)
             throws IOException {
-        return deadLetters.listOfFlow(
-                flow,
-                Stream.of(queue.split(",", 2)).map(this::requireParkingQueue).toArray(String[]::new));
+        return deadLetters.list(new DeadLetters.Selection(parseQueues(queue), service, flow, newest));
     }
 
     /**
-     * Counts the parked kanban by microservice. A dead kanban counts for the microservice that failed on it, and an
-     * unrouted one for its sender. Only the oldest kanban of each queue are counted, as in {@link #list}.
+     * Counts all parked kanban by microservice. A dead kanban counts for the microservice that failed on it, and an
+     * unrouted one for its sender. Kanban beyond what AION can hold count as {@code (not read yet)}.
+     *
+     * @param queue {@code dead}, {@code unrouted}, or both separated by a comma
      */
     @GetMapping("/by/service")
-    public Map<String, HealthFacts.ParkedCount> byService() throws IOException {
-        Map<String, HealthFacts.ParkedCount> counts = new TreeMap<>();
-        for (ParkedKanban kanban : list("unrouted,dead", "")) {
-            counts.merge(
-                    kanban.service().isEmpty() ? kanban.trail().service() : kanban.service(),
-                    new HealthFacts.ParkedCount(1, kanban.reason()),
-                    (earlier, later) -> new HealthFacts.ParkedCount(earlier.count() + 1, later.reason()));
-        }
-        return counts;
+    public Map<String, HealthFacts.ParkedCount> byService(@RequestParam(defaultValue = "unrouted,dead") String queue)
+            throws IOException {
+        return deadLetters.countByService(parseQueues(queue));
+    }
+
+    /**
+     * Deletes a microservice's oldest parked kanban.
+     *
+     * @param count the maximum number to delete, so that kanban that arrived after they were counted stay
+     */
+    @DeleteMapping("/by/service")
+    public DropResponse dropOfService(@RequestParam String queue, @RequestParam String service, @RequestParam int count)
+            throws IOException {
+        return new DropResponse(deadLetters.dropAll(requireParkingQueue(queue), service, Math.max(0, count)));
     }
 
     /**
@@ -71,7 +81,7 @@ public final class DeadController {
      */
     @DeleteMapping
     public DropResponse dropAll(@RequestParam(defaultValue = "") String queue) throws IOException {
-        return new DropResponse(deadLetters.dropAll(requireParkingQueue(queue)));
+        return new DropResponse(deadLetters.dropAll(requireParkingQueue(queue), null, Integer.MAX_VALUE));
     }
 
     /** Returns one parked kanban and the reason why it was parked. */
@@ -93,6 +103,10 @@ public final class DeadController {
         if (!deadLetters.drop(id)) {
             throw notFound(id);
         }
+    }
+
+    private List<String> parseQueues(String names) {
+        return Stream.of(names.split(",", 2)).map(this::requireParkingQueue).toList();
     }
 
     private String requireParkingQueue(String queue) {

@@ -5,12 +5,10 @@ import io.aion.broker.dead.ParkedKanban;
 import io.aion.kanban.Trail;
 import io.aion.spring.erase.ErasureCriteria;
 import io.aion.spring.erase.ErasureResponse;
-import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -41,15 +39,9 @@ public final class ParkedErasureController {
         long previousCount;
         do {
             previousCount = erasedCount;
-            for (String queue : List.of(Names.DEAD, Names.UNROUTED)) {
-                for (ParkedKanban parked : deadLetters.list(queue)) {
-                    if (matches(matcher, ids, parked) && (request.dryRun() || deadLetters.erase(parked.id()))) {
-                        erasedCount++;
-                    }
-                }
-            }
-            // list() returns only the oldest kanban of each queue, up to a limit. Erasing some of them may reveal more.
-        } while (erasedCount > previousCount && !request.dryRun());
+            erasedCount += deadLetters.erase(parked -> matches(matcher, ids, parked), request.dryRun());
+            // Erasing may make room for kanban that were not read yet.
+        } while (erasedCount > previousCount && deadLetters.hasMore() && !request.dryRun());
         return new ErasureResponse(
                 erasedCount,
                 deadLetters.hasMore()

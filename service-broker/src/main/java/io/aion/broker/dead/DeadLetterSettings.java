@@ -1,13 +1,16 @@
 package io.aion.broker.dead;
 
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Limits on the dead-lettered or unrouted kanban (messages) that are held in memory for inspection.
+ * Limits on inspecting dead-lettered or unrouted kanban (messages).
  *
- * @param maxMessages the maximum number of kanban per queue
- * @param maxTotalBytes the maximum total size of the kanban of all queues. Even if other queues have used it up, each
- *     queue may hold an equal share of this size, and at least one kanban
+ * @param maxMessages the maximum number of kanban per queue in one list
+ * @param maxTotalBytes the maximum size of the bodies in one list. Each queue gets an equal share, and lists at least
+ *     one kanban
+ * @param maxHeldBytes the size of a queue's bodies at which no further ones are read
+ * @param folder where the temporary copies are kept
  * @param confirmTimeout the maximum wait for a publisher confirm
  */
-public record DeadLetterSettings(int maxMessages, long maxTotalBytes, Duration confirmTimeout) {}
+public record DeadLetterSettings(int maxMessages, long maxTotalBytes, long maxHeldBytes, Path folder, Duration confirmTimeout) {}

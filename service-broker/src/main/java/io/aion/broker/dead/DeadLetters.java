@@ -1,22 +1,29 @@
 package io.aion.broker.dead;
 
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.GetResponse;
+import io.aion.broker.dead.ParkedConsumer.Letter;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.ManualAction;
 import io.aion.services.ServicesFile;
+import io.aion.spring.HealthFacts.ParkedCount;
 import io.aion.topology.Names;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +34,15 @@ import org.slf4j.LoggerFactory;
  * Lists, resends and drops parked kanban: messages that failed (the queue {@code dead}) or had no route
  * ({@code unrouted}). This includes the {@code dead} queues of the other virtual hosts that services.yml names.
  *
- * <p>To show messages, this class fetches them and <em>holds</em> them unacknowledged. It connects on first use, and
- * handles one call at a time.
+ * <p>This class reads each message once and <em>holds</em> it unacknowledged, so that a later call reads only new
+ * arrivals. It connects on first use, and handles one call at a time.
  */
 public final class DeadLetters implements AutoCloseable {
 
+    /** Stands for a microservice in {@link #countByService}. It is not a valid name of one. */
+    public static final String UNREAD = "(not read yet)";
+
+    private static final List<String> ALL_QUEUES = List.of(Names.DEAD, Names.UNROUTED);
     private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
 
     private final ParkedConnections connections;
@@ -68,57 +79,82 @@ public final class DeadLetters implements AutoCloseable {
         this.services = services;
         this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
         this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
-        add(new ParkedQueue(ownVirtualHost, Names.DEAD));
-        add(new ParkedQueue(ownVirtualHost, Names.UNROUTED));
     }
 
     /** Returns whether the name is that of a queue for parked kanban. */
     public boolean isParkingQueue(String queue) {
-        return queue.equals(Names.DEAD) || queue.equals(Names.UNROUTED);
+        return ALL_QUEUES.contains(queue);
+    }
+
+    /** Returns the oldest kanban of the named queues; see {@link #list(Selection)}. */
+    public List<ParkedKanban> list(String... queueNames) throws IOException {
+        return list(new Selection(List.of(queueNames), null, "", false));
     }
 
     /**
-     * Returns the oldest kanban of the named queues in each virtual host, within the limits of
-     * {@link DeadLetterSettings}. Newer kanban appear once the listed ones are removed.
+     * Which kanban to list.
      *
-     * <p>The list decodes a kanban at each access. Do not copy it, because decoded kanban can take many times the
-     * memory that the limits allow.
+     * @param queues the names of the queues, which apply to each virtual host
+     * @param service the microservice, as in {@link #countByService}; null for all
+     * @param flow the flow ID; empty for all
+     * @param isNewest whether a list that exceeds its limits keeps the newest kanban instead of the oldest
+     */
+    public record Selection(List<String> queues, @Nullable String service, String flow, boolean isNewest) {}
+
+    /**
+     * Returns the selected kanban within the limits of {@link DeadLetterSettings}, each queue's oldest first.
+     *
+     * <p>The list reads and decodes a kanban at each access. Do not copy it, because decoded kanban can take many times
+     * the memory that the limits allow.
      *
      * @throws IOException if AION's own virtual host can't be read; other unreadable virtual hosts are logged and
      *     skipped
      */
-    public List<ParkedKanban> list(String... queueNames) throws IOException {
-        return listOfFlow("", queueNames);
-    }
-
-    /** Like {@link #list}, but returns only the kanban of one flow, unless {@code flow} is empty. */
-    public synchronized List<ParkedKanban> listOfFlow(String flow, String... queueNames) throws IOException {
-        List<LocatedMessage> messages = new ArrayList<>();
-        for (String name : queueNames) {
-            for (ParkedQueue source : refreshQueues()) {
-                if (source.name().equals(name)) {
-                    fetch(source).forEach(heldMessage -> messages.add(new LocatedMessage(source, heldMessage)));
+    public synchronized List<ParkedKanban> list(Selection selection) throws IOException {
+        List<HeldQueue> selected = refresh(selection.queues());
+        List<Located> listed = new ArrayList<>();
+        for (HeldQueue queue : selected) {
+            int start = listed.size();
+            long bytes = 0;
+            for (Located letter : select(queue, selection, settings.maxMessages())) {
+                listed.add(selection.isNewest() ? start : listed.size(), letter);
+                bytes += letter.letter().bodyBytes();
+                if (bytes >= settings.maxTotalBytes() / selected.size()) {
+                    break;
                 }
             }
         }
-        messages.removeIf(
-                message -> !flow.isEmpty() && !decode(message).trail().flow().equals(flow));
         return new AbstractList<>() {
             @Override
             public ParkedKanban get(int index) {
-                return decode(messages.get(index));
+                return decode(listed.get(index));
             }
 
             @Override
             public int size() {
-                return messages.size();
+                return listed.size();
             }
         };
     }
 
-    /** Returns whether more kanban may be parked than {@link #list} shows. */
-    public synchronized boolean hasMore() {
-        return queues.values().stream().anyMatch(HeldQueue::isFull);
+    /**
+     * Counts the kanban of the named queues by the microservice that failed on them, or else by their sender. The reason
+     * is that of the newest kanban in the last queue that has any. Kanban beyond the limits count as {@link #UNREAD}.
+     */
+    public synchronized Map<String, ParkedCount> countByService(List<String> queueNames) throws IOException {
+        Map<String, ParkedCount> counts = new TreeMap<>();
+        BinaryOperator<ParkedCount> sum = (a, b) -> new ParkedCount(a.count() + b.count(), b.reason());
+        for (HeldQueue queue : refresh(queueNames)) {
+            queue.byService.forEach((service, letters) -> {
+                String reason = decode(new Located(queue, letters.lastEntry().getValue())).reason();
+                counts.merge(service, new ParkedCount(letters.size(), reason), sum);
+            });
+            if (queue.unreadCount > 0) {
+                String reason = "there are too many dead letters; AION reads these after you resend or drop others";
+                counts.merge(UNREAD, new ParkedCount(queue.unreadCount, reason), sum);
+            }
+        }
+        return counts;
     }
 
     /** Finds a parked kanban in any of the queues. */
@@ -135,63 +171,72 @@ public final class DeadLetters implements AutoCloseable {
      * @throws ResendException if the destination does not accept the kanban; it then stays parked
      */
     public synchronized Optional<String> resend(String id) throws IOException, ResendException {
-        Optional<LocatedMessage> located = find(id);
-        if (located.isEmpty()) {
+        if (!(find(id).orElse(null) instanceof Located located)) {
             return Optional.empty();
         }
-        HeldQueue.HeldMessage heldMessage = located.get().heldMessage();
+        GetResponse message = located.read();
         Instant now = clock.instant();
-        String destination = resender.publish(located.get().queue(), heldMessage.message());
-        actionLog.write(ManualAction.SENT_AGAIN, heldMessage.message().getProps(), now);
-        heldQueue(located.get().queue()).acknowledge(heldMessage);
-        KanbanLogLine.withIds(log.atInfo(), heldMessage.message().getProps())
-                .log(
-                        "resent kanban {} from {} to {}",
-                        id,
-                        describe(located.get().queue()),
-                        destination);
+        String destination = resender.publish(located.queue().source, message);
+        actionLog.write(ManualAction.SENT_AGAIN, message.getProps(), now);
+        located.queue().remove(located.letter());
+        KanbanLogLine.withIds(log.atInfo(), message.getProps())
+                .log("resent kanban {} from {} to {}", id, describe(located.queue()), destination);
         return Optional.of(destination);
     }
 
     /** Deletes a parked kanban permanently and returns whether it existed. */
-    public boolean drop(String id) throws IOException {
-        return drop(id, true);
-    }
-
-    /**
-     * Deletes a parked kanban without recording the deletion in the kanban log. This serves an erasure request, which
-     * deletes the kanban's flow from that log too.
-     */
-    public boolean erase(String id) throws IOException {
-        return drop(id, false);
-    }
-
-    private synchronized boolean drop(String id, boolean shouldRecord) throws IOException {
-        Optional<LocatedMessage> located = find(id);
-        if (located.isEmpty()) {
+    public synchronized boolean drop(String id) throws IOException {
+        if (!(find(id).orElse(null) instanceof Located located)) {
             return false;
         }
-        heldQueue(located.get().queue()).acknowledge(located.get().heldMessage());
-        if (shouldRecord) {
-            actionLog.write(
-                    ManualAction.DROPPED, located.get().heldMessage().message().getProps(), clock.instant());
-        }
-        KanbanLogLine.withIds(
-                        log.atInfo(), located.get().heldMessage().message().getProps())
-                .log("dropped kanban {} of {}", id, describe(located.get().queue()));
+        KanbanLogLine.withIds(log.atInfo(), drop(located)).log("dropped kanban {} of {}", id, describe(located.queue()));
         return true;
     }
 
-    /** Deletes all kanban of a queue, including those beyond the limits of {@link #list}, and returns their number. */
-    public synchronized int dropAll(String queue) throws IOException {
+    /**
+     * Deletes a queue's oldest kanban, records that in each one's flow, and returns their number.
+     *
+     * @param service the microservice, as in {@link #countByService}; null for all
+     * @param limit the maximum number to delete
+     */
+    public synchronized int dropAll(String queueName, @Nullable String service, int limit) throws IOException {
         int count = 0;
-        for (ParkedQueue source : refreshQueues()) {
-            count += source.name().equals(queue)
-                    ? heldQueue(source).dropAll(() -> connections.openChannel(source.virtualHost()))
-                    : 0;
-        }
-        log.info("dropped all {} kanban of {}", count, queue);
+        List<HeldQueue> selected;
+        do {
+            selected = refresh(List.of(queueName));
+            for (HeldQueue queue : selected) {
+                for (Located located : select(queue, new Selection(List.of(), service, "", false), limit - count)) {
+                    drop(located);
+                    count++;
+                }
+            }
+        } while (service == null && count < limit && selected.stream().anyMatch(queue -> queue.unreadCount > 0));
+        log.info("dropped {} kanban of {} from {}", count, service == null ? "all microservices" : service, queueName);
         return count;
+    }
+
+    /**
+     * Deletes the matching kanban of all queues without recording that in the kanban log, and returns their number.
+     * This serves an erasure request, which deletes their flows from that log too. A dry run only counts them.
+     */
+    public synchronized long erase(Predicate<ParkedKanban> filter, boolean isDryRun) throws IOException {
+        long count = 0;
+        for (HeldQueue queue : refresh(ALL_QUEUES)) {
+            for (Located located : select(queue, new Selection(ALL_QUEUES, null, "", false), Integer.MAX_VALUE)) {
+                if (filter.test(decode(located))) {
+                    count++;
+                    if (!isDryRun) {
+                        queue.remove(located.letter());
+                    }
+                }
+            }
+        }
+        return count;
+    }
+
+    /** Returns whether the last call left kanban unread, because a limit is reached. */
+    public synchronized boolean hasMore() {
+        return queues.values().stream().anyMatch(queue -> queue.unreadCount > 0);
     }
 
     /** Requeues all held messages, so that another service broker can list them. */
@@ -205,84 +250,88 @@ public final class DeadLetters implements AutoCloseable {
         connections.close();
     }
 
-    private record LocatedMessage(ParkedQueue queue, HeldQueue.HeldMessage heldMessage) {}
-
-    private ParkedKanban decode(LocatedMessage located) {
-        return ParkedReader.read(
-                located.queue().virtualHost(), located.queue().name(), located.heldMessage(), masker, services, clock);
-    }
-
-    private Optional<LocatedMessage> find(String id) throws IOException {
-        for (ParkedQueue source : refreshQueues()) {
-            fetch(source);
-            HeldQueue.@Nullable HeldMessage heldMessage = heldQueue(source).find(id);
-            if (heldMessage != null) {
-                return Optional.of(new LocatedMessage(source, heldMessage));
-            }
+    private record Located(HeldQueue queue, Letter letter, ParkedCopies copies) {
+        Located(HeldQueue queue, Letter letter) {
+            this(queue, letter, queue.copies());
         }
-        return Optional.empty();
-    }
 
-    /**
-     * Updates the set of queues and returns it, with AION's own queues first. Releases the queues of virtual hosts that
-     * AION no longer manages.
-     */
-    private List<ParkedQueue> refreshQueues() {
-        Set<String> virtualHosts = otherVirtualHosts.get();
-        for (ParkedQueue source : List.copyOf(queues.keySet())) {
-            if (!source.virtualHost().equals(ownVirtualHost) && !virtualHosts.contains(source.virtualHost())) {
-                heldQueue(source).release();
-                queues.remove(source);
-                connections.close(source.virtualHost());
-            }
+        GetResponse read() throws IOException {
+            return copies.read(letter.offset(), letter.length());
         }
-        virtualHosts.stream()
-                .sorted()
-                .map(host -> new ParkedQueue(host, Names.DEAD))
-                .forEach(this::add);
-        return List.copyOf(queues.keySet());
     }
 
-    private void add(ParkedQueue queue) {
-        queues.computeIfAbsent(
-                queue,
-                added -> new HeldQueue(added.name(), settings, this::hasCapacity, id -> isHeldElsewhere(added, id)));
+    /** Returns at most {@code limit} of a queue's selected letters, starting with the oldest or the newest. */
+    private List<Located> select(HeldQueue queue, Selection selection, int limit) {
+        String flow = selection.flow();
+        return queue.byService.entrySet().stream()
+                .filter(entry -> selection.service() == null || entry.getKey().equals(selection.service()))
+                .map(entry -> selection.isNewest() ? entry.getValue().reversed() : entry.getValue())
+                .flatMap(letters -> letters.values().stream()
+                        .filter(letter -> flow.isEmpty() || letter.flowHash() == flow.hashCode())
+                        .limit(limit))
+                .sorted(Comparator.comparingLong(letter -> selection.isNewest() ? -letter.tag() : letter.tag()))
+                .limit(limit)
+                .map(letter -> new Located(queue, letter))
+                .filter(located -> flow.isEmpty() || decode(located).trail().flow().equals(flow))
+                .toList();
     }
 
-    /**
-     * Returns whether a queue that already holds this many bytes may fetch more. Each queue has a guaranteed share of
-     * the total limit, so that one large queue can't keep the others from being listed.
-     */
-    private boolean hasCapacity(long bytes) {
-        return bytes < settings.maxTotalBytes() / queues.size()
-                || queues.values().stream().mapToLong(HeldQueue::heldBytes).sum() < settings.maxTotalBytes();
+    private AMQP.BasicProperties drop(Located located) throws IOException {
+        AMQP.BasicProperties properties = located.read().getProps();
+        located.queue().remove(located.letter());
+        actionLog.write(ManualAction.DROPPED, properties, clock.instant());
+        return properties;
     }
 
-    private Collection<HeldQueue.HeldMessage> fetch(ParkedQueue queue) throws IOException {
+    private ParkedKanban decode(Located located) {
         try {
-            return heldQueue(queue).fetch(() -> connections.openChannel(queue.virtualHost()));
+            return ParkedReader.read(located.queue().source, located.letter().id(), located.read(), masker, services, clock);
         } catch (IOException e) {
-            if (queue.virtualHost().equals(ownVirtualHost)) {
-                throw e;
-            }
-            log.warn("{} is not shown: {}", describe(queue), e.getMessage());
-            return List.of();
+            throw new UncheckedIOException("could not read the copy of a dead letter; try again", e);
         }
     }
 
-    private String describe(ParkedQueue queue) {
-        return queue.virtualHost().equals(ownVirtualHost)
-                ? queue.name()
-                : queue.name() + " of the virtual host " + queue.virtualHost();
+    private Optional<Located> find(String id) throws IOException {
+        return refresh(ALL_QUEUES).stream()
+                .flatMap(queue -> queue.find(id).map(letter -> new Located(queue, letter)).stream())
+                .findFirst();
     }
 
-    private boolean isHeldElsewhere(ParkedQueue queue, String id) {
-        return queues.entrySet().stream()
-                .anyMatch(other ->
-                        !other.getKey().equals(queue) && other.getValue().find(id) != null);
+    /**
+     * Reads the new messages of the named queues, and returns the queues that could be read, with AION's own first.
+     * Releases the queues of virtual hosts that AION no longer manages.
+     */
+    private List<HeldQueue> refresh(List<String> queueNames) throws IOException {
+        List<ParkedQueue> sources = new ArrayList<>();
+        ALL_QUEUES.forEach(name -> sources.add(new ParkedQueue(ownVirtualHost, name)));
+        otherVirtualHosts.get().stream().sorted().forEach(host -> sources.add(new ParkedQueue(host, Names.DEAD)));
+        for (HeldQueue queue : List.copyOf(queues.values())) {
+            if (!sources.contains(queue.source)) {
+                queue.release();
+                queues.remove(queue.source);
+                connections.close(queue.source.virtualHost());
+            }
+        }
+        sources.removeIf(source -> !queueNames.contains(source.name()));
+        sources.sort(Comparator.comparing(source -> queueNames.indexOf(source.name())));
+        List<HeldQueue> readable = new ArrayList<>();
+        for (ParkedQueue source : sources) {
+            HeldQueue queue = queues.computeIfAbsent(source, _ -> new HeldQueue(source, connections, settings, clock));
+            try {
+                queue.refresh(id -> queues.values().stream().anyMatch(other -> other.find(id).isPresent()));
+                readable.add(queue);
+            } catch (IOException e) {
+                if (source.virtualHost().equals(ownVirtualHost)) {
+                    throw e;
+                }
+                log.warn("{} is not shown: {}", describe(queue), e.getMessage());
+            }
+        }
+        return readable;
     }
 
-    private HeldQueue heldQueue(ParkedQueue queue) {
-        return Objects.requireNonNull(queues.get(queue), () -> describe(queue));
+    private String describe(HeldQueue queue) {
+        String host = queue.source.virtualHost();
+        return queue.source.name() + (host.equals(ownVirtualHost) ? "" : " of the virtual host " + host);
     }
 }

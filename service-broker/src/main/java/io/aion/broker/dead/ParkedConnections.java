@@ -33,7 +33,10 @@ final class ParkedConnections implements AutoCloseable {
     private CachingConnectionFactory createConnectionFactory(String virtualHost) {
         ConnectionFactory factory = address.connections();
         factory.setVirtualHost(virtualHost);
-        return RabbitConnections.createFactory(factory, "dead letters", timeout);
+        CachingConnectionFactory result = RabbitConnections.createFactory(factory, "dead letters", timeout);
+        // Handle deliveries on the thread that reads the socket, so that they can't pile up in the heap.
+        result.setExecutor(Runnable::run);
+        return result;
     }
 
     void close(String virtualHost) {

@@ -2,6 +2,7 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
@@ -30,18 +31,18 @@ final class ParkedReader {
     private ParkedReader() {}
 
     static ParkedKanban read(
-            String virtualHost,
-            String queue,
-            HeldQueue.HeldMessage heldMessage,
+            ParkedQueue queue,
+            String id,
+            GetResponse message,
             UnaryOperator<String> masker,
             Supplier<ServicesFile> services,
             Clock clock) {
-        AMQP.BasicProperties properties = heldMessage.message().getProps();
+        AMQP.BasicProperties properties = message.getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         DeadHeaders.FailureInfo failure = DeadHeaders.read(headers);
-        Envelope envelope = heldMessage.message().getEnvelope();
-        boolean isUnrouted = queue.equals(Names.UNROUTED);
-        byte[] body = heldMessage.message().getBody();
+        Envelope envelope = message.getEnvelope();
+        boolean isUnrouted = queue.isUnrouted();
+        byte[] body = message.getBody();
         @Nullable Kanban kanban = null;
         String decodeError = "";
         try {
@@ -52,9 +53,9 @@ final class ParkedReader {
         }
         String reason = isUnrouted ? unroutedReason(envelope, services.get()) : failure.reason();
         return new ParkedKanban(
-                heldMessage.id(),
-                virtualHost,
-                queue,
+                id,
+                queue.virtualHost(),
+                queue.name(),
                 masker.apply(reason.isEmpty() ? decodeError : reason),
                 isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : failure.queue(),
                 failure.service(),

@@ -7,8 +7,10 @@ import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.FleetResponses;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,6 +42,9 @@ abstract class DeadChangeCommand extends AionCommand {
             paramLabel = "QUEUE",
             description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
+
+    @Option(names = "--service", paramLabel = "NAME", description = "With --all: selects only this microservice's dead letters.")
+    private @Nullable String service;
 
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
@@ -74,9 +79,29 @@ abstract class DeadChangeCommand extends AionCommand {
     private ExitCode processAll(AionApi api) {
         Set<String> seenIds = new HashSet<>();
         int refusedCount = 0;
-        for (List<String> batch = fetchUnseenIds(api, seenIds);
+        Map<String, Long> counts = DeadQueue.count(api, queue, service);
+        if (!counts.isEmpty()) {
+            env().printErr("aionctl: selected " + DeadQueue.describe(counts));
+        }
+        // One microservice after the other, so that the refused kanban of one can't hide those of another.
+        for (String name : counts.isEmpty() ? Collections.singleton(service) : counts.keySet()) {
+            refusedCount += processAll(api, name, seenIds);
+        }
+        if (seenIds.isEmpty()) {
+            env().printErr("there are no dead letters");
+        }
+        if (refusedCount > 0) {
+            throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns the number of refused kanban. */
+    private int processAll(AionApi api, @Nullable String name, Set<String> seenIds) {
+        int refusedCount = 0;
+        for (List<String> batch = fetchUnseenIds(api, name, seenIds);
                 !batch.isEmpty();
-                batch = fetchUnseenIds(api, seenIds)) {
+                batch = fetchUnseenIds(api, name, seenIds)) {
             for (String id : batch) {
                 try {
                     env().println(id + " " + process(api, pathOf(id)));
@@ -89,18 +114,12 @@ abstract class DeadChangeCommand extends AionCommand {
                 }
             }
         }
-        if (seenIds.isEmpty()) {
-            env().printErr("there are no dead letters");
-        }
-        if (refusedCount > 0) {
-            throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
-        }
-        return ExitCode.OK;
+        return refusedCount;
     }
 
     /** Returns the ids of the dead letters that are not in {@code seenIds}, and adds them to that set. */
-    private List<String> fetchUnseenIds(AionApi api, Set<String> seenIds) {
-        return DeadQueue.list(api, queue).stream()
+    private List<String> fetchUnseenIds(AionApi api, @Nullable String name, Set<String> seenIds) {
+        return DeadQueue.list(api, queue, name).stream()
                 .map(letter -> letter.text("id"))
                 .filter(seenIds::add)
                 .toList();

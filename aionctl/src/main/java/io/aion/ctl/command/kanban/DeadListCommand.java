@@ -7,13 +7,14 @@ import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists dead letters. */
-@Command(name = "list", description = "Lists dead letters, without changing them. On a master, includes the workers.")
+@Command(name = "list", description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
 public final class DeadListCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
@@ -25,6 +26,9 @@ public final class DeadListCommand extends ShowCommand {
             description = "Lists only the dead letters in this queue, 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
+    @Option(names = "--service", paramLabel = "NAME", description = "Lists only this microservice's dead letters.")
+    private @Nullable String service;
+
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
 
@@ -32,11 +36,15 @@ public final class DeadListCommand extends ShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {
-        fleetResponses = deviceOption.queryFleet(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
-        return new Json.Arr(
-                fleetResponses.isEmpty()
-                        ? DeadQueue.list(deviceOption.targetApi(api), queue)
-                        : fleetResponses.items().toList());
+        fleetResponses = deviceOption.queryFleet(api, DeadQueue.listPath(DeadQueue.names(queue), service));
+        Map<String, Long> counts = DeadQueue.count(deviceOption.targetApi(api), queue, service);
+        List<Json> listed = fleetResponses.isEmpty()
+                ? DeadQueue.list(deviceOption.targetApi(api), queue, service)
+                : fleetResponses.items().filter(letter -> DeadQueue.belongsTo(letter, service)).toList();
+        if (counts.values().stream().mapToLong(Long::longValue).sum() > listed.size()) {
+            env().printErr("aionctl: only the oldest are listed; select with --service. There are " + DeadQueue.describe(counts));
+        }
+        return new Json.Arr(listed);
     }
 
     @Override

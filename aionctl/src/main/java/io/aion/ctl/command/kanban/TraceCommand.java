@@ -14,9 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -68,22 +65,16 @@ public final class TraceCommand extends ShowCommand {
         }
         AionApi api = deviceOption.targetApi(master);
         Json trace = LogLagNote.queryLog(api, "/api/trace/" + AionApi.urlEncode(flow));
-        return trace.with("parked", fetchDeadLetters(api, trace));
+        return trace.with("parked", fetchDeadLetters(api));
     }
 
     /**
      * Returns the flow's dead and unrouted kanban, which the API calls "parked". Reads them from the queues, because
      * the log does not record which kanban are parked. Returns {@code Json.NULL} if a request fails.
      */
-    private Json fetchDeadLetters(AionApi api, Json trace) {
-        Set<String> ids =
-                trace.items("hops").stream().map(hop -> hop.text("id")).collect(Collectors.toSet());
+    private Json fetchDeadLetters(AionApi api) {
         try {
-            return new Json.Arr(Stream.of("dead", "unrouted")
-                    .flatMap(queue -> api.get("/api/dead?queue=" + queue).items().stream())
-                    .filter(deadLetter -> deadLetter.text("trail", "flow").equals(flow)
-                            || ids.contains(deadLetter.text("trail", "id")))
-                    .toList());
+            return api.get("/api/dead?queue=dead,unrouted&flow=" + AionApi.urlEncode(flow));
         } catch (CommandFailedException e) {
             env().printErr("aionctl: could not check the dead-letter queue for kanban of this flow: " + e.getMessage());
             return Json.NULL;

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  * the page's dashboard ({@code show}). A position is a kanban's sequence number in the buffer of recent kanban. The
  * browser resumes from its last position after a reconnect.
  *
- * <p>The browser sends {@code {session, services, latest, topics, flows, show, position, round}}. To request its
+ * <p>The browser sends {@code {session, services, latest, topics, flows, show, allAlarms, position, round}}. To request its
  * topics, latest kanban and {@code show} again, the browser changes the number {@code round}. The browser receives
  * arrays of these messages:
  *
@@ -91,9 +91,9 @@ final class PageUpdates implements AutoCloseable {
         feed = pipeline.feed();
     }
 
-    /** Sends a frame, and blocks while the browser does not read. */
+    /** Sends a part of a frame, and blocks while the browser does not read. */
     interface FrameSender {
-        void send(String text) throws IOException;
+        void send(String text, boolean isLast) throws IOException;
     }
 
     /**
@@ -125,7 +125,7 @@ final class PageUpdates implements AutoCloseable {
         sendTopics(stringSet(request, "topics"), out);
         boolean hasSentKanban = isFeedUpToDate && sendKanban(request, out);
         if (request.path("show").asBoolean(false)) {
-            sendShow(role, isHeartbeat, out);
+            sendShow(show.currentJson(request.path("allAlarms").asBoolean(false)), role, isHeartbeat, out);
         }
         String newState = JsonMapper.shared()
                 .createObjectNode()
@@ -187,16 +187,16 @@ final class PageUpdates implements AutoCloseable {
      * Sends the state of the dashboard that the page's {@code show} setting defines, after a change or with a
      * heartbeat.
      */
-    private void sendShow(Optional<Role> role, boolean isHeartbeat, FrameSender out) throws IOException {
-        String json = show.currentJson();
+    private void sendShow(String json, Optional<Role> role, boolean isHeartbeat, FrameSender out) throws IOException {
         if (isHeartbeat || !json.equals(sentShowJson)) {
             sentShowJson = json;
             boolean isOperator = role.equals(Optional.of(Role.OPERATOR));
             boolean mayShelve = role.filter(Role::mayShelve).isPresent();
-            addToFrame(
-                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + isOperator + ",\"mayShelve\":"
-                            + mayShelve + ",\"show\":" + sentShowJson + "}",
-                    out);
+            flush(out);
+            // Send the shared JSON as a part of its own, so that it is not copied for each browser.
+            out.send("[{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + isOperator + ",\"mayShelve\":" + mayShelve + ",\"show\":", false);
+            out.send(json, false);
+            out.send("}]", true);
         }
     }
 
@@ -288,7 +288,7 @@ final class PageUpdates implements AutoCloseable {
             String text = frame.append(']').toString();
             frame.setLength(0);
             frame.trimToSize();
-            out.send(JsonText.escapeSurrogates(text));
+            out.send(JsonText.escapeSurrogates(text), true);
         }
     }
 

@@ -2,6 +2,7 @@ package io.aion.avis.userpages.show;
 
 import io.aion.avis.series.Curve;
 import io.aion.avis.signin.ProblemResponses;
+import io.aion.avis.userpages.followed.JsonText;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
@@ -41,7 +42,10 @@ public final class PageShow {
      */
     private final String revision;
 
-    private String cachedJson = "";
+    private String shortJson = "";
+    /** The JSON with all alarms, or empty until a browser asks for it. */
+    private String fullJson = "";
+
     private long cachedAtNanos = System.nanoTime() - CACHE_TIME.toNanos();
 
     public PageShow(UserPage page, Path dataDir, PipelineAccess pipeline, Clock clock) {
@@ -53,18 +57,28 @@ public final class PageShow {
         revision = Integer.toHexString(page.show().toString().hashCode());
     }
 
-    /** Returns the dashboard's state as JSON. Times refer to AION's clock. */
-    public synchronized String currentJson() {
+    /**
+     * Returns the dashboard's state as JSON that is safe to encode as UTF-8. Times refer to AION's clock. All browsers
+     * share the returned string, which may have megabytes, so do not copy it.
+     *
+     * @param hasAllAlarms whether tiles and rows list all their alarms, also in an {@link AlarmFlood}
+     */
+    public synchronized String currentJson(boolean hasAllAlarms) {
         // Start the background polling of alarms, or keep it running.
         pipeline.plant().keepAlive();
-        if (page.repeats().isEmpty() || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos()) {
-            cachedJson = new ShowJson(pipeline, controls, alarms, clock.millis())
+        if (page.repeats().isEmpty() || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos() || (hasAllAlarms && fullJson.isEmpty())) {
+            JsonNode dashboard = new ShowJson(pipeline, controls, alarms, clock.millis())
                     .render(page)
-                    .put("revision", revision)
-                    .toString();
+                    .put("revision", revision);
+            fullJson = hasAllAlarms ? encode(dashboard) : "";
+            shortJson = AlarmFlood.shorten(dashboard) || !hasAllAlarms ? encode(dashboard) : fullJson;
             cachedAtNanos = System.nanoTime();
         }
-        return cachedJson;
+        return hasAllAlarms ? fullJson : shortJson;
+    }
+
+    private static String encode(JsonNode dashboard) {
+        return JsonText.escapeSurrogates(dashboard.toString());
     }
 
     public ShowAlarms alarms() {

@@ -1,0 +1,209 @@
+package io.aion.broker.dead;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.TrailHeaders;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives each message of a dead-letter queue once, copies it to a file, and leaves it unacknowledged. RabbitMQ still
+ * counts such a message as queued, and requeues it when the channel closes.
+ *
+ * <p>One subscription can't hold a whole queue, because AMQP limits its prefetch count. A full subscription is
+ * therefore cancelled, and the next one starts. RabbitMQ requeues their messages in the original order, as long as
+ * there are at most 32 subscriptions with ascending tags. With {@code basic.get}, each message would count as one.
+ */
+final class ParkedConsumer extends DefaultConsumer {
+
+    private static final int MAX_PREFETCH = 10_000;
+    /** RabbitMQ loads all messages that it may deliver into its memory at once. */
+    private static final long PREFETCH_BYTES = 16 << 20;
+    /** A held message takes about 170 bytes of the heap. */
+    private static final long MAX_HELD = Math.min(250_000, Runtime.getRuntime().maxMemory() / 1_000);
+
+    /**
+     * What stays in memory of a held message.
+     *
+     * @param tag the delivery tag, which ascends in the order of the queue
+     * @param id the message ID, if any; in a {@link HeldQueue}, the unique ID in the API
+     * @param service the microservice that failed on it, or else its sender; empty if neither is known
+     * @param flowHash the hash code of its flow ID
+     * @param offset where its copy starts
+     * @param length the length of its copy
+     */
+    record Letter(long tag, String id, String service, int flowHash, long offset, int length, int bodyBytes) {
+        Letter withId(String newId) {
+            return new Letter(tag, newId, service, flowHash, offset, length, bodyBytes);
+        }
+    }
+
+    final ParkedCopies copies;
+    final Queue<Letter> arrivals = new ConcurrentLinkedQueue<>();
+
+    private final String queue;
+    private final DeadLetterSettings settings;
+    private final Clock clock;
+    private final AtomicLong heldBytes = new AtomicLong();
+    private volatile long receivedCount;
+    private volatile boolean wasCancelled;
+    private volatile @Nullable IOException writeFailure;
+    private volatile long writeFailedAtNanos;
+    private long removedCount;
+    private long removedLength;
+    private int subscriptionCount;
+    /** The current subscription's tag, or empty if there is none. */
+    private String subscription = "";
+    /** The {@link #receivedCount} at which the current subscription may be full. */
+    private long subscriptionEnd;
+
+    ParkedConsumer(ParkedCopies copies, Channel channel, String queue, DeadLetterSettings settings, Clock clock) {
+        super(channel);
+        this.copies = copies;
+        this.queue = queue;
+        this.settings = settings;
+        this.clock = clock;
+        // A message may arrive after its subscription was cancelled.
+        channel.setDefaultConsumer(this);
+    }
+
+    /** Receives the waiting messages, and returns the number of those that exceed the limits. */
+    synchronized int catchUp() throws IOException {
+        long expectedCount = 0;
+        long deadline = System.nanoTime() + settings.confirmTimeout().toNanos();
+        for (int ready = countReady();
+                (receivedCount < expectedCount || (ready > 0 && hasRoom())) && System.nanoTime() - deadline < 0;
+                ready = countReady()) {
+            if (ready > 0 && receivedCount >= subscriptionEnd && hasRoom()) {
+                expectedCount = receivedCount + ready;
+                subscribe();
+                expectedCount = Math.min(expectedCount, subscriptionEnd);
+                deadline = System.nanoTime() + settings.confirmTimeout().toNanos();
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        // The deliveries that were under way arrive before this reply.
+        int ready = countReady();
+        if (writeFailure instanceof IOException e) {
+            throw new IOException("could not copy the dead letters to " + settings.folder() + ": " + e.getMessage(), e);
+        }
+        return ready;
+    }
+
+    /** Runs on the connection's own thread, so it must not wait for RabbitMQ. */
+    @Override
+    public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+        var trail = TrailHeaders.read(properties, clock);
+        String failed = DeadHeaders.read(Objects.requireNonNullElse(properties.getHeaders(), Map.of()))
+                .service();
+        try {
+            arrivals.add(new Letter(
+                    envelope.getDeliveryTag(),
+                    Objects.requireNonNullElse(properties.getMessageId(), ""),
+                    (failed.isEmpty() ? trail.service() : failed).intern(),
+                    trail.flow().hashCode(),
+                    copies.size(),
+                    copies.append(envelope, properties, body),
+                    body.length));
+        } catch (IOException e) {
+            writeFailedAtNanos = System.nanoTime();
+            writeFailure = e;
+        }
+        receivedCount = envelope.getDeliveryTag();
+        // RabbitMQ's limit on the queue's size ignores unacknowledged messages, so it applies only once this stops.
+        long excess = heldBytes.addAndGet(body.length) - settings.maxHeldBytes();
+        if (excess >= 0 && excess < body.length) {
+            Thread.startVirtualThread(this::unsubscribe);
+        }
+    }
+
+    @Override
+    public void handleCancel(String tag) {
+        wasCancelled = true;
+    }
+
+    /** Acknowledges a message, which removes it from the queue. */
+    void remove(Letter letter) throws IOException {
+        if (!getChannel().isOpen()) {
+            throw new IOException(
+                    "could not remove the kanban from its queue, because the RabbitMQ channel was closed");
+        }
+        getChannel().basicAck(letter.tag(), false);
+        heldBytes.addAndGet(-letter.bodyBytes());
+        removedLength += letter.length();
+        removedCount++;
+    }
+
+    /**
+     * Returns whether the queue must be read anew: after a failure, or to free the copies of removed messages. A failed
+     * write is retried only after a minute, because each attempt counts towards the messages' delivery limit.
+     */
+    boolean isSpent() {
+        return !getChannel().isOpen()
+                || wasCancelled
+                || (removedCount > 0 && removedCount == receivedCount)
+                || removedLength > Math.max(settings.maxHeldBytes(), copies.size() / 2)
+                || (writeFailure != null && System.nanoTime() - writeFailedAtNanos > TimeUnit.MINUTES.toNanos(1));
+    }
+
+    /**
+     * Requeues all held messages at the head of the queue, in order. Since RabbitMQ 4.0, a nack does this without
+     * counting a failed delivery. In earlier versions, a nack moves the messages to the tail, so this method only
+     * closes the channel.
+     */
+    void release() {
+        unsubscribe();
+        Object version = getChannel().getConnection().getServerProperties().get("version");
+        try (Channel channel = getChannel()) {
+            copies.close();
+            if (!String.valueOf(version).startsWith("3.")) {
+                // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
+                channel.basicNack(0, true, true);
+            }
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            // The connection is closing anyway, which requeues the messages.
+        }
+    }
+
+    private boolean hasRoom() {
+        return receivedCount - removedCount < MAX_HELD && heldBytes.get() < settings.maxHeldBytes();
+    }
+
+    private int countReady() throws IOException {
+        return getChannel().queueDeclarePassive(queue).getMessageCount();
+    }
+
+    private void subscribe() throws IOException {
+        unsubscribe();
+        // The average size so far starts with one imagined message of 1 MB, so that the first batches are small.
+        int prefetch = Math.clamp(PREFETCH_BYTES * (receivedCount + 1) / (copies.size() + (1 << 20)), 1, MAX_PREFETCH);
+        subscriptionEnd = receivedCount + prefetch;
+        getChannel().basicQos(prefetch);
+        subscription = getChannel().basicConsume(queue, false, "aion-%09d".formatted(++subscriptionCount), this);
+    }
+
+    private synchronized void unsubscribe() {
+        try {
+            if (!subscription.isEmpty()) {
+                getChannel().basicCancel(subscription);
+            }
+        } catch (IOException | ShutdownSignalException e) {
+            wasCancelled = true;
+        }
+        subscription = "";
+        subscriptionEnd = 0;
+    }
+}

@@ -1,0 +1,64 @@
+package io.aion.broker.dead;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.GetResponse;
+import com.rabbitmq.client.impl.AMQImpl;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Copies of dead letters in a temporary file, because AMQP can't read a message in the middle of a queue. The file has
+ * no name, so it disappears when it is closed or the process dies. RabbitMQ keeps the originals.
+ */
+final class ParkedCopies {
+
+    /** Unlike a {@code FileChannel}, this stays open when a reader's thread is interrupted. */
+    private final RandomAccessFile file;
+
+    private volatile long size;
+
+    ParkedCopies(Path folder) throws IOException {
+        Path path = Files.createTempFile(folder, ".dead-letters", null);
+        file = new RandomAccessFile(path.toFile(), "rw");
+        Files.delete(path);
+    }
+
+    /** Returns the file's size in bytes, which is also the offset of the next copy. */
+    long size() {
+        return size;
+    }
+
+    /** Appends a copy, and returns its length in bytes. */
+    synchronized int append(Envelope envelope, AMQP.BasicProperties properties, byte[] body) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeUTF(envelope.getExchange());
+        out.writeUTF(envelope.getRoutingKey());
+        out.write(properties.toFrame(0, body.length).getPayload());
+        out.write(body);
+        file.seek(size);
+        file.write(bytes.toByteArray());
+        size = file.getFilePointer();
+        return bytes.size();
+    }
+
+    synchronized GetResponse read(long offset, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        file.seek(offset);
+        file.readFully(bytes);
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        Envelope envelope = new Envelope(0, false, in.readUTF(), in.readUTF());
+        return new GetResponse(envelope, (AMQP.BasicProperties) AMQImpl.readContentHeaderFrom(in), in.readAllBytes(), 0);
+    }
+
+    synchronized void close() throws IOException {
+        file.close();
+    }
+}
