@@ -58,10 +58,8 @@ class UnhealthyCommandsTest extends CommandTest {
     void traceReportsADeadLetterAndALaggingLog() {
         aion.on("GET /api/trace/f", 200, """
                 {"hops":[{"id":"f","service":"camera","parents":[]}]}""")
-                .on("GET /api/dead?queue=dead", 200, """
-                [{"id":"f","queue":"dead","service":"reader","at":"2026-01-01T10:00:00.123Z","reason":"no label","trail":{"id":"f","flow":"f"}},
-                 {"id":"x","queue":"dead","service":"reader","reason":"of another flow","trail":{"id":"x","flow":"x"}}]""")
-                .on("GET /api/dead?queue=unrouted", 200, "[]")
+                .on("GET /api/dead?queue=dead,unrouted&flow=f", 200, """
+                [{"id":"f","queue":"dead","service":"reader","at":"2026-01-01T10:00:00.123Z","reason":"no label","trail":{"id":"f","flow":"f"}}]""")
                 .on("GET /api/kanban?limit=50", 200, "{\"kanban\":[]}")
                 .on("GET /api/kanban/lag", 200, "{\"message\":\"the log is 8 min behind\"}");
 

@@ -20,6 +20,7 @@ import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,7 @@ class ParkedErasureTest {
                 DeadLetters letters = new DeadLetters(
                         new BrokerAddress(host.amqp()),
                         // Only 3 kanban can be listed at a time.
-                        new DeadLetterSettings(3, 1_000_000, Duration.ofSeconds(20)),
+                        new DeadLetterSettings(3, 1_000_000, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
                         Set::of,
                         reason -> reason,
                         ServicesFile::empty,
@@ -65,6 +66,9 @@ class ParkedErasureTest {
             channel.confirmSelect();
             for (String queue : List.of(Names.DEAD, Names.UNROUTED)) {
                 channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum"));
+            }
+            for (int i = 0; i < 3; i++) {
+                park(channel, "first" + i, "door", "other");
             }
             for (int i = 0; i < 5; i++) {
                 park(channel, "p" + i, "door", "4711");
@@ -76,14 +80,14 @@ class ParkedErasureTest {
             ParkedErasureController erasure = new ParkedErasureController(letters);
             Person person = Person.of("key", "4711", List.of("person"));
             ErasureResponse gone = erasure.erase(new ErasureCriteria(person, null, LATER, List.of(), false));
-            assertThat(gone.gone()).isEqualTo(5);
-            assertThat(gone.left()).contains("more kanban than AION can search");
+            assertThat(gone).isEqualTo(new ErasureResponse(5, ""));
             // Erasing k1 also erases "child", which was derived from it.
             assertThat(erasure.erase(new ErasureCriteria(null, null, LATER, List.of("k1"), false)))
                     .isEqualTo(new ErasureResponse(1, ""));
             ServiceTimeRange span = new ServiceTimeRange("camera", Instant.EPOCH, LATER);
             assertThat(erasure.erase(new ErasureCriteria(null, span, LATER, List.of(), false)))
                     .isEqualTo(new ErasureResponse(1, ""));
+            letters.dropAll(Names.DEAD, "door", 3);
             assertThat(letters.list(Names.DEAD))
                     .extracting(parked -> parked.trail().id())
                     .containsExactly("stays");

@@ -22,6 +22,7 @@ import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ class DeadLettersTest {
     private DeadLetters letters(int maxMessages, long maxTotalBytes) {
         return new DeadLetters(
                 new BrokerAddress(host.amqp()),
-                new DeadLetterSettings(maxMessages, maxTotalBytes, Duration.ofSeconds(20)),
+                new DeadLetterSettings(maxMessages, maxTotalBytes, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
                 otherVirtualHosts::get,
                 reason -> reason,
                 () -> services,
@@ -188,7 +189,7 @@ class DeadLettersTest {
             park(id, INPUT_QUEUE);
         }
         // Erasing deletes a kanban without a trace, so the first log entry is that of the resend.
-        letters.erase("erased");
+        letters.erase(parked -> parked.id().equals("erased"), false);
         letters.resend("again");
         letters.drop("gone");
 
@@ -353,34 +354,14 @@ class DeadLettersTest {
     }
 
     @Test
-    void byteLimitIsSharedByAllQueuesButEachShowsItsFirstKanban() throws Exception {
-        try (DeadLetters limited = letters(100, 2L * body().length)) {
-            for (String id : List.of("a", "b", "c")) {
-                park(id, INPUT_QUEUE);
-                channel.basicPublish("unrouted", "", properties("un" + id, Map.of()), body());
-                channel.waitForConfirmsOrDie(20_000);
-            }
-            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("a", "b");
-            // "a" and "b" have used up the limit of two bodies.
-            assertThat(limited.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una");
-            assertThat(limited.hasMore()).isTrue();
-            limited.drop("a");
-            limited.drop("b");
-            assertThat(limited.list("unrouted")).extracting(ParkedKanban::id).containsExactly("una", "unb");
-            assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("c");
-        }
-    }
-
-    @Test
-    void queueThatUsesUpTheByteLimitDoesNotHideTheOtherQueue() throws Exception {
-        try (DeadLetters limited = letters(100, 8L * body().length)) {
-            for (int i = 0; i < 9; i++) {
+    void eachQueueOfAListGetsAnEqualShareOfTheByteLimit() throws Exception {
+        try (DeadLetters limited = letters(100, 4L * body().length)) {
+            for (int i = 0; i < 5; i++) {
                 channel.basicPublish("unrouted", "", properties("un" + i, Map.of()), body());
                 park("k" + i, INPUT_QUEUE);
             }
-            await().until(() -> limited.list("unrouted").size() == 8);
-            // Although "unrouted" has used up the limit of 8 bodies, "dead" gets its equal share of 4.
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
+            assertThat(limited.list("unrouted", "dead")).extracting(ParkedKanban::id).containsExactly("un0", "un1", "k0", "k1");
         }
     }
 
@@ -391,8 +372,8 @@ class DeadLettersTest {
                 park(id, INPUT_QUEUE);
             }
             assertThat(limited.list("dead")).hasSize(2);
-            assertThat(limited.dropAll("unrouted")).isZero();
-            assertThat(limited.dropAll("dead")).isEqualTo(5);
+            assertThat(limited.dropAll("unrouted", null, Integer.MAX_VALUE)).isZero();
+            assertThat(limited.dropAll("dead", null, Integer.MAX_VALUE)).isEqualTo(5);
             assertThat(limited.list("dead")).isEmpty();
         }
         assertThat(letters.list("dead")).as("closing the channel requeued none").isEmpty();

@@ -1,10 +1,15 @@
 package io.aion.avis.userpages.show;
 
+import io.aion.rules.Limit;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Shortens the alarm lists of a dashboard's tiles and rows while there are too many alarms to read. */
@@ -20,37 +25,42 @@ final class AlarmFlood {
      * {@code omittedUnseen}. Returns false, and changes nothing, if there is no flood.
      */
     static boolean shorten(JsonNode dashboard) {
-        List<JsonNode> repeats = dashboard.path("items").findParents("things");
-        if (repeats.stream().flatMap(repeat -> repeat.path("things").valueStream()).mapToInt(thing -> thing.path("alarms").size()).sum() <= MAX_ALARMS) {
+        JsonNode items = dashboard.path("items");
+        if (items.findValues("alarms").stream().mapToInt(JsonNode::size).sum() <= MAX_ALARMS) {
             return false;
         }
         // An alarm may belong to things of several entries, but counts once.
-        Set<JsonNode> unseenIds = new HashSet<>();
-        Set<JsonNode> listedIds = new HashSet<>();
-        for (JsonNode repeat : repeats) {
+        Map<JsonNode, Boolean> isOmittedUnseen = new HashMap<>();
+        for (JsonNode repeat : items) {
             for (JsonNode thing : repeat.path("things")) {
-                List<JsonNode> alarms = thing.path("alarms").valueStream().toList();
-                List<JsonNode> shown = shown(alarms, repeat.path("items"));
-                alarms.stream().filter(alarm -> !alarm.has("seen") && !alarm.has("shelved")).forEach(alarm -> unseenIds.add(alarm.path("id")));
-                shown.forEach(alarm -> listedIds.add(alarm.path("id")));
-                ((ObjectNode) thing).put("omitted", alarms.size() - shown.size()).putArray("alarms").addAll(shown);
+                JsonNode alarms = thing.path("alarms");
+                ArrayNode listed = ((ObjectNode) thing).putArray("alarms");
+                Predicate<JsonNode> isShown = shownAlarms(alarms, repeat);
+                for (JsonNode alarm : alarms) {
+                    boolean isListed = isShown.test(alarm) || listed.isEmpty();
+                    boolean isUnseen = !alarm.has("seen") && !alarm.has("shelved");
+                    isOmittedUnseen.merge(alarm.path("id"), isUnseen && !isListed, Boolean::logicalAnd);
+                    if (isListed) {
+                        listed.add(alarm);
+                    }
+                }
+                ((ObjectNode) thing).put("omitted", alarms.size() - listed.size());
             }
         }
-        unseenIds.removeAll(listedIds);
-        ((ObjectNode) dashboard).put("omittedUnseen", unseenIds.size());
+        ((ObjectNode) dashboard).put("omittedUnseen", Collections.frequency(isOmittedUnseen.values(), true));
         return true;
     }
 
     /**
-     * Returns the most urgent alarm, and that of each shown value, which it marks. Also keeps the last acknowledged one,
-     * so that no other alarm takes its place under the user's finger.
+     * Accepts the first alarm of each shown value, which it marks. Also accepts the last acknowledged alarm, so that no
+     * other takes its place under the user's finger.
      */
-    private static List<JsonNode> shown(List<JsonNode> alarms, JsonNode items) {
+    private static Predicate<JsonNode> shownAlarms(JsonNode alarms, JsonNode repeat) {
         Set<String> fields = new HashSet<>();
-        items.forEach(item -> fields.add(item.path("service").asString("") + "." + item.path("field").asString("")));
-        JsonNode lastSeen = alarms.stream().max(Comparator.comparingLong(alarm -> alarm.at("/seen/at").asLong(0))).orElse(items);
-        return alarms.stream()
-                .filter(alarm -> fields.remove(alarm.path("field").asString("")) || alarm.equals(alarms.getFirst()) || alarm.equals(lastSeen))
-                .toList();
+        for (JsonNode item : repeat.path("items")) {
+            fields.add(Limit.fieldOf(item.path("service").asString("") + "." + item.path("field").asString("")));
+        }
+        var lastSeen = alarms.valueStream().max(Comparator.comparing(alarm -> alarm.at("/seen/at").asLong(0)));
+        return alarm -> fields.remove(Limit.fieldOf(alarm.path("field").asString(""))) || alarm.equals(lastSeen.get());
     }
 }

@@ -1,0 +1,178 @@
+package io.aion.broker.dead;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import io.aion.broker.dead.DeadLetters.Selection;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.services.ServicesFile;
+import io.aion.spring.HealthFacts.ParkedCount;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
+import io.aion.testing.TestVirtualHost;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a queue {@code dead} that is longer than a list. {@code -Daion.dead=200000} makes the first test's longer. */
+@OnRabbitMq
+class ManyDeadLettersTest {
+
+    private static final int MANY = Integer.getInteger("aion.dead", 5_000);
+    private static final List<String> DEAD = List.of(Names.DEAD);
+
+    private final TestVirtualHost host = TestBroker.get().newVirtualHost();
+    private Connection connection;
+    private Channel channel;
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void open() throws Exception {
+        connection = host.connect();
+        channel = connection.createChannel();
+        channel.confirmSelect();
+        for (String queue : List.of(Names.DEAD, Names.UNROUTED, Names.LOG_STREAM, "before.checker.001")) {
+            // A low delivery limit would delete the dead letters if each look counted as a delivery.
+            channel.queueDeclare(queue, true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 5));
+        }
+    }
+
+    @AfterEach
+    void close() {
+        connection.abort();
+        host.close();
+    }
+
+    @Test
+    void aServiceBehindThousandsOfOthersIsCountedListedResentAndDropped() throws Exception {
+        park("too-high", 0, MANY, 10);
+        try (DeadLetters letters = letters(folder, 80 << 20)) {
+            assertThat(letters.countByService(DEAD)).containsOnlyKeys("too-high");
+            park("checker", 0, 5, 10);
+            await().untilAsserted(() -> assertThat(letters.countByService(DEAD))
+                    .containsEntry("too-high", new ParkedCount(MANY, "reason " + (MANY - 1)))
+                    .containsEntry("checker", new ParkedCount(5, "reason 4")));
+            assertThat(letters.list(new Selection(DEAD, null, "flow-checker-3", false)))
+                    .extracting(ParkedKanban::id)
+                    .containsExactly("checker-3");
+            assertThat(letters.list(new Selection(DEAD, "too-high", "", true)))
+                    .extracting(ParkedKanban::id)
+                    .isEqualTo(ids("too-high", MANY - 1_000, MANY));
+
+            assertThat(letters.resend("checker-4")).contains("before.checker.001");
+            assertThat(letters.dropAll(Names.DEAD, "checker", 3)).isEqualTo(3);
+            assertThat(letters.list(new Selection(DEAD, "checker", "", false)))
+                    .extracting(ParkedKanban::id)
+                    .containsExactly("checker-3");
+            assertThat(letters.countByService(DEAD)).containsEntry("checker", new ParkedCount(1, "reason 3"));
+            // Each flow records its resend or deletion.
+            await().until(() -> host.countMessages(Names.LOG_STREAM) == 4);
+            assertThat(folder).isEmptyDirectory();
+        }
+        await().until(() -> host.countMessages(Names.DEAD) == MANY + 1);
+    }
+
+    @Test
+    void lookingRestartingAndLosingTheConnectionKeepTheOrder() throws Exception {
+        park("a", 0, 700, 10);
+        for (int restart = 0; restart < 3; restart++) {
+            try (DeadLetters letters = letters(folder, 80 << 20)) {
+                for (int look = 0; look < 10; look++) {
+                    assertThat(letters.countByService(DEAD).values()).extracting(ParkedCount::count).containsExactly(700);
+                }
+                assertThat(letters.list(Names.DEAD)).extracting(ParkedKanban::id).isEqualTo(ids("a", 0, 700));
+                if (restart == 1) {
+                    host.closeConnections();
+                    connection = host.connect();
+                    await().until(() -> host.countMessages(Names.DEAD) == 700);
+                }
+            }
+            await().until(() -> host.countMessages(Names.DEAD) == 700);
+        }
+    }
+
+    @Test
+    void deadLettersBeyondTheLimitAreCountedAndReadOnceThereIsRoom() throws Exception {
+        park("large", 0, 30, 1_000);
+        try (DeadLetters letters = letters(folder, 10_000)) {
+            assertThat(letters.countByService(DEAD).values()).extracting(ParkedCount::count).containsExactly(14, 16);
+            assertThat(letters.hasMore()).isTrue();
+            assertThat(letters.dropAll(Names.DEAD, "large", 10)).isEqualTo(10);
+            assertThat(letters.list(Names.DEAD).getFirst().id()).isEqualTo("large-10");
+            assertThat(letters.dropAll(Names.DEAD, null, Integer.MAX_VALUE)).isEqualTo(20);
+            assertThat(letters.countByService(DEAD)).isEmpty();
+        }
+    }
+
+    /** Otherwise the queue's limit, which ignores unacknowledged messages, would never apply. */
+    @Test
+    void readingStopsAtTheLimitWithoutAnotherCall() throws Exception {
+        park("small", 0, 20, 10);
+        try (DeadLetters letters = letters(folder, 10_000)) {
+            assertThat(letters.list(Names.DEAD)).hasSize(20);
+            park("large", 0, 1, 10_000);
+            await().until(() -> channel.consumerCount(Names.DEAD) == 0);
+            park("small", 20, 21, 10);
+            assertThat(letters.countByService(DEAD)).containsOnlyKeys("small", "large", DeadLetters.UNREAD);
+        }
+    }
+
+    @Test
+    void withoutAFolderForTheCopiesTheQueueStaysUntouched() throws Exception {
+        park("a", 0, 1, 10);
+        try (DeadLetters letters = letters(folder.resolve("missing"), 10_000)) {
+            assertThatThrownBy(() -> letters.list(Names.DEAD)).isInstanceOf(IOException.class).hasMessageContaining("missing");
+            assertThat(host.countMessages(Names.DEAD)).isEqualTo(1);
+        }
+    }
+
+    private DeadLetters letters(Path copies, long maxHeldBytes) {
+        return new DeadLetters(
+                new BrokerAddress(host.amqp()),
+                new DeadLetterSettings(1_000, 16 << 20, maxHeldBytes, copies, Duration.ofSeconds(20)),
+                Set::of,
+                reason -> reason,
+                ServicesFile::empty,
+                Clock.systemUTC());
+    }
+
+    private static List<String> ids(String service, int from, int to) {
+        return IntStream.range(from, to).mapToObj(number -> service + "-" + number).toList();
+    }
+
+    private void park(String service, int from, int to, int textLength) throws Exception {
+        byte[] body = KanbanCodec.toJson(Kanban.of(Map.of("text", "x".repeat(textLength))));
+        for (int number = from; number < to; number++) {
+            AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
+                    .messageId(service + "-" + number)
+                    .correlationId("flow-" + service + "-" + number)
+                    .contentType(KanbanCodec.JSON_CONTENT_TYPE)
+                    .deliveryMode(2)
+                    .headers(Map.of(DeadHeaders.REASON, "reason " + number, DeadHeaders.SERVICE, service, DeadHeaders.QUEUE, "before." + service + ".001"))
+                    .build();
+            channel.basicPublish("", Names.DEAD, properties, body);
+            if (number % 1_000 == 999 || number == to - 1) {
+                channel.waitForConfirmsOrDie(60_000);
+            }
+        }
+    }
+}
