@@ -17,6 +17,7 @@ import { Control } from "./Control";
 import { Coverage } from "../view/Coverage";
 import { deviceNow, setDeviceNow, setTimeZone } from "../words/plantTime";
 import { ScreenHeadline, OtherAlarms } from "./ScreenHeadline";
+import { fullShow } from "./fullShow";
 import { Lookup } from "./Lookup";
 import { Picture } from "./Picture";
 import { CurveRow, PlainValue } from "./Readings";
@@ -36,24 +37,26 @@ function actionKeyOf(show: Show | null) {
 
 /** Returns the screen's data and the time. Values update once a second, and the results of user actions immediately. */
 function useShow(page: Page) {
+  // The overview shows one alarm of each tile or row. Only the other views need them all.
+  const brief = useHash().length <= 1;
   const [state, setState] = useState<{ show: Show | null; now: number }>(() => ({ show: null, now: deviceNow() }));
   useEffect(() => {
     let latestShow: Show | null = null;
     // A transition lets React render hundreds of rows without delaying a tap.
-    const refresh = () => startTransition(() => setState({ show: latestShow, now: deviceNow() }));
+    const refresh = () => startTransition(() => setState(({ show }) => ({ show: latestShow ?? show, now: deviceNow() })));
     const stop = page.show.follow((show) => {
       const isUserAction = actionKeyOf(show) !== actionKeyOf(latestShow);
       latestShow = show;
       setDeviceNow(show.now ?? Date.now());
       setTimeZone(show.timeZone);
       if (isUserAction) refresh();
-    });
+    }, { brief });
     const timer = window.setInterval(refresh, REFRESH_INTERVAL_MS);
     return () => {
       stop();
       window.clearInterval(timer);
     };
-  }, [page]);
+  }, [page, brief]);
   return state;
 }
 
@@ -109,6 +112,7 @@ export function Screen({ page }: { page: Page }) {
     shelve: show?.mayShelve ? ({ id }, minutes, reason) => page.show.shelve(id, minutes, reason) : undefined,
   };
   const idsToAcknowledge = isOnline && show && !showsHistory ? unacknowledgedIds(show, opened?.thing) : [];
+  const omittedCount = idsToAcknowledge.length > 0 && !opened ? (show?.omittedUnseen ?? 0) : 0;
   const send = (index: number, value: string) => (opened ? page.show.sendFor(opened.index, opened.thing.name, index, value) : page.show.send(index, value));
   const otherAlarms = show && <OtherAlarms show={showsHistory ? { ...show, alarms: [], inactive: [], unlisted: 0 } : clearedAlarms.length > 0 ? { ...show, inactive: [] } : show} openedAlarms={ownAlarms} calls={calls} isOnline={isOnline} now={now} />;
   const historyUrl = (name: string) => `#${new URLSearchParams({ alarms: name })}`;
@@ -130,9 +134,9 @@ export function Screen({ page }: { page: Page }) {
             {isOnline && !trend && <span className="quiet">{words.screen.live(words.format.timeOfDay(now))}</span>}
             {isOnline && Boolean(show?.troubles?.length) && <span className="quiet troubles">{escapeHidden(`AION: ${show?.troubles?.join("; ")}`)}</span>}
           </p>
-          {idsToAcknowledge.length > 1 && (
-            <CallButton call={() => page.show.seen(idsToAcknowledge)} onDone={() => undefined}>
-              {words.alarms.acknowledgeAll(words.format.count(idsToAcknowledge.length))}
+          {idsToAcknowledge.length + omittedCount > 1 && (
+            <CallButton call={async () => page.show.seen(omittedCount ? unacknowledgedIds(await fullShow(page, words.noAnswer)) : idsToAcknowledge)} onDone={() => undefined}>
+              {words.alarms.acknowledgeAll(words.format.count(idsToAcknowledge.length + omittedCount))}
             </CallButton>
           )}
           {curves.length > 0 && <SpanPicker span={span} onSelect={setSpan} />}

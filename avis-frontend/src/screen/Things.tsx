@@ -143,12 +143,13 @@ function ThingStatus({ thing, coverage, acknowledge, isOnline, now }: ThingProps
   const { alarms, format } = useWords();
   const lastValueAt = silentSince(thing);
   const alarm = mostUrgentAlarm(thing, now);
+  const moreCount = thing.alarms.length + (thing.omitted ?? 0) - 1;
   if (!alarm && lastValueAt === null && !isBlind(thing, coverage)) return null;
   return (
     <ul className="trouble">
       {alarm && (
         <AlarmLine key={alarm.id} alarm={alarm.by === thing.name ? { ...alarm, by: "" } : alarm} calls={{ acknowledge }} isOnline={isOnline} now={now}>
-          {thing.alarms.length > 1 && <span className="more">{alarms.more(format.count(thing.alarms.length - 1))}</span>}
+          {moreCount > 0 && <span className="more">{alarms.more(format.count(moreCount))}</span>}
         </AlarmLine>
       )}
       {isBlind(thing, coverage) && <li><Icon icon="warning" /> {alarms.blind}</li>}

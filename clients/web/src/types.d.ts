@@ -203,6 +203,8 @@ export interface Show {
   inactive?: ShowAlarm[];
   /** The number of alarms that are omitted from `alarms`, `inactive` and the things' own lists. */
   unlisted?: number;
+  /** Set only for a `brief` listener in a flood: the number of unacknowledged, unshelved alarms that the things' lists omit. */
+  omittedUnseen?: number;
   /** The rules that currently can't be evaluated. While there are any, an empty `alarms` does not mean that all is well. */
   blind?: { service: string; reason: string }[];
   /** The coverage of each rule with `limits`. An empty `alarms` says nothing about a limit that is not being checked. */
@@ -241,6 +243,8 @@ export interface ShowThing {
   tags?: { service: string; latest: Omit<ShowValue, "json"> }[];
   /** The thing's alarms, raised ones first. */
   alarms: ShowAlarm[];
+  /** Set only for a `brief` listener in a flood: the number of alarms that `alarms` omits. */
+  omitted?: number;
 }
 
 /** A value or a time-series chart (`curve`) of one field of a microservice's kanban. */
@@ -365,8 +369,12 @@ export interface ShowAlarm {
 
 /** The operations that the page's `show` setting permits. */
 export interface ShowCalls {
-  /** Calls the listener with the initial content, after each change, and at least every 5 s. Returns a function that unsubscribes. */
-  follow(listener: (show: Show) => void): () => void;
+  /**
+   * Calls the listener with the initial content, after each change, and at least every 5 s. Returns a function that unsubscribes.
+   * With `brief`, while the things have more than 500 alarms, each lists only its most urgent alarm, that of each shown value, and its last
+   * acknowledged one. That keeps the updates small.
+   */
+  follow(listener: (show: Show) => void, options?: { brief?: boolean }): () => void;
   /** Submits the input or button at `index` of the items that `follow` last delivered. Resolves when RabbitMQ has confirmed the kanban. */
   send(index: number, value?: string | number): Promise<{ flow: string }>;
   /** Like `send`, for `item` within the tiles or rows at `index`. The kanban also contains the thing's value. */
