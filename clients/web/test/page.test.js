@@ -60,6 +60,18 @@ test("the package has at most 8 KB compressed", () => {
   assert.ok(gzipSync(Buffer.concat(sources)).length <= 8000);
 });
 
+test("only a brief listener receives a screen that omits alarms", async (t) => {
+  const { page, wanted } = await startPage(t);
+  const [brief, full] = [[], []];
+  const show = (content) => ({ type: "show", now: 0, show: content });
+  page.show.follow(({ title }) => brief.push(title), { brief: true });
+  assert.equal((await wanted((message) => message.show)).allAlarms, false);
+  const received = next((resolve) => page.show.follow(({ title }) => resolve(full.push(title))));
+  (await wanted(({ allAlarms }) => allAlarms)).say(show({ title: "short", omittedUnseen: 0 }), show({ title: "all" }));
+  await received;
+  assert.deepEqual({ brief, full }, { brief: ["short", "all"], full: ["all"] });
+});
+
 test("ask sends its files, and receives its answer after a reconnect", async (t) => {
   const calls = [];
   const { page, wanted } = await startPage(t, (request, body) => (calls.push(request.url, body), [200, { flow: "f" }]));

@@ -2,8 +2,10 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.GetResponse;
-import io.aion.broker.dead.ParkedConsumer.Letter;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.broker.dead.HeldQueue.Letter;
 import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.ManualAction;
 import io.aion.services.ServicesFile;
@@ -26,6 +28,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,13 +115,13 @@ public final class DeadLetters implements AutoCloseable {
      */
     public synchronized List<ParkedKanban> list(Selection selection) throws IOException {
         List<HeldQueue> selected = refresh(selection.queues());
-        List<Located> listed = new ArrayList<>();
+        List<Letter> listed = new ArrayList<>();
         for (HeldQueue queue : selected) {
             int start = listed.size();
             long bytes = 0;
-            for (Located letter : select(queue, selection, settings.maxMessages())) {
+            for (Letter letter : select(queue, selection, settings.maxMessages())) {
                 listed.add(selection.isNewest() ? start : listed.size(), letter);
-                bytes += letter.letter().bodyBytes();
+                bytes += letter.bytes();
                 if (bytes >= settings.maxTotalBytes() / selected.size()) {
                     break;
                 }
@@ -146,7 +149,7 @@ public final class DeadLetters implements AutoCloseable {
         BinaryOperator<ParkedCount> sum = (a, b) -> new ParkedCount(a.count() + b.count(), b.reason());
         for (HeldQueue queue : refresh(queueNames)) {
             queue.byService.forEach((service, letters) -> {
-                String reason = decode(new Located(queue, letters.lastEntry().getValue())).reason();
+                String reason = decode(letters.lastEntry().getValue()).reason();
                 counts.merge(service, new ParkedCount(letters.size(), reason), sum);
             });
             if (queue.unreadCount > 0) {
@@ -171,25 +174,25 @@ public final class DeadLetters implements AutoCloseable {
      * @throws ResendException if the destination does not accept the kanban; it then stays parked
      */
     public synchronized Optional<String> resend(String id) throws IOException, ResendException {
-        if (!(find(id).orElse(null) instanceof Located located)) {
+        if (!(find(id).orElse(null) instanceof Letter letter)) {
             return Optional.empty();
         }
-        GetResponse message = located.read();
+        GetResponse message = letter.read();
         Instant now = clock.instant();
-        String destination = resender.publish(located.queue().source, message);
+        String destination = resender.publish(letter.queue().source, message);
         actionLog.write(ManualAction.SENT_AGAIN, message.getProps(), now);
-        located.queue().remove(located.letter());
+        letter.queue().remove(letter);
         KanbanLogLine.withIds(log.atInfo(), message.getProps())
-                .log("resent kanban {} from {} to {}", id, describe(located.queue()), destination);
+                .log("resent kanban {} from {} to {}", id, describe(letter.queue().source), destination);
         return Optional.of(destination);
     }
 
     /** Deletes a parked kanban permanently and returns whether it existed. */
     public synchronized boolean drop(String id) throws IOException {
-        if (!(find(id).orElse(null) instanceof Located located)) {
+        if (!(find(id).orElse(null) instanceof Letter letter)) {
             return false;
         }
-        KanbanLogLine.withIds(log.atInfo(), drop(located)).log("dropped kanban {} of {}", id, describe(located.queue()));
+        KanbanLogLine.withIds(log.atInfo(), drop(letter)).log("dropped kanban {} of {}", id, describe(letter.queue().source));
         return true;
     }
 
@@ -205,8 +208,8 @@ public final class DeadLetters implements AutoCloseable {
         do {
             selected = refresh(List.of(queueName));
             for (HeldQueue queue : selected) {
-                for (Located located : select(queue, new Selection(List.of(), service, "", false), limit - count)) {
-                    drop(located);
+                for (Letter letter : select(queue, new Selection(List.of(), service, "", false), limit - count)) {
+                    drop(letter);
                     count++;
                 }
             }
@@ -222,11 +225,11 @@ public final class DeadLetters implements AutoCloseable {
     public synchronized long erase(Predicate<ParkedKanban> filter, boolean isDryRun) throws IOException {
         long count = 0;
         for (HeldQueue queue : refresh(ALL_QUEUES)) {
-            for (Located located : select(queue, new Selection(ALL_QUEUES, null, "", false), Integer.MAX_VALUE)) {
-                if (filter.test(decode(located))) {
+            for (Letter letter : select(queue, new Selection(ALL_QUEUES, null, "", false), Integer.MAX_VALUE)) {
+                if (filter.test(decode(letter))) {
                     count++;
                     if (!isDryRun) {
-                        queue.remove(located.letter());
+                        queue.remove(letter);
                     }
                 }
             }
@@ -242,26 +245,17 @@ public final class DeadLetters implements AutoCloseable {
     /** Requeues all held messages, so that another service broker can list them. */
     public synchronized void release() {
         queues.values().forEach(HeldQueue::release);
+        queues.clear();
     }
 
     @Override
     public void close() {
         release();
-        connections.close();
-    }
-
-    private record Located(HeldQueue queue, Letter letter, ParkedCopies copies) {
-        Located(HeldQueue queue, Letter letter) {
-            this(queue, letter, queue.copies());
-        }
-
-        GetResponse read() throws IOException {
-            return copies.read(letter.offset(), letter.length());
-        }
+        connections.retain(List.of());
     }
 
     /** Returns at most {@code limit} of a queue's selected letters, starting with the oldest or the newest. */
-    private List<Located> select(HeldQueue queue, Selection selection, int limit) {
+    private List<Letter> select(HeldQueue queue, Selection selection, int limit) {
         String flow = selection.flow();
         return queue.byService.entrySet().stream()
                 .filter(entry -> selection.service() == null || entry.getKey().equals(selection.service()))
@@ -271,67 +265,79 @@ public final class DeadLetters implements AutoCloseable {
                         .limit(limit))
                 .sorted(Comparator.comparingLong(letter -> selection.isNewest() ? -letter.tag() : letter.tag()))
                 .limit(limit)
-                .map(letter -> new Located(queue, letter))
-                .filter(located -> flow.isEmpty() || decode(located).trail().flow().equals(flow))
+                .filter(letter -> flow.isEmpty() || decode(letter).trail().flow().equals(flow))
                 .toList();
     }
 
-    private AMQP.BasicProperties drop(Located located) throws IOException {
-        AMQP.BasicProperties properties = located.read().getProps();
-        located.queue().remove(located.letter());
+    private AMQP.BasicProperties drop(Letter letter) throws IOException {
+        AMQP.BasicProperties properties = letter.read().getProps();
+        letter.queue().remove(letter);
         actionLog.write(ManualAction.DROPPED, properties, clock.instant());
         return properties;
     }
 
-    private ParkedKanban decode(Located located) {
+    private ParkedKanban decode(Letter letter) {
         try {
-            return ParkedReader.read(located.queue().source, located.letter().id(), located.read(), masker, services, clock);
+            return ParkedReader.read(letter.queue().source, letter.id(), letter.read(), masker, services, clock);
         } catch (IOException e) {
             throw new UncheckedIOException("could not read the copy of a dead letter; try again", e);
         }
     }
 
-    private Optional<Located> find(String id) throws IOException {
-        return refresh(ALL_QUEUES).stream()
-                .flatMap(queue -> queue.find(id).map(letter -> new Located(queue, letter)).stream())
-                .findFirst();
+    private Optional<Letter> find(String id) throws IOException {
+        refresh(ALL_QUEUES);
+        return findHeld(id);
+    }
+
+    private Optional<Letter> findHeld(String id) {
+        return queues.values().stream()
+                .flatMap(queue -> queue.byService.values().stream())
+                .flatMap(letters -> Stream.ofNullable(letters.get(id)))
+                .findAny();
     }
 
     /**
      * Reads the new messages of the named queues, and returns the queues that could be read, with AION's own first.
-     * Releases the queues of virtual hosts that AION no longer manages.
+     * Releases the queues that are spent, and those of virtual hosts that AION no longer manages.
      */
     private List<HeldQueue> refresh(List<String> queueNames) throws IOException {
         List<ParkedQueue> sources = new ArrayList<>();
         ALL_QUEUES.forEach(name -> sources.add(new ParkedQueue(ownVirtualHost, name)));
         otherVirtualHosts.get().stream().sorted().forEach(host -> sources.add(new ParkedQueue(host, Names.DEAD)));
         for (HeldQueue queue : List.copyOf(queues.values())) {
-            if (!sources.contains(queue.source)) {
-                queue.release();
-                queues.remove(queue.source);
-                connections.close(queue.source.virtualHost());
+            if (queue.isSpent() || !sources.contains(queue.source)) {
+                queues.remove(queue.source).release();
             }
         }
+        connections.retain(sources.stream().map(ParkedQueue::virtualHost).toList());
         sources.removeIf(source -> !queueNames.contains(source.name()));
         sources.sort(Comparator.comparing(source -> queueNames.indexOf(source.name())));
         List<HeldQueue> readable = new ArrayList<>();
         for (ParkedQueue source : sources) {
-            HeldQueue queue = queues.computeIfAbsent(source, _ -> new HeldQueue(source, connections, settings, clock));
             try {
-                queue.refresh(id -> queues.values().stream().anyMatch(other -> other.find(id).isPresent()));
-                readable.add(queue);
-            } catch (IOException e) {
-                if (source.virtualHost().equals(ownVirtualHost)) {
-                    throw e;
+                HeldQueue queue = queues.get(source);
+                if (queue == null) {
+                    ParkedCopies copies = new ParkedCopies(settings.folder());
+                    queue = new HeldQueue(copies, connections.openChannel(source.virtualHost()), source, settings);
+                    queues.put(source, queue);
                 }
-                log.warn("{} is not shown: {}", describe(queue), e.getMessage());
+                queue.refresh(id -> findHeld(id).isPresent());
+                readable.add(queue);
+            } catch (IOException | ShutdownSignalException e) {
+                String problem = "could not read the queue " + describe(source) + ": " + BrokerConnection.describe(e)
+                        + ". If the queue is missing, the service broker creates it when it next checks this virtual host";
+                if (source.virtualHost().equals(ownVirtualHost)) {
+                    throw new IOException(problem, e);
+                }
+                log.warn("{}", problem);
             }
         }
         return readable;
     }
 
-    private String describe(HeldQueue queue) {
-        String host = queue.source.virtualHost();
-        return queue.source.name() + (host.equals(ownVirtualHost) ? "" : " of the virtual host " + host);
+    private String describe(ParkedQueue queue) {
+        return queue.virtualHost().equals(ownVirtualHost)
+                ? queue.name()
+                : queue.name() + " of the virtual host " + queue.virtualHost();
     }
 }

@@ -1,43 +1,95 @@
 package io.aion.broker.dead;
 
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.aion.broker.dead.ParkedConsumer.Letter;
-import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.TrailHeaders;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of one dead-letter queue, whose messages a {@link ParkedConsumer} holds unacknowledged. Requeuing them after
- * each inspection would be harmful: on RabbitMQ 3.10, every way of requeuing (nack, close, recover, management API)
- * raises the delivery count. Not thread-safe.
+ * Receives each message of a dead-letter queue once, copies it to a file, and leaves it unacknowledged. RabbitMQ still
+ * counts such a message as queued, and requeues it when the channel closes. Requeuing after each inspection would be
+ * harmful: on RabbitMQ 3.10, every way of requeuing raises the delivery count. The caller makes one call at a time.
+ *
+ * <p>One subscription can't hold a whole queue, because AMQP limits its prefetch count. A full subscription is
+ * therefore cancelled, and the next one starts. RabbitMQ requeues their messages in the original order, as long as
+ * there are at most 32 subscriptions with ascending tags. With {@code basic.get}, each message would count as one.
  */
-final class HeldQueue {
+final class HeldQueue extends DefaultConsumer {
+
+    private static final int MAX_PREFETCH = 10_000;
+    /** RabbitMQ loads all messages that it may deliver into its memory at once. */
+    private static final long PREFETCH_BYTES = 16 << 20;
+    /** A held message takes about 170 bytes of the heap. */
+    private static final long MAX_HELD = Math.min(250_000, Runtime.getRuntime().maxMemory() / 1_000);
+
+    /**
+     * What stays in memory of a held message.
+     *
+     * @param tag the delivery tag, which ascends in the order of the queue
+     * @param id the unique ID in the API
+     * @param service the microservice that failed on it, or else its sender; empty if neither is known
+     * @param flowHash the hash code of its flow ID
+     * @param offset where its copy starts
+     * @param length the length of its copy
+     */
+    record Letter(HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
+        /** Reads the copy. This works on any thread, until the queue is released. */
+        GetResponse read() throws IOException {
+            return queue.copies.read(offset, length);
+        }
+    }
+
+    /** A message that has no unique ID yet. */
+    private record Arrival(String baseId, Function<String, Letter> withId) {}
 
     final ParkedQueue source;
     /** Each microservice's letters by ID, oldest first. A microservice without letters has no entry. */
-    final Map<String, SequencedMap<String, Letter>> byService = new HashMap<>();
+    final Map<String, LinkedHashMap<String, Letter>> byService = new HashMap<>();
     /** The number of messages that wait behind the held ones, because a limit is reached. */
     int unreadCount;
 
-    private final ParkedConnections connections;
+    private final ParkedCopies copies;
+    private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
     private final DeadLetterSettings settings;
-    private final Clock clock;
-    private @Nullable ParkedConsumer consumer;
-    private int generatedIdCount;
+    private final AtomicLong heldBytes = new AtomicLong();
+    private volatile long receivedCount;
+    private volatile boolean wasCancelled;
+    private volatile @Nullable IOException writeFailure;
+    private volatile long writeFailedAtNanos;
+    private long removedCount;
+    private long removedLength;
+    private int subscriptionCount;
+    /** The current subscription's tag, or empty if there is none. */
+    private String subscription = "";
+    /** The {@link #receivedCount} at which the current subscription may be full. */
+    private long subscriptionEnd;
 
-    HeldQueue(ParkedQueue source, ParkedConnections connections, DeadLetterSettings settings, Clock clock) {
+    HeldQueue(ParkedCopies copies, Channel channel, ParkedQueue source, DeadLetterSettings settings) {
+        super(channel);
+        this.copies = copies;
         this.source = source;
-        this.connections = connections;
         this.settings = settings;
-        this.clock = clock;
+        // A message may arrive after its subscription was cancelled.
+        channel.setDefaultConsumer(this);
     }
 
     /**
@@ -45,71 +97,138 @@ final class HeldQueue {
      *
      * @param isIdInUse whether a message of any queue already has the given ID
      */
-    void refresh(Predicate<String> isIdInUse) throws IOException {
-        if (consumer != null && consumer.isSpent()) {
-            release();
-        }
-        try {
-            if (consumer == null) {
-                var copies = new ParkedCopies(settings.folder());
-                var channel = connections.openChannel(source.virtualHost());
-                consumer = new ParkedConsumer(copies, channel, source.name(), settings, clock);
+    synchronized void refresh(Predicate<String> isIdInUse) throws IOException {
+        long expectedCount = 0;
+        long startNanos = System.nanoTime();
+        while (((countReady() > 0 && hasRoom()) || receivedCount < expectedCount)
+                && System.nanoTime() - startNanos < settings.confirmTimeout().toNanos()) {
+            if (unreadCount > 0 && receivedCount >= subscriptionEnd && hasRoom()) {
+                expectedCount = Math.min(receivedCount + unreadCount, subscribe());
+                startNanos = System.nanoTime();
             }
-            unreadCount = consumer.catchUp();
-        } catch (IOException | ShutdownSignalException e) {
-            throw new IOException(
-                    "could not read the queue " + source.name() + ": " + BrokerConnection.describe(e)
-                            + ". If the queue is missing, the service broker creates it when it next checks this virtual host",
-                    e);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        // The deliveries that were under way arrive before this reply.
+        countReady();
+        if (writeFailure instanceof IOException e) {
+            throw new IOException("could not copy its messages to " + settings.folder() + ": " + e.getMessage(), e);
         }
         Map<String, Integer> suffixes = new HashMap<>();
-        for (Letter letter = consumer.arrivals.poll(); letter != null; letter = consumer.arrivals.poll()) {
-            // The ID must fit in one URL path segment, whatever a third-party sender has set.
-            String baseId = letter.id().isBlank() ? generateId() : letter.id().replaceAll("[^A-Za-z0-9._:@+-]", "_");
-            String id = baseId;
+        for (Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
+            String id = arrival.baseId();
             while (isIdInUse.test(id)) {
-                id = baseId + "~" + (suffixes.merge(baseId, 1, Integer::sum) + 1);
+                id = arrival.baseId() + "~" + (suffixes.merge(arrival.baseId(), 1, Integer::sum) + 1);
             }
-            byService.computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>()).put(id, letter.withId(id));
+            Letter letter = arrival.withId().apply(id);
+            byService.computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>()).put(id, letter);
         }
     }
 
-    Optional<Letter> find(String id) {
-        return byService.values().stream()
-                .map(letters -> letters.get(id))
-                .filter(Objects::nonNull)
-                .findAny();
+    /** Runs on the connection's own thread, so it must not wait for RabbitMQ. */
+    @Override
+    public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+        long number = envelope.getDeliveryTag();
+        var trail = TrailHeaders.read(properties, Clock.systemUTC());
+        var failure = DeadHeaders.read(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
+        String service = (failure.service().isEmpty() ? trail.service() : failure.service()).intern();
+        // The ID must fit in one URL path segment, whatever a third-party sender has set.
+        String id = Objects.requireNonNullElse(properties.getMessageId(), "").replaceAll("[^A-Za-z0-9._:@+-]", "_");
+        try {
+            long offset = copies.size();
+            int length = copies.append(envelope, properties, body);
+            int flowHash = trail.flow().hashCode();
+            int bytes = body.length;
+            arrivals.add(new Arrival(id.isEmpty() ? "unnamed~" + number : id, unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
+        } catch (IOException e) {
+            writeFailedAtNanos = System.nanoTime();
+            writeFailure = e;
+        }
+        receivedCount = number;
+        // RabbitMQ's limit on the queue's size ignores unacknowledged messages, so it applies only once this stops.
+        long excess = heldBytes.addAndGet(body.length) - settings.maxHeldBytes();
+        if (excess >= 0 && excess < body.length) {
+            Thread.startVirtualThread(this::unsubscribe);
+        }
     }
 
-    /** Removes a message from the queue. */
+    @Override
+    public void handleCancel(String tag) {
+        wasCancelled = true;
+    }
+
+    /** Acknowledges a message, which removes it from the queue. */
     void remove(Letter letter) throws IOException {
-        Objects.requireNonNull(consumer).remove(letter);
-        byService.computeIfPresent(letter.service(), (_, letters) -> {
-            letters.remove(letter.id());
-            return letters.isEmpty() ? null : letters;
-        });
-    }
-
-    /** Returns the file with the letters' copies. It can be read on any thread, until {@link #release}. */
-    ParkedCopies copies() {
-        return Objects.requireNonNull(consumer).copies;
-    }
-
-    /** Requeues all held messages. */
-    void release() {
-        if (consumer != null) {
-            consumer.release();
+        if (!getChannel().isOpen()) {
+            throw new IOException(
+                    "could not remove the kanban from its queue, because the RabbitMQ channel was closed");
         }
-        consumer = null;
-        byService.clear();
-        unreadCount = 0;
+        getChannel().basicAck(letter.tag(), false);
+        heldBytes.addAndGet(-letter.bytes());
+        removedLength += letter.length();
+        removedCount++;
+        Objects.requireNonNull(byService.get(letter.service())).remove(letter.id());
+        byService.remove(letter.service(), Map.of());
     }
 
     /**
-     * Returns a new ID for a message that has none. IDs are not reused. Otherwise a client that works through the queue
-     * would mistake a new message for one that it has handled.
+     * Returns whether the queue must be read anew: after a failure, or to free the copies of removed messages. A failed
+     * write is retried only after a minute, because each attempt counts towards the messages' delivery limit.
      */
-    private String generateId() {
-        return ++generatedIdCount == 1 ? "unnamed" : "unnamed~" + generatedIdCount;
+    boolean isSpent() {
+        return !getChannel().isOpen()
+                || wasCancelled
+                || (removedCount > 0 && removedCount == receivedCount)
+                || removedLength > Math.max(settings.maxHeldBytes(), copies.size() / 2)
+                || (writeFailure != null && System.nanoTime() - writeFailedAtNanos > TimeUnit.MINUTES.toNanos(1));
+    }
+
+    /**
+     * Requeues all held messages at the head of the queue, in order. Since RabbitMQ 4.0, a nack does this without
+     * counting a failed delivery. In earlier versions, a nack moves the messages to the tail, so this method only
+     * closes the channel.
+     */
+    void release() {
+        unsubscribe();
+        Object version = getChannel().getConnection().getServerProperties().get("version");
+        try (Channel channel = getChannel()) {
+            copies.close();
+            if (!String.valueOf(version).startsWith("3.")) {
+                // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
+                channel.basicNack(0, true, true);
+            }
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            // The connection is closing anyway, which requeues the messages.
+        }
+    }
+
+    private boolean hasRoom() {
+        return receivedCount - removedCount < MAX_HELD && heldBytes.get() < settings.maxHeldBytes();
+    }
+
+    private int countReady() throws IOException {
+        return unreadCount = getChannel().queueDeclarePassive(source.name()).getMessageCount();
+    }
+
+    /** Starts the next subscription, and returns its {@link #subscriptionEnd}. */
+    private long subscribe() throws IOException {
+        unsubscribe();
+        // The average size so far starts with one imagined message of 1 MB, so that the first batches are small.
+        int prefetch = Math.clamp(PREFETCH_BYTES * (receivedCount + 1) / (copies.size() + (1 << 20)), 1, MAX_PREFETCH);
+        subscriptionEnd = receivedCount + prefetch;
+        getChannel().basicQos(prefetch);
+        subscription = getChannel().basicConsume(source.name(), false, "aion-%09d".formatted(++subscriptionCount), this);
+        return subscriptionEnd;
+    }
+
+    private synchronized void unsubscribe() {
+        try {
+            if (!subscription.isEmpty()) {
+                getChannel().basicCancel(subscription);
+            }
+        } catch (IOException | ShutdownSignalException e) {
+            wasCancelled = true;
+        }
+        subscription = "";
+        subscriptionEnd = 0;
     }
 }

@@ -7,6 +7,7 @@ import io.aion.messaging.BrokerAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
@@ -14,7 +15,7 @@ import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
  * Opens one connection per virtual host on first use, for access to the dead letters ("parked" kanban) in that host.
  * Not thread-safe.
  */
-final class ParkedConnections implements AutoCloseable {
+final class ParkedConnections {
 
     private final BrokerAddress address;
     private final Duration timeout;
@@ -39,16 +40,12 @@ final class ParkedConnections implements AutoCloseable {
         return result;
     }
 
-    void close(String virtualHost) {
-        CachingConnectionFactory factory = factories.remove(virtualHost);
-        if (factory != null) {
-            factory.destroy();
+    /** Closes the connections to all other virtual hosts. */
+    void retain(List<String> virtualHosts) {
+        for (String host : List.copyOf(factories.keySet())) {
+            if (!virtualHosts.contains(host)) {
+                factories.remove(host).destroy();
+            }
         }
-    }
-
-    @Override
-    public void close() {
-        factories.values().forEach(CachingConnectionFactory::destroy);
-        factories.clear();
     }
 }

@@ -5,9 +5,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.impl.AMQImpl;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -37,16 +35,14 @@ final class ParkedCopies {
 
     /** Appends a copy, and returns its length in bytes. */
     synchronized int append(Envelope envelope, AMQP.BasicProperties properties, byte[] body) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeUTF(envelope.getExchange());
-        out.writeUTF(envelope.getRoutingKey());
-        out.write(properties.toFrame(0, body.length).getPayload());
-        out.write(body);
-        file.seek(size);
-        file.write(bytes.toByteArray());
+        long offset = size;
+        file.seek(offset);
+        file.writeUTF(envelope.getExchange());
+        file.writeUTF(envelope.getRoutingKey());
+        file.write(properties.toFrame(0, body.length).getPayload());
+        file.write(body);
         size = file.getFilePointer();
-        return bytes.size();
+        return (int) (size - offset);
     }
 
     synchronized GetResponse read(long offset, int length) throws IOException {
@@ -55,7 +51,8 @@ final class ParkedCopies {
         file.readFully(bytes);
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         Envelope envelope = new Envelope(0, false, in.readUTF(), in.readUTF());
-        return new GetResponse(envelope, (AMQP.BasicProperties) AMQImpl.readContentHeaderFrom(in), in.readAllBytes(), 0);
+        var properties = (AMQP.BasicProperties) AMQImpl.readContentHeaderFrom(in);
+        return new GetResponse(envelope, properties, in.readAllBytes(), 0);
     }
 
     synchronized void close() throws IOException {

@@ -118,7 +118,7 @@ class DeadLettersTest {
         channel.basicPublish("", "dead", null, "{bad".getBytes(StandardCharsets.UTF_8));
         await().until(() -> letters.list("dead").size() == 2);
         ParkedKanban bad = letters.list("dead").getLast();
-        assertThat(bad.id()).isEqualTo("unnamed");
+        assertThat(bad.id()).isEqualTo("unnamed~2");
         assertThat(bad.text().isEmpty() && bad.kanban() == null).isFalse();
     }
 
@@ -128,7 +128,7 @@ class DeadLettersTest {
             channel.basicPublish("", "dead", null, KanbanCodec.toJson(Kanban.empty()));
         }
         await().until(() -> letters.list("dead").size() == 3);
-        letters.drop("unnamed");
+        letters.drop("unnamed~1");
         letters.drop("unnamed~2");
         channel.basicPublish("", "dead", null, KanbanCodec.toJson(Kanban.empty()));
         await().until(() -> letters.list("dead").size() == 2);
