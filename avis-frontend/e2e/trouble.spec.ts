@@ -127,10 +127,54 @@ const deadLetters = (service: string, count: number) =>
     return { id, queue: "dead", reason: "it was full", from: "", service, number: 1, at: null, bytes: 9, trail: { id, flow: id }, kanban: null, text: "" };
   });
 
+/** Stubs the list, which shows at most `limit` dead letters, and the counts, which cover them all. */
+async function stubDeadLetters(page: Page, all: () => ReturnType<typeof deadLetters>, limit = 1_000) {
+  await page.route(/\/api\/dead(\/by\/service)?\?/, (route) => {
+    const { pathname, searchParams } = new URL(route.request().url());
+    const selected = all().filter(({ queue, service }) => queue === searchParams.get("queue") && service === (searchParams.get("service") ?? service));
+    const counts: Record<string, { count: number }> = {};
+    for (const { service } of selected) (counts[service] ??= { count: 0 }).count++;
+    return route.fulfill({ json: pathname.endsWith("/service") ? counts : selected.slice(0, limit) });
+  });
+}
+
+test("resends and drops dead letters that wait behind the listed ones", async ({ page }) => {
+  let parked = [...deadLetters("uploader", 30), ...deadLetters("recorder", 12), ...deadLetters("checker", 3)];
+  await stubDeadLetters(page, () => parked, 5);
+  await page.route("**/api/dead/*/resend", (route) => {
+    parked = parked.filter(({ id }) => !route.request().url().includes(`/${id}/`));
+    return route.fulfill({ json: {} });
+  });
+  await page.route(/\/api\/dead\/by\/service\?.*count=/, (route) => {
+    const query = new URL(route.request().url()).searchParams;
+    const dropped = parked.filter(({ service }) => service === query.get("service")).slice(0, Number(query.get("count")));
+    parked = parked.filter((one) => !dropped.includes(one));
+    return route.fulfill({ json: { count: dropped.length } });
+  });
+  await signIn(page);
+  await page.goto("./#parked");
+  const list = page.getByRole("region", { name: "Dead" });
+  await list.getByLabel("Service").selectOption({ label: "recorder: 12" });
+  await expect(list.getByRole("listitem").first()).toContainText("recorder");
+  await list.getByRole("button", { name: "Send all again" }).click();
+  await expect(list.getByText("Send 12 kanban again? recorder: 12")).toBeVisible();
+  await list.getByRole("button", { name: "Send all again" }).click();
+  await expect(list.getByRole("status")).toHaveText("12 of 12 sent again.");
+
+  await expect(list.getByRole("heading")).toHaveText("Dead 33");
+  await list.getByRole("button", { name: "Drop all" }).click();
+  await expect(list.getByText("Drop 33 kanban permanently? uploader: 30, checker: 3")).toBeVisible();
+  // A dead letter that arrives after the question stays.
+  parked.push(...deadLetters("late", 1));
+  await list.getByRole("button", { name: "Drop all" }).click();
+  await expect(list.getByRole("status")).toHaveText("33 of 33 dropped.");
+  expect(parked.map(({ id }) => id)).toEqual(["late-0"]);
+});
+
 test("resends all dead letters of a microservice after confirmation", async ({ page }) => {
   test.slow();
   let parked = [...deadLetters("uploader", 300), ...deadLetters("recorder", 2)];
-  await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
+  await stubDeadLetters(page, () => parked);
   await page.route("**/api/dead/*/resend", (route) => {
     const id = new URL(route.request().url()).pathname.split("/").at(-2);
     // One resend is refused, so that dead letter remains.
@@ -166,7 +210,7 @@ test("stops resending when the user cancels, and shows the error that stopped it
   let answered = Promise.resolve();
   // The fifth resend fails.
   let left = 4;
-  await page.route("**/api/dead?**", (route) => route.fulfill({ json: route.request().url().endsWith("=dead") ? parked : [] }));
+  await stubDeadLetters(page, () => parked);
   await page.route("**/api/dead/*/resend", async (route) => {
     await answered;
     if (left-- === 0) return route.fulfill({ status: 503, json: { detail: "RabbitMQ does not answer" } });

@@ -7,7 +7,7 @@ import { escapeHidden } from "../model/safeText";
 import { useWords } from "../words";
 import { AllParkedButton } from "./AllParkedButton";
 import { KanbanContent } from "./KanbanContent";
-import { ErrorMessage } from "./ErrorMessage";
+import { CallButton } from "./CallButton";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { StackTrace } from "./StackTrace";
 import { ParkedReasons } from "./ParkedReasons";
@@ -145,21 +145,14 @@ function ParkedQueueSection({ queue, title, description, canEdit }: ParkedQueueP
 function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: boolean; onRemoved: (id: string, notice: string) => void }) {
   const words = useWords();
   const { id, reason, from, service, number, at, kanban, text, bytes } = parked;
-  const [isConfirming, setIsConfirming] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState("");
-  const runAction = async (call: (id: string) => Promise<unknown>, notice: string) => {
-    setBusy(true);
-    setFailure("");
+  const runAction = (call: (id: string) => Promise<unknown>, notice: string) => async () => {
     try {
       await call(id);
       onRemoved(id, notice);
     } catch (error) {
-      // Another user has already resent or dropped this kanban.
-      if (error instanceof api.RequestError && error.status === 404) return onRemoved(id, error.message);
-      setFailure(api.errorMessage(error));
-      setBusy(false);
-      setIsConfirming(false);
+      // With 404, another user has already resent or dropped this kanban.
+      if (!(error instanceof api.RequestError && error.status === 404)) throw error;
+      onRemoved(id, error.message);
     }
   };
   return (
@@ -179,30 +172,15 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
           <summary>{words.body}</summary>
           {kanban ? <KanbanContent id={id} metadata={kanban.metadata} files={kanban.fileList} /> : <pre className="text">{escapeHidden(text)}</pre>}
         </details>
-        <ErrorMessage text={failure} />
       </div>
       {canEdit && (
         <p className="act">
-          {isConfirming ? (
-            <>
-              <span>{words.confirmDrop}</span>
-              <button className="danger" disabled={busy} onClick={() => void runAction(api.dropParked, "")}>
-                {words.drop}
-              </button>
-              <button className="plain" disabled={busy} autoFocus onClick={() => setIsConfirming(false)}>
-                {words.keep}
-              </button>
-            </>
-          ) : (
-            <>
-              <button disabled={busy} onClick={() => void runAction(api.resendParked, words.resent)}>
-                {words.resend}
-              </button>
-              <button className="plain" disabled={busy} onClick={() => setIsConfirming(true)}>
-                {words.drop}
-              </button>
-            </>
-          )}
+          <CallButton primary call={runAction(api.resendParked, words.resent)} onDone={() => {}}>
+            {words.resend}
+          </CallButton>
+          <ConfirmButton call={runAction(api.dropParked, "")} onDone={() => {}} question={words.confirmDrop} cancelLabel={words.keep}>
+            {words.drop}
+          </ConfirmButton>
         </p>
       )}
     </li>

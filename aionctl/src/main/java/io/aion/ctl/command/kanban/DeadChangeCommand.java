@@ -7,12 +7,10 @@ import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.FleetResponses;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,14 +35,8 @@ abstract class DeadChangeCommand extends AionCommand {
                     + " AION refuses a dead letter, the command continues with the rest.")
     private boolean all;
 
-    @Option(
-            names = "--queue",
-            paramLabel = "QUEUE",
-            description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
-    private @Nullable DeadQueue queue;
-
-    @Option(names = "--service", paramLabel = "NAME", description = "With --all: selects only this microservice's dead letters.")
-    private @Nullable String service;
+    @Mixin
+    private final DeadSelection selection = new DeadSelection();
 
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
@@ -79,16 +71,11 @@ abstract class DeadChangeCommand extends AionCommand {
     private ExitCode processAll(AionApi api) {
         Set<String> seenIds = new HashSet<>();
         int refusedCount = 0;
-        Map<String, Long> counts = DeadQueue.count(api, queue, service);
-        if (!counts.isEmpty()) {
-            env().printErr("aionctl: selected " + DeadQueue.describe(counts));
-        }
+        Map<String, Long> counts = selection.count(api);
+        env().printErr(counts.isEmpty() ? "there are no dead letters" : "selected " + DeadSelection.describe(counts));
         // One microservice after the other, so that the refused kanban of one can't hide those of another.
-        for (String name : counts.isEmpty() ? Collections.singleton(service) : counts.keySet()) {
+        for (String name : counts.keySet()) {
             refusedCount += processAll(api, name, seenIds);
-        }
-        if (seenIds.isEmpty()) {
-            env().printErr("there are no dead letters");
         }
         if (refusedCount > 0) {
             throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
@@ -97,7 +84,7 @@ abstract class DeadChangeCommand extends AionCommand {
     }
 
     /** Returns the number of refused kanban. */
-    private int processAll(AionApi api, @Nullable String name, Set<String> seenIds) {
+    private int processAll(AionApi api, String name, Set<String> seenIds) {
         int refusedCount = 0;
         for (List<String> batch = fetchUnseenIds(api, name, seenIds);
                 !batch.isEmpty();
@@ -118,8 +105,9 @@ abstract class DeadChangeCommand extends AionCommand {
     }
 
     /** Returns the ids of the dead letters that are not in {@code seenIds}, and adds them to that set. */
-    private List<String> fetchUnseenIds(AionApi api, @Nullable String name, Set<String> seenIds) {
-        return DeadQueue.list(api, queue, name).stream()
+    private List<String> fetchUnseenIds(AionApi api, String name, Set<String> seenIds) {
+        return api.get(selection.listPath(name)).items().stream()
+                .filter(letter -> DeadSelection.belongsTo(letter, name))
                 .map(letter -> letter.text("id"))
                 .filter(seenIds::add)
                 .toList();

@@ -8,10 +8,8 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists dead letters. */
 @Command(name = "list", description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
@@ -20,14 +18,8 @@ public final class DeadListCommand extends ShowCommand {
     /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 150;
 
-    @Option(
-            names = "--queue",
-            paramLabel = "QUEUE",
-            description = "Lists only the dead letters in this queue, 'dead' or 'unrouted'.")
-    private @Nullable DeadQueue queue;
-
-    @Option(names = "--service", paramLabel = "NAME", description = "Lists only this microservice's dead letters.")
-    private @Nullable String service;
+    @Mixin
+    private final DeadSelection selection = new DeadSelection();
 
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
@@ -36,13 +28,15 @@ public final class DeadListCommand extends ShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {
-        fleetResponses = deviceOption.queryFleet(api, DeadQueue.listPath(DeadQueue.names(queue), service));
-        Map<String, Long> counts = DeadQueue.count(deviceOption.targetApi(api), queue, service);
-        List<Json> listed = fleetResponses.isEmpty()
-                ? DeadQueue.list(deviceOption.targetApi(api), queue, service)
-                : fleetResponses.items().filter(letter -> DeadQueue.belongsTo(letter, service)).toList();
+        String path = selection.listPath(selection.service);
+        fleetResponses = deviceOption.queryFleet(api, path);
+        AionApi device = deviceOption.targetApi(api);
+        List<Json> listed = (fleetResponses.isEmpty() ? device.get(path).items().stream() : fleetResponses.items())
+                .filter(letter -> DeadSelection.belongsTo(letter, selection.service))
+                .toList();
+        Map<String, Long> counts = selection.count(device);
         if (counts.values().stream().mapToLong(Long::longValue).sum() > listed.size()) {
-            env().printErr("aionctl: only the oldest are listed; select with --service. There are " + DeadQueue.describe(counts));
+            env().printErr("aionctl: only the oldest are listed; select with --service. There are " + DeadSelection.describe(counts));
         }
         return new Json.Arr(listed);
     }
