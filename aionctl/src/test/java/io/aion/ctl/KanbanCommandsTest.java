@@ -125,9 +125,6 @@ class KanbanCommandsTest extends CommandTest {
                         200,
                         "[{\"id\":\"d/1\",\"queue\":\"dead\",\"virtualHost\":\"vision\",\"service\":\"watch\",\"number\":1,\"reason\":\"failed 5"
                                 + " times\",\"at\":\"t\",\"trail\":{\"flow\":\"f\"}},{\"id\":\"u1\",\"queue\":\"unrouted\"}]")
-                .on("GET /api/dead/by/service?queue=dead,unrouted", 200, "{\"watch\":{\"count\":1},\"\":{\"count\":1}}")
-                .on("GET /api/dead?queue=dead,unrouted&service=watch", 200, "[{\"id\":\"d/1\",\"service\":\"watch\"}]")
-                .on("GET /api/dead?queue=dead,unrouted&service=", 200, "[{\"id\":\"u1\"}]")
                 .on("GET /api/dead/d%2F1", 200, "{\"id\":\"d/1\",\"reason\":\"failed 5 times\"}")
                 .on("POST /api/dead/d%2F1/resend", 200, "{\"id\":\"d/1\",\"to\":\"before.watch.001\"}")
                 .on("POST /api/dead/u1/resend", 204, "")
@@ -138,7 +135,7 @@ class KanbanCommandsTest extends CommandTest {
             u1           unrouted
             """);
         assertThat(run("dead", "show", "d/1").out()).isEqualTo("id: d/1\nreason: failed 5 times\n");
-        assertThat(run("dead", "resend", "--all").out()).isEqualTo("u1 resent\nd/1 resent to before.watch.001\n");
+        assertThat(run("dead", "resend", "--all").out()).isEqualTo("d/1 resent to before.watch.001\nu1 resent\n");
         assertThat(run("dead", "drop", "u1").out()).isEqualTo("u1 dropped\n");
         assertThat(run("dead", "drop", "gone"))
                 .extracting(CommandResult::code, CommandResult::out)
@@ -148,9 +145,8 @@ class KanbanCommandsTest extends CommandTest {
     @Test
     void onlyTheAllOptionContinuesAfterARefusalAndAnOutageStopsIt() {
         // AION lists only the oldest dead letters, so aionctl asks again and finds d3. It tries each id once.
-        aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"\":{\"count\":2}}")
-.on("GET /api/dead?queue=dead&service=", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
-                .on("GET /api/dead?queue=dead&service=", 200, "[{\"id\":\"d1\"},{\"id\":\"d3\"},{\"id\":\"d2\"}]")
+        aion.on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
+                .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d3\"},{\"id\":\"d2\"}]")
                 .on("POST /api/dead/d1/resend", 409, "{\"detail\":\"before.a.001 no longer exists\"}")
                 .on("POST /api/dead/d2/resend", 204, "")
                 .on("POST /api/dead/d3/resend", 204, "")
@@ -185,9 +181,18 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
+    void refusedDeadLettersDoNotHideThoseOfAnotherService() {
+        aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"checker\":{\"count\":1}}")
+                .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"g1\"}]")
+                .on("GET /api/dead?queue=dead&service=checker", 200, "[{\"id\":\"c1\",\"service\":\"checker\"}]")
+                .on("POST /api/dead/g1/resend", 409, "{\"detail\":\"before.gone.001 no longer exists\"}")
+                .on("POST /api/dead/c1/resend", 204, "");
+        assertThat(run("dead", "resend", "--all", "--queue", "dead").out()).isEqualTo("c1 resent\n");
+    }
+
+    @Test
     void dropAllStopsAtTheFirstPermissionError() {
-        aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"\":{\"count\":2}}")
-.on("GET /api/dead?queue=dead&service=", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
+        aion.on("GET /api/dead?queue=dead", 200, "[{\"id\":\"d1\"},{\"id\":\"d2\"}]")
                 .on("DELETE /api/dead/d1", 403, "{\"detail\":\"this token may not\"}");
         CommandResult denied = run("dead", "drop", "--all", "--queue", "dead");
         assertThat(denied.err()).contains("this token may not").doesNotContain("d2", "refused");

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,12 +71,17 @@ abstract class DeadChangeCommand extends AionCommand {
      */
     private ExitCode processAll(AionApi api) {
         Set<String> seenIds = new HashSet<>();
-        int refusedCount = 0;
         Map<String, Long> counts = selection.count(api);
-        env().printErr(counts.isEmpty() ? "there are no dead letters" : "selected " + DeadSelection.describe(counts));
-        // One microservice after the other, so that the refused kanban of one can't hide those of another.
-        for (String name : counts.keySet()) {
+        if (!counts.isEmpty()) {
+            env().printErr("selected " + DeadSelection.describe(counts));
+        }
+        int refusedCount = processAll(api, selection.service, seenIds);
+        // Refused kanban stay, and may fill the list. Look behind them for each microservice.
+        for (String name : refusedCount > 0 ? counts.keySet() : Set.<String>of()) {
             refusedCount += processAll(api, name, seenIds);
+        }
+        if (seenIds.isEmpty()) {
+            env().printErr("there are no dead letters");
         }
         if (refusedCount > 0) {
             throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
@@ -84,7 +90,7 @@ abstract class DeadChangeCommand extends AionCommand {
     }
 
     /** Returns the number of refused kanban. */
-    private int processAll(AionApi api, String name, Set<String> seenIds) {
+    private int processAll(AionApi api, @Nullable String name, Set<String> seenIds) {
         int refusedCount = 0;
         for (List<String> batch = fetchUnseenIds(api, name, seenIds);
                 !batch.isEmpty();
@@ -105,7 +111,7 @@ abstract class DeadChangeCommand extends AionCommand {
     }
 
     /** Returns the ids of the dead letters that are not in {@code seenIds}, and adds them to that set. */
-    private List<String> fetchUnseenIds(AionApi api, String name, Set<String> seenIds) {
+    private List<String> fetchUnseenIds(AionApi api, @Nullable String name, Set<String> seenIds) {
         return api.get(selection.listPath(name)).items().stream()
                 .filter(letter -> DeadSelection.belongsTo(letter, name))
                 .map(letter -> letter.text("id"))

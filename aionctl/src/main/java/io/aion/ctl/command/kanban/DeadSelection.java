@@ -36,10 +36,12 @@ final class DeadSelection {
         return name == null || name.equals(failed.isEmpty() ? deadLetter.text("trail", "service") : failed);
     }
 
-    /** Returns the number of dead letters of each selected microservice. */
+    /** Returns the number of dead letters of each selected microservice, or nothing if the device refuses. */
     Map<String, Long> count(AionApi api) {
         Map<String, Long> counts = new TreeMap<>();
-        api.get("/api/dead/by/service" + query()).fields().forEach((name, json) -> counts.put(name, (long) json.at("count").number(0)));
+        var response = api.getResponse("/api/dead/by/service" + query());
+        Map<String, Json> fields = response.status() == 200 ? api.parseJson(response).fields() : Map.of();
+        fields.forEach((name, json) -> counts.put(name, (long) json.at("count").number(0)));
         counts.keySet().removeIf(name -> service != null && !name.equals(service));
         return counts;
     }
