@@ -192,7 +192,7 @@ export async function sendKanban(service: string, instanceNumber: number, connec
 /** Fetches the oldest dead letters, or with `newest` the newest: kanban that failed (`dead`) or matched no route (`unrouted`). */
 export async function fetchParked(queue: ParkedQueue | "unrouted,dead", filter: { service?: string; flow?: string; newest?: "true" } = {}) {
   const parked = (await fetchExactJson(`api/dead?${new URLSearchParams({ ...filter, queue })}`)) as Parked[];
-  // A worker with release 0.2.0 ignores these filters.
+  // A worker with release 0.2.0 ignores `service`.
   return parked.filter((kanban) => (filter.service ?? serviceOf(kanban)) === serviceOf(kanban) && (filter.flow ?? kanban.trail.flow) === kanban.trail.flow);
 }
 

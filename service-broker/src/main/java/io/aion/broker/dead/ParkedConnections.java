@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
 
 /**
  * Opens one connection per virtual host on first use, for access to the dead letters ("parked" kanban) in that host.
@@ -36,7 +37,7 @@ final class ParkedConnections {
         factory.setVirtualHost(virtualHost);
         CachingConnectionFactory result = RabbitConnections.createFactory(factory, "dead letters", timeout);
         // Handle deliveries on the thread that reads the socket, so that they can't pile up in the heap.
-        result.setExecutor(Runnable::run);
+        result.setExecutor(new ExecutorServiceAdapter(Runnable::run));
         return result;
     }
 
