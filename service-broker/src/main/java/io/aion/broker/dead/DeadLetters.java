@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Lists, resends and drops parked kanban: messages that failed (the queue {@code dead}) or had no route
@@ -58,6 +59,7 @@ public final class DeadLetters implements AutoCloseable {
     private final UnaryOperator<String> masker;
     private final Supplier<ServicesFile> services;
     private final Map<ParkedQueue, HeldQueue> queues = new LinkedHashMap<>();
+    private final Map<ParkedQueue, String> lastProblems = new LinkedHashMap<>();
 
     /**
      * Creates the service without connecting.
@@ -329,7 +331,8 @@ public final class DeadLetters implements AutoCloseable {
                 if (source.virtualHost().equals(ownVirtualHost)) {
                     throw new IOException(problem, e);
                 }
-                log.warn("{}", problem);
+                // The health check repeats this call every few seconds.
+                log.atLevel(problem.equals(lastProblems.put(source, problem)) ? Level.DEBUG : Level.WARN).log(problem);
             }
         }
         return readable;

@@ -39,7 +39,12 @@ final class ParkedCopies {
         file.seek(offset);
         file.writeUTF(envelope.getExchange());
         file.writeUTF(envelope.getRoutingKey());
-        file.write(properties.toFrame(0, body.length).getPayload());
+        try {
+            file.write(properties.toFrame(0, body.length).getPayload());
+        } catch (IllegalArgumentException e) {
+            // A property that is not valid UTF-8 may no longer fit. One such message must not hide the others.
+            file.write(new AMQP.BasicProperties().toFrame(0, body.length).getPayload());
+        }
         file.write(body);
         size = file.getFilePointer();
         return (int) (size - offset);
