@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * counts such a message as queued, and requeues it when the channel closes. Requeuing after each inspection would be
  * harmful: on RabbitMQ 3.10, every way of requeuing raises the delivery count. The caller makes one call at a time.
  *
- * <p>One subscription can't hold a whole queue, because AMQP limits its prefetch count. A full subscription is
- * therefore cancelled, and the next one starts. RabbitMQ requeues their messages in the original order, as long as
+ * <p>A subscription takes only as many messages as RabbitMQ should load at once. A full subscription is
+ * cancelled, and the next one starts. RabbitMQ requeues their messages in the original order, as long as
  * there are at most 32 subscriptions with ascending tags. With {@code basic.get}, each message would count as one.
  */
 final class HeldQueue extends DefaultConsumer {
@@ -38,8 +38,10 @@ final class HeldQueue extends DefaultConsumer {
     private static final int MAX_PREFETCH = 10_000;
     /** RabbitMQ loads all messages that it may deliver into its memory at once. */
     private static final long PREFETCH_BYTES = 16 << 20;
-    /** A held message takes about 170 bytes of the heap. */
-    private static final long MAX_HELD = Math.min(250_000, Runtime.getRuntime().maxMemory() / 1_000);
+    /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
+    private static final int MAX_HELD = 50_000;
+    /** At that limit, reading resumes after this many removals, so that there are few subscriptions. */
+    private static final int RESUME_STEP = 5_000;
 
     /**
      * What stays in memory of a held message.
@@ -201,8 +203,12 @@ final class HeldQueue extends DefaultConsumer {
         }
     }
 
+    private long room() {
+        return MAX_HELD + removedCount / RESUME_STEP * RESUME_STEP - receivedCount;
+    }
+
     private boolean hasRoom() {
-        return receivedCount - removedCount < MAX_HELD && heldBytes.get() < settings.maxHeldBytes();
+        return room() > 0 && heldBytes.get() < settings.maxHeldBytes();
     }
 
     private int countReady() throws IOException {
@@ -213,7 +219,8 @@ final class HeldQueue extends DefaultConsumer {
     private long subscribe() throws IOException {
         unsubscribe();
         // The average size so far starts with one imagined message of 1 MB, so that the first batches are small.
-        int prefetch = Math.clamp(PREFETCH_BYTES * (receivedCount + 1) / (copies.size() + (1 << 20)), 1, MAX_PREFETCH);
+        long fitting = PREFETCH_BYTES * (receivedCount + 1) / (copies.size() + (1 << 20));
+        int prefetch = Math.clamp(Math.min(fitting, room()), 1, MAX_PREFETCH);
         subscriptionEnd = receivedCount + prefetch;
         getChannel().basicQos(prefetch);
         subscription = getChannel().basicConsume(source.name(), false, "aion-%09d".formatted(++subscriptionCount), this);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a queue {@code dead} that is longer than a list. {@code -Daion.dead=200000} makes the first test's longer. */
+/** Tests a queue {@code dead} that is longer than a list. {@code -Daion.dead=40000} makes the first test's longer. */
 @OnRabbitMq
 class ManyDeadLettersTest {
 
@@ -130,9 +130,12 @@ class ManyDeadLettersTest {
         try (DeadLetters letters = letters(folder, 10_000)) {
             assertThat(letters.list(Names.DEAD)).hasSize(20);
             park("large", 0, 1, 10_000);
-            await().until(() -> channel.consumerCount(Names.DEAD) == 0);
-            park("small", 20, 21, 10);
+            await().until(() -> {
+                park("small", 20, 21, 10);
+                return host.countMessages(Names.DEAD) > 0;
+            });
             assertThat(letters.countByService(DEAD)).containsOnlyKeys("small", "large", DeadLetters.UNREAD);
+            assertThat(letters.list(Names.DEAD)).hasSizeLessThan(100);
         }
     }
 
