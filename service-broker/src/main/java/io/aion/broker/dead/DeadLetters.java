@@ -12,7 +12,6 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.HealthFacts.ParkedCount;
 import io.aion.topology.Names;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.AbstractList;
@@ -56,8 +55,7 @@ public final class DeadLetters implements AutoCloseable {
     private final ManualActionLog actionLog;
     private final ParkedResender resender;
     private final Supplier<Set<String>> otherVirtualHosts;
-    private final UnaryOperator<String> masker;
-    private final Supplier<ServicesFile> services;
+    private final ParkedReader reader;
     private final Map<ParkedQueue, HeldQueue> queues = new LinkedHashMap<>();
     private final Map<ParkedQueue, String> lastProblems = new LinkedHashMap<>();
 
@@ -80,8 +78,7 @@ public final class DeadLetters implements AutoCloseable {
         this.clock = clock;
         this.ownVirtualHost = address.virtualHost();
         this.otherVirtualHosts = otherVirtualHosts;
-        this.masker = masker;
-        this.services = services;
+        this.reader = new ParkedReader(masker, services, clock);
         this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
         this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
     }
@@ -132,7 +129,7 @@ public final class DeadLetters implements AutoCloseable {
         return new AbstractList<>() {
             @Override
             public ParkedKanban get(int index) {
-                return decode(listed.get(index));
+                return reader.decode(listed.get(index));
             }
 
             @Override
@@ -151,7 +148,7 @@ public final class DeadLetters implements AutoCloseable {
         BinaryOperator<ParkedCount> sum = (a, b) -> new ParkedCount(a.count() + b.count(), b.reason());
         for (HeldQueue queue : refresh(queueNames)) {
             queue.byService.forEach((service, letters) -> {
-                String reason = decode(letters.lastEntry().getValue()).reason();
+                String reason = reader.decode(letters.lastEntry().getValue()).reason();
                 counts.merge(service, new ParkedCount(letters.size(), reason), sum);
             });
             if (queue.unreadCount > 0) {
@@ -164,7 +161,7 @@ public final class DeadLetters implements AutoCloseable {
 
     /** Finds a parked kanban in any of the queues. */
     public synchronized Optional<ParkedKanban> get(String id) throws IOException {
-        return find(id).map(this::decode);
+        return find(id).map(reader::decode);
     }
 
     /**
@@ -206,16 +203,16 @@ public final class DeadLetters implements AutoCloseable {
      */
     public synchronized int dropAll(String queueName, @Nullable String service, int limit) throws IOException {
         int count = 0;
-        List<HeldQueue> selected;
+        int previousCount;
         do {
-            selected = refresh(List.of(queueName));
-            for (HeldQueue queue : selected) {
+            previousCount = count;
+            for (HeldQueue queue : refresh(List.of(queueName))) {
                 for (Letter letter : select(queue, new Selection(List.of(), service, "", false), limit - count)) {
                     drop(letter);
                     count++;
                 }
             }
-        } while (service == null && count < limit && selected.stream().anyMatch(queue -> queue.unreadCount > 0));
+        } while (count > previousCount && hasMore());
         log.info("dropped {} kanban of {} from {}", count, service == null ? "all microservices" : service, queueName);
         return count;
     }
@@ -228,7 +225,7 @@ public final class DeadLetters implements AutoCloseable {
         long count = 0;
         for (HeldQueue queue : refresh(ALL_QUEUES)) {
             for (Letter letter : select(queue, new Selection(ALL_QUEUES, null, "", false), Integer.MAX_VALUE)) {
-                if (filter.test(decode(letter))) {
+                if (filter.test(reader.decode(letter))) {
                     count++;
                     if (!isDryRun) {
                         queue.remove(letter);
@@ -267,7 +264,7 @@ public final class DeadLetters implements AutoCloseable {
                         .limit(limit))
                 .sorted(Comparator.comparingLong(letter -> selection.isNewest() ? -letter.tag() : letter.tag()))
                 .limit(limit)
-                .filter(letter -> flow.isEmpty() || decode(letter).trail().flow().equals(flow))
+                .filter(letter -> flow.isEmpty() || reader.decode(letter).trail().flow().equals(flow))
                 .toList();
     }
 
@@ -276,14 +273,6 @@ public final class DeadLetters implements AutoCloseable {
         letter.queue().remove(letter);
         actionLog.write(ManualAction.DROPPED, properties, clock.instant());
         return properties;
-    }
-
-    private ParkedKanban decode(Letter letter) {
-        try {
-            return ParkedReader.read(letter.queue().source, letter.id(), letter.read(), masker, services, clock);
-        } catch (IOException e) {
-            throw new UncheckedIOException("could not read the copy of a dead letter; try again", e);
-        }
     }
 
     private Optional<Letter> find(String id) throws IOException {

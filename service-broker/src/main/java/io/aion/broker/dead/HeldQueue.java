@@ -55,7 +55,7 @@ final class HeldQueue extends DefaultConsumer {
      */
     record Letter(HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
         /** Reads the copy. This works on any thread, until the queue is released. */
-        GetResponse read() throws IOException {
+        GetResponse read() {
             return queue.copies.read(offset, length);
         }
     }

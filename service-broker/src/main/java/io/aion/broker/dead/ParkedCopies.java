@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -50,14 +51,17 @@ final class ParkedCopies {
         return (int) (size - offset);
     }
 
-    synchronized GetResponse read(long offset, int length) throws IOException {
+    synchronized GetResponse read(long offset, int length) {
         byte[] bytes = new byte[length];
-        file.seek(offset);
-        file.readFully(bytes);
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-        Envelope envelope = new Envelope(0, false, in.readUTF(), in.readUTF());
-        var properties = (AMQP.BasicProperties) AMQImpl.readContentHeaderFrom(in);
-        return new GetResponse(envelope, properties, in.readAllBytes(), 0);
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            file.seek(offset);
+            file.readFully(bytes);
+            Envelope envelope = new Envelope(0, false, in.readUTF(), in.readUTF());
+            var properties = (AMQP.BasicProperties) AMQImpl.readContentHeaderFrom(in);
+            return new GetResponse(envelope, properties, in.readAllBytes(), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not read the copy of a dead letter; try again", e);
+        }
     }
 
     synchronized void close() throws IOException {

@@ -24,19 +24,13 @@ import org.jspecify.annotations.Nullable;
  * Converts a message that failed (the queue {@code dead}) or had no route ({@code unrouted}) to a {@link ParkedKanban}, the
  * form that the API shows. If the body can't be decoded, its beginning is shown as text.
  */
-final class ParkedReader {
+record ParkedReader(UnaryOperator<String> masker, Supplier<ServicesFile> services, Clock clock) {
 
     private static final int MAX_TEXT_BYTES = 4_000;
 
-    private ParkedReader() {}
-
-    static ParkedKanban read(
-            ParkedQueue queue,
-            String id,
-            GetResponse message,
-            UnaryOperator<String> masker,
-            Supplier<ServicesFile> services,
-            Clock clock) {
+    ParkedKanban decode(HeldQueue.Letter letter) {
+        GetResponse message = letter.read();
+        ParkedQueue queue = letter.queue().source;
         AMQP.BasicProperties properties = message.getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         DeadHeaders.FailureInfo failure = DeadHeaders.read(headers);
@@ -53,7 +47,7 @@ final class ParkedReader {
         }
         String reason = isUnrouted ? unroutedReason(envelope, services.get()) : failure.reason();
         return new ParkedKanban(
-                id,
+                letter.id(),
                 queue.virtualHost(),
                 queue.name(),
                 masker.apply(reason.isEmpty() ? decodeError : reason),
