@@ -171,10 +171,17 @@ class KanbanCommandsTest extends CommandTest {
         aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"checker\":{\"count\":1},\"high\":{\"count\":5000}}")
                 .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"h1\",\"service\":\"high\"}]")
                 // A device with release 0.2.0 ignores the filter.
-                .on("GET /api/dead?queue=dead&service=checker", 200, "[{\"id\":\"h1\",\"service\":\"high\"},{\"id\":\"c1\",\"service\":\"checker\"}]")
+                .on(
+                        "GET /api/dead?queue=dead&service=checker",
+                        200,
+                        "[{\"id\":\"h1\",\"service\":\"high\"},{\"id\":\"c1\",\"service\":\"checker\"}]")
                 .on("DELETE /api/dead/c1", 204, "");
-        assertThat(run("dead", "list", "--queue", "dead").err()).contains("only the oldest", "1 of 'checker', 5000 of 'high'");
-        assertThat(run("dead", "list", "--queue", "dead", "--service", "checker").out()).contains("c1").doesNotContain("h1");
+        assertThat(run("dead", "list", "--queue", "dead").err())
+                .contains("only the oldest", "1 of 'checker', 5000 of 'high'");
+        assertThat(run("dead", "list", "--queue", "dead", "--service", "checker")
+                        .out())
+                .contains("c1")
+                .doesNotContain("h1");
         CommandResult dropped = run("dead", "drop", "--all", "--queue", "dead", "--service", "checker");
         assertThat(dropped.err()).isEqualTo("selected 1 of 'checker'\n");
         assertThat(dropped.out()).isEqualTo("c1 dropped\n");

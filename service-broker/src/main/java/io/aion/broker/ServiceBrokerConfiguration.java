@@ -306,10 +306,13 @@ public class ServiceBrokerConfiguration {
         return new DeadLetters(
                 address,
                 new DeadLetterSettings(
-                        properties.deadHeld(), properties.deadHeldBytes().toBytes(),
+                        properties.deadHeld(),
+                        properties.deadHeldBytes().toBytes(),
                         // Release 0.2.0 let a queue exceed its limit by what it listed.
-                        properties.parkedLimit().toBytes() + properties.deadHeldBytes().toBytes(),
-                        home.root(), properties.requestTimeout()),
+                        properties.parkedLimit().toBytes()
+                                + properties.deadHeldBytes().toBytes(),
+                        home.root(),
+                        properties.requestTimeout()),
                 namedQueues::deadLetterHosts,
                 secrets::mask,
                 () -> services.current(Duration.ofSeconds(1)),

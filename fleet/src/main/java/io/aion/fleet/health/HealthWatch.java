@@ -180,7 +180,8 @@ public final class HealthWatch {
         if (board.uncountedMs() == null && board.parked() == 0) {
             return Map.of();
         }
-        if (board.uncountedMs() != null || (!includeDeadLetters && facts.parked().isEmpty())) {
+        if (board.uncountedMs() != null
+                || (!includeDeadLetters && facts.parked().isEmpty())) {
             return facts.parked();
         }
         try {

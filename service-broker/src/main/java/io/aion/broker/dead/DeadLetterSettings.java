@@ -13,4 +13,5 @@ import java.time.Duration;
  * @param folder where the temporary copies are kept
  * @param confirmTimeout the maximum wait for a publisher confirm
  */
-public record DeadLetterSettings(int maxMessages, long maxTotalBytes, long maxHeldBytes, Path folder, Duration confirmTimeout) {}
+public record DeadLetterSettings(
+        int maxMessages, long maxTotalBytes, long maxHeldBytes, Path folder, Duration confirmTimeout) {}

@@ -191,7 +191,8 @@ public final class DeadLetters implements AutoCloseable {
         if (!(find(id).orElse(null) instanceof Letter letter)) {
             return false;
         }
-        KanbanLogLine.withIds(log.atInfo(), drop(letter)).log("dropped kanban {} of {}", id, describe(letter.queue().source));
+        KanbanLogLine.withIds(log.atInfo(), drop(letter))
+                .log("dropped kanban {} of {}", id, describe(letter.queue().source));
         return true;
     }
 
@@ -264,7 +265,8 @@ public final class DeadLetters implements AutoCloseable {
                         .limit(limit))
                 .sorted(Comparator.comparingLong(letter -> selection.isNewest() ? -letter.tag() : letter.tag()))
                 .limit(limit)
-                .filter(letter -> flow.isEmpty() || reader.decode(letter).trail().flow().equals(flow))
+                .filter(letter ->
+                        flow.isEmpty() || reader.decode(letter).trail().flow().equals(flow))
                 .toList();
     }
 
@@ -321,7 +323,8 @@ public final class DeadLetters implements AutoCloseable {
                     throw new IOException(problem, e);
                 }
                 // The health check repeats this call every few seconds.
-                log.atLevel(problem.equals(lastProblems.put(source, problem)) ? Level.DEBUG : Level.WARN).log(problem);
+                log.atLevel(problem.equals(lastProblems.put(source, problem)) ? Level.DEBUG : Level.WARN)
+                        .log(problem);
             }
         }
         return readable;

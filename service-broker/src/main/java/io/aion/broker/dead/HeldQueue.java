@@ -53,7 +53,8 @@ final class HeldQueue extends DefaultConsumer {
      * @param offset where its copy starts
      * @param length the length of its copy
      */
-    record Letter(HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
+    record Letter(
+            HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
         /** Reads the copy. This works on any thread, until the queue is released. */
         GetResponse read() {
             return queue.copies.read(offset, length);
@@ -122,7 +123,9 @@ final class HeldQueue extends DefaultConsumer {
                 id = arrival.baseId() + "~" + (suffixes.merge(arrival.baseId(), 1, Integer::sum) + 1);
             }
             Letter letter = arrival.withId().apply(id);
-            byService.computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>()).put(id, letter);
+            byService
+                    .computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>())
+                    .put(id, letter);
         }
     }
 
@@ -140,7 +143,9 @@ final class HeldQueue extends DefaultConsumer {
             int length = copies.append(envelope, properties, body);
             int flowHash = trail.flow().hashCode();
             int bytes = body.length;
-            arrivals.add(new Arrival(id.isEmpty() ? "unnamed~" + number : id, unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
+            arrivals.add(new Arrival(
+                    id.isEmpty() ? "unnamed~" + number : id,
+                    unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
         } catch (IOException e) {
             writeFailedAtNanos = System.nanoTime();
             writeFailure = e;
@@ -223,7 +228,8 @@ final class HeldQueue extends DefaultConsumer {
         int prefetch = Math.clamp(Math.min(fitting, room()), 1, MAX_PREFETCH);
         subscriptionEnd = receivedCount + prefetch;
         getChannel().basicQos(prefetch);
-        subscription = getChannel().basicConsume(source.name(), false, "aion-%09d".formatted(++subscriptionCount), this);
+        subscription =
+                getChannel().basicConsume(source.name(), false, "aion-%09d".formatted(++subscriptionCount), this);
         return subscriptionEnd;
     }
 

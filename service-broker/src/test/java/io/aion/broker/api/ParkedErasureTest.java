@@ -58,7 +58,12 @@ class ParkedErasureTest {
                 DeadLetters letters = new DeadLetters(
                         new BrokerAddress(host.amqp()),
                         // Only 3 kanban can be listed at a time.
-                        new DeadLetterSettings(3, 1_000_000, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
+                        new DeadLetterSettings(
+                                3,
+                                1_000_000,
+                                1_000_000,
+                                Path.of(System.getProperty("java.io.tmpdir")),
+                                Duration.ofSeconds(20)),
                         Set::of,
                         reason -> reason,
                         ServicesFile::empty,

@@ -61,7 +61,12 @@ class DeadLettersTest {
     private DeadLetters letters(int maxMessages, long maxTotalBytes) {
         return new DeadLetters(
                 new BrokerAddress(host.amqp()),
-                new DeadLetterSettings(maxMessages, maxTotalBytes, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
+                new DeadLetterSettings(
+                        maxMessages,
+                        maxTotalBytes,
+                        1_000_000,
+                        Path.of(System.getProperty("java.io.tmpdir")),
+                        Duration.ofSeconds(20)),
                 otherVirtualHosts::get,
                 reason -> reason,
                 () -> services,
@@ -361,7 +366,9 @@ class DeadLettersTest {
                 park("k" + i, INPUT_QUEUE);
             }
             assertThat(limited.list("dead")).extracting(ParkedKanban::id).containsExactly("k0", "k1", "k2", "k3");
-            assertThat(limited.list("unrouted", "dead")).extracting(ParkedKanban::id).containsExactly("un0", "un1", "k0", "k1");
+            assertThat(limited.list("unrouted", "dead"))
+                    .extracting(ParkedKanban::id)
+                    .containsExactly("un0", "un1", "k0", "k1");
         }
     }
 

@@ -97,9 +97,13 @@ class ManyDeadLettersTest {
         for (int restart = 0; restart < 3; restart++) {
             try (DeadLetters letters = letters(folder, 80 << 20)) {
                 for (int look = 0; look < 10; look++) {
-                    assertThat(letters.countByService(DEAD).values()).extracting(ParkedCount::count).containsExactly(700);
+                    assertThat(letters.countByService(DEAD).values())
+                            .extracting(ParkedCount::count)
+                            .containsExactly(700);
                 }
-                assertThat(letters.list(Names.DEAD)).extracting(ParkedKanban::id).isEqualTo(ids("a", 0, 700));
+                assertThat(letters.list(Names.DEAD))
+                        .extracting(ParkedKanban::id)
+                        .isEqualTo(ids("a", 0, 700));
                 if (restart == 1) {
                     host.closeConnections();
                     connection = host.connect();
@@ -114,7 +118,9 @@ class ManyDeadLettersTest {
     void deadLettersBeyondTheLimitAreCountedAndReadOnceThereIsRoom() throws Exception {
         park("large", 0, 30, 1_000);
         try (DeadLetters letters = letters(folder, 10_000)) {
-            assertThat(letters.countByService(DEAD).values()).extracting(ParkedCount::count).containsExactly(14, 16);
+            assertThat(letters.countByService(DEAD).values())
+                    .extracting(ParkedCount::count)
+                    .containsExactly(14, 16);
             assertThat(letters.hasMore()).isTrue();
             assertThat(letters.dropAll(Names.DEAD, "large", 10)).isEqualTo(10);
             assertThat(letters.list(Names.DEAD).getFirst().id()).isEqualTo("large-10");
@@ -143,7 +149,9 @@ class ManyDeadLettersTest {
     void withoutAFolderForTheCopiesTheQueueStaysUntouched() throws Exception {
         park("a", 0, 1, 10);
         try (DeadLetters letters = letters(folder.resolve("missing"), 10_000)) {
-            assertThatThrownBy(() -> letters.list(Names.DEAD)).isInstanceOf(IOException.class).hasMessageContaining("missing");
+            assertThatThrownBy(() -> letters.list(Names.DEAD))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("missing");
             assertThat(host.countMessages(Names.DEAD)).isEqualTo(1);
         }
     }
@@ -159,7 +167,9 @@ class ManyDeadLettersTest {
     }
 
     private static List<String> ids(String service, int from, int to) {
-        return IntStream.range(from, to).mapToObj(number -> service + "-" + number).toList();
+        return IntStream.range(from, to)
+                .mapToObj(number -> service + "-" + number)
+                .toList();
     }
 
     private void park(String service, int from, int to, int textLength) throws Exception {
@@ -170,7 +180,13 @@ class ManyDeadLettersTest {
                     .correlationId("flow-" + service + "-" + number)
                     .contentType(KanbanCodec.JSON_CONTENT_TYPE)
                     .deliveryMode(2)
-                    .headers(Map.of(DeadHeaders.REASON, "reason " + number, DeadHeaders.SERVICE, service, DeadHeaders.QUEUE, "before." + service + ".001"))
+                    .headers(Map.of(
+                            DeadHeaders.REASON,
+                            "reason " + number,
+                            DeadHeaders.SERVICE,
+                            service,
+                            DeadHeaders.QUEUE,
+                            "before." + service + ".001"))
                     .build();
             channel.basicPublish("", Names.DEAD, properties, body);
             if (number % 1_000 == 999 || number == to - 1) {

@@ -26,7 +26,6 @@ import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +53,8 @@ class QueueEmptierTest {
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final DeadLetters letters = new DeadLetters(
             new BrokerAddress(host.amqp()),
-            new DeadLetterSettings(200, 1_000_000, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
+            new DeadLetterSettings(
+                    200, 1_000_000, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
             Set::of,
             reason -> reason,
             ServicesFile::empty,

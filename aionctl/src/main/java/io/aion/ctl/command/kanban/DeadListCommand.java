@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists dead letters. */
-@Command(name = "list", description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
+@Command(
+        name = "list",
+        description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
 public final class DeadListCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
@@ -36,7 +38,8 @@ public final class DeadListCommand extends ShowCommand {
                 .toList();
         Map<String, Long> counts = selection.count(device);
         if (counts.values().stream().mapToLong(Long::longValue).sum() > listed.size()) {
-            env().printErr("aionctl: only the oldest are listed; select with --service. There are " + DeadSelection.describe(counts));
+            env().printErr("aionctl: only the oldest are listed; select with --service. There are "
+                    + DeadSelection.describe(counts));
         }
         return new Json.Arr(listed);
     }

@@ -40,7 +40,8 @@ final class DeadSelection {
     Map<String, Long> count(AionApi api) {
         Map<String, Long> counts = new TreeMap<>();
         var response = api.getResponse("/api/dead/by/service" + query());
-        Map<String, Json> fields = response.status() == 200 ? api.parseJson(response).fields() : Map.of();
+        Map<String, Json> fields =
+                response.status() == 200 ? api.parseJson(response).fields() : Map.of();
         fields.forEach((name, json) -> counts.put(name, (long) json.at("count").number(0)));
         counts.keySet().removeIf(name -> service != null && !name.equals(service));
         return counts;

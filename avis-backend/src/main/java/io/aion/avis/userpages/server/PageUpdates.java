@@ -194,7 +194,10 @@ final class PageUpdates implements AutoCloseable {
             boolean mayShelve = role.filter(Role::mayShelve).isPresent();
             flush(out);
             // Send the shared JSON as a part of its own, so that it is not copied for each browser.
-            out.send("[{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + isOperator + ",\"mayShelve\":" + mayShelve + ",\"show\":", false);
+            out.send(
+                    "[{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + isOperator + ",\"mayShelve\":"
+                            + mayShelve + ",\"show\":",
+                    false);
             out.send(json, false);
             out.send("}]", true);
         }

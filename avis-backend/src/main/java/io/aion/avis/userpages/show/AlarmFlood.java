@@ -58,9 +58,11 @@ final class AlarmFlood {
     private static Predicate<JsonNode> shownAlarms(JsonNode alarms, JsonNode repeat) {
         Set<String> fields = new HashSet<>();
         for (JsonNode item : repeat.path("items")) {
-            fields.add(Limit.fieldOf(item.path("service").asString("") + "." + item.path("field").asString("")));
+            fields.add(Limit.fieldOf(
+                    item.path("service").asString("") + "." + item.path("field").asString("")));
         }
-        var lastSeen = alarms.valueStream().max(Comparator.comparing(alarm -> alarm.at("/seen/at").asLong(0)));
+        var lastSeen = alarms.valueStream()
+                .max(Comparator.comparing(alarm -> alarm.at("/seen/at").asLong(0)));
         return alarm -> fields.remove(Limit.fieldOf(alarm.path("field").asString(""))) || alarm.equals(lastSeen.get());
     }
 }

@@ -66,7 +66,9 @@ public final class PageShow {
     public synchronized String currentJson(boolean hasAllAlarms) {
         // Start the background polling of alarms, or keep it running.
         pipeline.plant().keepAlive();
-        if (page.repeats().isEmpty() || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos() || (hasAllAlarms && fullJson.isEmpty())) {
+        if (page.repeats().isEmpty()
+                || System.nanoTime() - cachedAtNanos >= CACHE_TIME.toNanos()
+                || (hasAllAlarms && fullJson.isEmpty())) {
             JsonNode dashboard = new ShowJson(pipeline, controls, alarms, clock.millis())
                     .render(page)
                     .put("revision", revision);
