@@ -110,7 +110,7 @@ public final class DeadController {
     }
 
     private String requireParkingQueue(String queue) {
-        if (!deadLetters.isParkingQueue(queue)) {
+        if (!DeadLetters.ALL_QUEUES.contains(queue)) {
             throw ProblemException.badRequest("queue must be 'dead' or 'unrouted', not '" + queue + "'");
         }
         return queue;

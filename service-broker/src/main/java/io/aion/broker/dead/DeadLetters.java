@@ -45,7 +45,9 @@ public final class DeadLetters implements AutoCloseable {
     /** Stands for a microservice in {@link #countByService}. It is not a valid name of one. */
     public static final String UNREAD = "(not read yet)";
 
-    private static final List<String> ALL_QUEUES = List.of(Names.DEAD, Names.UNROUTED);
+    /** The names of the queues for parked kanban. */
+    public static final List<String> ALL_QUEUES = List.of(Names.DEAD, Names.UNROUTED);
+
     private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
 
     private final ParkedConnections connections;
@@ -81,11 +83,6 @@ public final class DeadLetters implements AutoCloseable {
         this.reader = new ParkedReader(masker, services, clock);
         this.resender = new ParkedResender(connections, settings.confirmTimeout(), ownVirtualHost);
         this.actionLog = new ManualActionLog(connections, ownVirtualHost, clock);
-    }
-
-    /** Returns whether the name is that of a queue for parked kanban. */
-    public boolean isParkingQueue(String queue) {
-        return ALL_QUEUES.contains(queue);
     }
 
     /** Returns the oldest kanban of the named queues; see {@link #list(Selection)}. */
@@ -299,7 +296,8 @@ public final class DeadLetters implements AutoCloseable {
         otherVirtualHosts.get().stream().sorted().forEach(host -> sources.add(new ParkedQueue(host, Names.DEAD)));
         for (HeldQueue queue : List.copyOf(queues.values())) {
             if (queue.isSpent() || !sources.contains(queue.source)) {
-                queues.remove(queue.source).release();
+                queues.remove(queue.source);
+                queue.release();
             }
         }
         connections.retain(sources.stream().map(ParkedQueue::virtualHost).toList());

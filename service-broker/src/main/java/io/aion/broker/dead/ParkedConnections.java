@@ -43,10 +43,11 @@ final class ParkedConnections {
 
     /** Closes the connections to all other virtual hosts. */
     void retain(List<String> virtualHosts) {
-        for (String host : List.copyOf(factories.keySet())) {
+        factories.forEach((host, factory) -> {
             if (!virtualHosts.contains(host)) {
-                factories.remove(host).destroy();
+                factory.destroy();
             }
-        }
+        });
+        factories.keySet().retainAll(virtualHosts);
     }
 }
