@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldQueue extends DefaultConsumer {
 
-    private static final int MAX_PREFETCH = 10_000;
+    private static final int MAX_PREFETCH = 2_000;
     /** RabbitMQ loads all messages that it may deliver into its memory at once. */
     private static final long PREFETCH_BYTES = 16 << 20;
     /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
