@@ -121,11 +121,10 @@ class KanbanCommandsTest extends CommandTest {
     @Test
     void deadLettersCanBeListedShownResentAndDropped() {
         aion.on(
-                        "GET /api/dead?queue=dead",
+                        "GET /api/dead?queue=dead,unrouted",
                         200,
-                        "[{\"id\":\"d/1\",\"virtualHost\":\"vision\",\"service\":\"watch\",\"number\":1,\"reason\":\"failed 5"
-                                + " times\",\"at\":\"t\",\"trail\":{\"flow\":\"f\"}}]")
-                .on("GET /api/dead?queue=unrouted", 200, "[{\"id\":\"u1\"}]")
+                        "[{\"id\":\"d/1\",\"queue\":\"dead\",\"virtualHost\":\"vision\",\"service\":\"watch\",\"number\":1,\"reason\":\"failed 5"
+                                + " times\",\"at\":\"t\",\"trail\":{\"flow\":\"f\"}},{\"id\":\"u1\",\"queue\":\"unrouted\"}]")
                 .on("GET /api/dead/d%2F1", 200, "{\"id\":\"d/1\",\"reason\":\"failed 5 times\"}")
                 .on("POST /api/dead/d%2F1/resend", 200, "{\"id\":\"d/1\",\"to\":\"before.watch.001\"}")
                 .on("POST /api/dead/u1/resend", 204, "")
@@ -165,6 +164,37 @@ class KanbanCommandsTest extends CommandTest {
                 .as("with explicit ids, the first refusal stops the command")
                 .extracting(CommandResult::code, CommandResult::out)
                 .containsExactly(5, "");
+    }
+
+    @Test
+    void aServicesDeadLettersAreListedAndDroppedBehindThoseOfOthers() {
+        aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"checker\":{\"count\":1},\"high\":{\"count\":5000}}")
+                .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"h1\",\"service\":\"high\"}]")
+                // A device with release 0.2.0 ignores the filter.
+                .on(
+                        "GET /api/dead?queue=dead&service=checker",
+                        200,
+                        "[{\"id\":\"h1\",\"service\":\"high\"},{\"id\":\"c1\",\"service\":\"checker\"}]")
+                .on("DELETE /api/dead/c1", 204, "");
+        assertThat(run("dead", "list", "--queue", "dead").err())
+                .contains("only the oldest", "1 of 'checker', 5000 of 'high'");
+        assertThat(run("dead", "list", "--queue", "dead", "--service", "checker")
+                        .out())
+                .contains("c1")
+                .doesNotContain("h1");
+        CommandResult dropped = run("dead", "drop", "--all", "--queue", "dead", "--service", "checker");
+        assertThat(dropped.err()).isEqualTo("selected 1 of 'checker'\n");
+        assertThat(dropped.out()).isEqualTo("c1 dropped\n");
+    }
+
+    @Test
+    void refusedDeadLettersDoNotHideThoseOfAnotherService() {
+        aion.on("GET /api/dead/by/service?queue=dead", 200, "{\"checker\":{\"count\":1}}")
+                .on("GET /api/dead?queue=dead", 200, "[{\"id\":\"g1\"}]")
+                .on("GET /api/dead?queue=dead&service=checker", 200, "[{\"id\":\"c1\",\"service\":\"checker\"}]")
+                .on("POST /api/dead/g1/resend", 409, "{\"detail\":\"before.gone.001 no longer exists\"}")
+                .on("POST /api/dead/c1/resend", 204, "");
+        assertThat(run("dead", "resend", "--all", "--queue", "dead").out()).isEqualTo("c1 resent\n");
     }
 
     @Test

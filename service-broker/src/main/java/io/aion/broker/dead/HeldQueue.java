@@ -1,123 +1,192 @@
 package io.aion.broker.dead;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.GetResponse;
 import com.rabbitmq.client.ShutdownSignalException;
-import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.TrailHeaders;
 import java.io.IOException;
-import java.util.Collection;
+import java.time.Clock;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongPredicate;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the first messages of a dead-letter queue unacknowledged, so that they can be inspected repeatedly. Requeuing
- * them after each inspection would be harmful: on RabbitMQ 3.10, every way of requeuing (nack, close, recover,
- * management API) raises the delivery count.
+ * Receives each message of a dead-letter queue once, copies it to a file, and leaves it unacknowledged. RabbitMQ still
+ * counts such a message as queued, and requeues it when the channel closes. Requeuing after each inspection would be
+ * harmful: on RabbitMQ 3.10, every way of requeuing raises the delivery count. The caller makes one call at a time.
  *
- * <p>A message is acknowledged when it is resent or dropped. Until then RabbitMQ counts it as queued, and requeues it
- * if the channel closes.
+ * <p>A subscription takes only as many messages as RabbitMQ should load at once. A full subscription is
+ * cancelled, and the next one starts. RabbitMQ requeues their messages in the original order, as long as
+ * there are at most 32 subscriptions with ascending tags. With {@code basic.get}, each message would count as one.
  */
-final class HeldQueue {
+final class HeldQueue extends DefaultConsumer {
 
-    private final String name;
-    private final DeadLetterSettings settings;
-    private final LongPredicate hasCapacity;
-    private final Predicate<String> isIdInUse;
-    private final Map<String, HeldMessage> heldMessages = new LinkedHashMap<>();
-    private @Nullable Channel channel;
-    private long heldBytes;
-    private int generatedIdCount;
+    private static final int MAX_PREFETCH = 2_000;
+    /** RabbitMQ loads all messages that it may deliver into its memory at once. */
+    private static final long PREFETCH_BYTES = 16 << 20;
+    /** A held message takes about 170 bytes of the heap, but 1 kB in RabbitMQ, which blocks all senders at 400 MB. */
+    private static final int MAX_HELD = 50_000;
+    /** At that limit, reading resumes after this many removals, so that there are few subscriptions. */
+    private static final int RESUME_STEP = 5_000;
 
     /**
-     * Creates an empty holder.
+     * What stays in memory of a held message.
      *
-     * @param hasCapacity whether a queue that holds the given number of bytes may fetch another message
-     * @param isIdInUse whether a message of another queue already has the given ID
+     * @param tag the delivery tag, which ascends in the order of the queue
+     * @param id the unique ID in the API
+     * @param service the microservice that failed on it, or else its sender; empty if neither is known
+     * @param flowHash the hash code of its flow ID
+     * @param offset where its copy starts
+     * @param length the length of its copy
      */
-    HeldQueue(String name, DeadLetterSettings settings, LongPredicate hasCapacity, Predicate<String> isIdInUse) {
-        this.name = name;
+    record Letter(
+            HeldQueue queue, long tag, String id, String service, int flowHash, long offset, int length, int bytes) {
+        /** Reads the copy. This works on any thread, until the queue is released. */
+        GetResponse read() {
+            return queue.copies.read(offset, length);
+        }
+    }
+
+    /** A message that has no unique ID yet. */
+    private record Arrival(String baseId, Function<String, Letter> withId) {}
+
+    final ParkedQueue source;
+    /** Each microservice's letters by ID, oldest first. A microservice without letters has no entry. */
+    final Map<String, LinkedHashMap<String, Letter>> byService = new HashMap<>();
+    /** The number of messages that wait behind the held ones, because a limit is reached. */
+    int unreadCount;
+
+    private final ParkedCopies copies;
+    private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
+    private final DeadLetterSettings settings;
+    private final AtomicLong heldBytes = new AtomicLong();
+    private volatile long receivedCount;
+    private volatile boolean wasCancelled;
+    private volatile @Nullable IOException writeFailure;
+    private volatile long writeFailedAtNanos;
+    private long removedCount;
+    private long removedLength;
+    private int subscriptionCount;
+    /** The current subscription's tag, or empty if there is none. */
+    private String subscription = "";
+    /** The {@link #receivedCount} at which the current subscription may be full. */
+    private long subscriptionEnd;
+
+    HeldQueue(ParkedCopies copies, Channel channel, ParkedQueue source, DeadLetterSettings settings) {
+        super(channel);
+        this.copies = copies;
+        this.source = source;
         this.settings = settings;
-        this.hasCapacity = hasCapacity;
-        this.isIdInUse = isIdInUse;
+        // A message may arrive after its subscription was cancelled.
+        channel.setDefaultConsumer(this);
     }
 
-    /** An unacknowledged message with its ID in the API. */
-    record HeldMessage(String id, GetResponse message) {}
-
-    /** Fetches new messages within the limits and returns all held messages. */
-    Collection<HeldMessage> fetch(ChannelSource source) throws IOException {
-        Channel openChannel = ensureChannel(source);
-        try {
-            fill(openChannel);
-        } catch (ShutdownSignalException e) {
-            throw new IOException("the channel for the queue " + name + " was closed: " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new IOException(
-                    "could not read the queue " + name + " from RabbitMQ: " + BrokerConnection.describe(e)
-                            + ". If the queue is missing, the service broker creates it when it next checks this virtual host",
-                    e);
-        }
-        return heldMessages.values();
-    }
-
-    private void fill(Channel openChannel) throws IOException {
-        // Always fetch the first message, however large it is.
-        while (heldMessages.isEmpty() || !isFull()) {
-            GetResponse message = openChannel.basicGet(name, false);
-            if (message == null) {
-                break;
+    /**
+     * Adds the messages that have arrived since the last call.
+     *
+     * @param isIdInUse whether a message of any queue already has the given ID
+     */
+    synchronized void refresh(Predicate<String> isIdInUse) throws IOException {
+        long expectedCount = 0;
+        long startNanos = System.nanoTime();
+        while (((countReady() > 0 && hasRoom()) || receivedCount < expectedCount)
+                && System.nanoTime() - startNanos < settings.confirmTimeout().toNanos()) {
+            if (unreadCount > 0 && receivedCount >= subscriptionEnd && hasRoom()) {
+                expectedCount = Math.min(receivedCount + unreadCount, subscribe());
+                startNanos = System.nanoTime();
             }
-            String id = uniqueId(message);
-            heldMessages.put(id, new HeldMessage(id, message));
-            heldBytes += message.getBody().length;
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        // The deliveries that were under way arrive before this reply.
+        countReady();
+        if (writeFailure instanceof IOException e) {
+            throw new IOException("could not copy its messages to " + settings.folder() + ": " + e.getMessage(), e);
+        }
+        Map<String, Integer> suffixes = new HashMap<>();
+        for (Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
+            String id = arrival.baseId();
+            while (isIdInUse.test(id)) {
+                id = arrival.baseId() + "~" + (suffixes.merge(arrival.baseId(), 1, Integer::sum) + 1);
+            }
+            Letter letter = arrival.withId().apply(id);
+            byService
+                    .computeIfAbsent(letter.service(), _ -> new LinkedHashMap<>())
+                    .put(id, letter);
         }
     }
 
-    /** Returns whether a limit is reached, so that the queue may contain more messages than are held. */
-    boolean isFull() {
-        return heldMessages.size() >= settings.maxMessages() || !hasCapacity.test(heldBytes);
+    /** Runs on the connection's own thread, so it must not wait for RabbitMQ. */
+    @Override
+    public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+        long number = envelope.getDeliveryTag();
+        var trail = TrailHeaders.read(properties, Clock.systemUTC());
+        var failure = DeadHeaders.read(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
+        String service = (failure.service().isEmpty() ? trail.service() : failure.service()).intern();
+        // The ID must fit in one URL path segment, whatever a third-party sender has set.
+        String id = Objects.requireNonNullElse(properties.getMessageId(), "").replaceAll("[^A-Za-z0-9._:@+-]", "_");
+        try {
+            long offset = copies.size();
+            int length = copies.append(envelope, properties, body);
+            int flowHash = trail.flow().hashCode();
+            int bytes = body.length;
+            arrivals.add(new Arrival(
+                    id.isEmpty() ? "unnamed~" + number : id,
+                    unique -> new Letter(this, number, unique, service, flowHash, offset, length, bytes)));
+        } catch (IOException e) {
+            writeFailedAtNanos = System.nanoTime();
+            writeFailure = e;
+        }
+        receivedCount = number;
+        // RabbitMQ's limit on the queue's size ignores unacknowledged messages, so it applies only once this stops.
+        long excess = heldBytes.addAndGet(body.length) - settings.maxHeldBytes();
+        if (excess >= 0 && excess < body.length) {
+            Thread.startVirtualThread(this::unsubscribe);
+        }
     }
 
-    /** Returns the total size of the held bodies. */
-    long heldBytes() {
-        return heldBytes;
-    }
-
-    @Nullable
-    HeldMessage find(String id) {
-        return heldMessages.get(id);
+    @Override
+    public void handleCancel(String tag) {
+        wasCancelled = true;
     }
 
     /** Acknowledges a message, which removes it from the queue. */
-    void acknowledge(HeldMessage message) throws IOException {
-        Channel openChannel = channel;
-        if (openChannel == null || !openChannel.isOpen()) {
+    void remove(Letter letter) throws IOException {
+        if (!getChannel().isOpen()) {
             throw new IOException(
                     "could not remove the kanban from its queue, because the RabbitMQ channel was closed");
         }
-        openChannel.basicAck(message.message().getEnvelope().getDeliveryTag(), false);
-        heldMessages.remove(message.id());
-        heldBytes -= message.message().getBody().length;
+        getChannel().basicAck(letter.tag(), false);
+        heldBytes.addAndGet(-letter.bytes());
+        removedLength += letter.length();
+        removedCount++;
+        Objects.requireNonNull(byService.get(letter.service())).remove(letter.id());
+        byService.remove(letter.service(), Map.of());
     }
 
-    /** Deletes all messages of the queue, held or not, and returns their number. */
-    int dropAll(ChannelSource source) throws IOException {
-        Channel openChannel = ensureChannel(source);
-        try {
-            // A purge skips unacknowledged messages, so the held ones are counted and acknowledged separately.
-            int count = openChannel.queuePurge(name).getMessageCount() + heldMessages.size();
-            for (HeldMessage message : List.copyOf(heldMessages.values())) {
-                acknowledge(message);
-            }
-            return count;
-        } catch (ShutdownSignalException e) {
-            throw new IOException("the channel for the queue " + name + " was closed: " + e.getMessage(), e);
-        }
+    /**
+     * Returns whether the queue must be read anew: after a failure, or to free the copies of removed messages. A failed
+     * write is retried only after a minute, because each attempt counts towards the messages' delivery limit.
+     */
+    boolean isSpent() {
+        return !getChannel().isOpen()
+                || wasCancelled
+                || (removedCount > 0 && removedCount == receivedCount)
+                || removedLength > Math.max(settings.maxHeldBytes(), copies.size() / 2)
+                || (writeFailure != null && System.nanoTime() - writeFailedAtNanos > TimeUnit.MINUTES.toNanos(1));
     }
 
     /**
@@ -126,73 +195,53 @@ final class HeldQueue {
      * closes the channel.
      */
     void release() {
-        try {
-            Channel openChannel = channel;
-            if (openChannel != null && openChannel.isOpen()) {
-                if (majorVersion(openChannel) >= 4) {
-                    // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
-                    openChannel.basicNack(0, true, true);
-                }
-                openChannel.close();
+        unsubscribe();
+        Object version = getChannel().getConnection().getServerProperties().get("version");
+        try (Channel channel = getChannel()) {
+            copies.close();
+            if (!String.valueOf(version).startsWith("3.")) {
+                // Delivery tag 0 with `multiple` and `requeue` requeues all unacknowledged messages.
+                channel.basicNack(0, true, true);
             }
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             // The connection is closing anyway, which requeues the messages.
         }
-        reset();
     }
 
-    /**
-     * Returns RabbitMQ's major version, such as 4 for "4.1.0". Returns 0 if the version is missing, or if the major
-     * version has several digits.
-     */
-    private static int majorVersion(Channel channel) {
-        Object version = channel.getConnection().getServerProperties().get("version");
-        String text = version == null ? "" : version.toString();
-        int dot = text.indexOf('.');
-        return dot == 1 ? Character.digit(text.charAt(0), 10) : 0;
+    private long room() {
+        return MAX_HELD + removedCount / RESUME_STEP * RESUME_STEP - receivedCount;
     }
 
-    private Channel ensureChannel(ChannelSource source) throws IOException {
-        Channel openChannel = channel;
-        if (openChannel == null || !openChannel.isOpen()) {
-            // The messages of a lost channel have been requeued and will get new delivery tags.
-            reset();
-            openChannel = source.open();
-            channel = openChannel;
+    private boolean hasRoom() {
+        return room() > 0 && heldBytes.get() < settings.maxHeldBytes();
+    }
+
+    private int countReady() throws IOException {
+        return unreadCount = getChannel().queueDeclarePassive(source.name()).getMessageCount();
+    }
+
+    /** Starts the next subscription, and returns its {@link #subscriptionEnd}. */
+    private long subscribe() throws IOException {
+        unsubscribe();
+        // The average size so far starts with one imagined message of 1 MB, so that the first batches are small.
+        long fitting = PREFETCH_BYTES * (receivedCount + 1) / (copies.size() + (1 << 20));
+        int prefetch = Math.clamp(Math.min(fitting, room()), 1, MAX_PREFETCH);
+        subscriptionEnd = receivedCount + prefetch;
+        getChannel().basicQos(prefetch);
+        subscription =
+                getChannel().basicConsume(source.name(), false, "aion-%09d".formatted(++subscriptionCount), this);
+        return subscriptionEnd;
+    }
+
+    private synchronized void unsubscribe() {
+        try {
+            if (!subscription.isEmpty()) {
+                getChannel().basicCancel(subscription);
+            }
+        } catch (IOException | ShutdownSignalException e) {
+            wasCancelled = true;
         }
-        return openChannel;
-    }
-
-    private void reset() {
-        channel = null;
-        heldMessages.clear();
-        heldBytes = 0;
-        generatedIdCount = 0;
-    }
-
-    private String uniqueId(GetResponse message) {
-        String messageId = message.getProps().getMessageId();
-        // The ID must fit in one URL path segment, whatever a third-party sender has set.
-        String baseId = messageId == null || messageId.isBlank()
-                ? generateId()
-                : messageId.replaceAll("[^A-Za-z0-9._:@+-]", "_");
-        String id = baseId;
-        for (int suffix = 2; heldMessages.containsKey(id) || isIdInUse.test(id); suffix++) {
-            id = baseId + "~" + suffix;
-        }
-        return id;
-    }
-
-    /**
-     * Returns a new ID for a message that has none. IDs are not reused while the channel stays open. Otherwise a client
-     * that works through the queue would mistake a new message for one that it has handled.
-     */
-    private String generateId() {
-        return ++generatedIdCount == 1 ? "unnamed" : "unnamed~" + generatedIdCount;
-    }
-
-    /** Opens channels. */
-    interface ChannelSource {
-        Channel open() throws IOException;
+        subscription = "";
+        subscriptionEnd = 0;
     }
 }

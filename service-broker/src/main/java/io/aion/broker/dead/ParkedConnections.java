@@ -7,14 +7,16 @@ import io.aion.messaging.BrokerAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
 
 /**
  * Opens one connection per virtual host on first use, for access to the dead letters ("parked" kanban) in that host.
  * Not thread-safe.
  */
-final class ParkedConnections implements AutoCloseable {
+final class ParkedConnections {
 
     private final BrokerAddress address;
     private final Duration timeout;
@@ -33,19 +35,19 @@ final class ParkedConnections implements AutoCloseable {
     private CachingConnectionFactory createConnectionFactory(String virtualHost) {
         ConnectionFactory factory = address.connections();
         factory.setVirtualHost(virtualHost);
-        return RabbitConnections.createFactory(factory, "dead letters", timeout);
+        CachingConnectionFactory result = RabbitConnections.createFactory(factory, "dead letters", timeout);
+        // Handle deliveries on the thread that reads the socket, so that they can't pile up in the heap.
+        result.setExecutor(new ExecutorServiceAdapter(Runnable::run));
+        return result;
     }
 
-    void close(String virtualHost) {
-        CachingConnectionFactory factory = factories.remove(virtualHost);
-        if (factory != null) {
-            factory.destroy();
-        }
-    }
-
-    @Override
-    public void close() {
-        factories.values().forEach(CachingConnectionFactory::destroy);
-        factories.clear();
+    /** Closes the connections to all other virtual hosts. */
+    void retain(List<String> virtualHosts) {
+        factories.forEach((host, factory) -> {
+            if (!virtualHosts.contains(host)) {
+                factory.destroy();
+            }
+        });
+        factories.keySet().retainAll(virtualHosts);
     }
 }

@@ -2,6 +2,7 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
@@ -23,25 +24,19 @@ import org.jspecify.annotations.Nullable;
  * Converts a message that failed (the queue {@code dead}) or had no route ({@code unrouted}) to a {@link ParkedKanban}, the
  * form that the API shows. If the body can't be decoded, its beginning is shown as text.
  */
-final class ParkedReader {
+record ParkedReader(UnaryOperator<String> masker, Supplier<ServicesFile> services, Clock clock) {
 
     private static final int MAX_TEXT_BYTES = 4_000;
 
-    private ParkedReader() {}
-
-    static ParkedKanban read(
-            String virtualHost,
-            String queue,
-            HeldQueue.HeldMessage heldMessage,
-            UnaryOperator<String> masker,
-            Supplier<ServicesFile> services,
-            Clock clock) {
-        AMQP.BasicProperties properties = heldMessage.message().getProps();
+    ParkedKanban decode(HeldQueue.Letter letter) {
+        GetResponse message = letter.read();
+        ParkedQueue queue = letter.queue().source;
+        AMQP.BasicProperties properties = message.getProps();
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         DeadHeaders.FailureInfo failure = DeadHeaders.read(headers);
-        Envelope envelope = heldMessage.message().getEnvelope();
-        boolean isUnrouted = queue.equals(Names.UNROUTED);
-        byte[] body = heldMessage.message().getBody();
+        Envelope envelope = message.getEnvelope();
+        boolean isUnrouted = queue.isUnrouted();
+        byte[] body = message.getBody();
         @Nullable Kanban kanban = null;
         String decodeError = "";
         try {
@@ -52,9 +47,9 @@ final class ParkedReader {
         }
         String reason = isUnrouted ? unroutedReason(envelope, services.get()) : failure.reason();
         return new ParkedKanban(
-                heldMessage.id(),
-                virtualHost,
-                queue,
+                letter.id(),
+                queue.virtualHost(),
+                queue.name(),
                 masker.apply(reason.isEmpty() ? decodeError : reason),
                 isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : failure.queue(),
                 failure.service(),

@@ -53,7 +53,8 @@ class QueueEmptierTest {
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final DeadLetters letters = new DeadLetters(
             new BrokerAddress(host.amqp()),
-            new DeadLetterSettings(200, 1_000_000, Duration.ofSeconds(20)),
+            new DeadLetterSettings(
+                    200, 1_000_000, 1_000_000, Path.of(System.getProperty("java.io.tmpdir")), Duration.ofSeconds(20)),
             Set::of,
             reason -> reason,
             ServicesFile::empty,

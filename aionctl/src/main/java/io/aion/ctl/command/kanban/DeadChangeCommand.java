@@ -9,6 +9,7 @@ import io.aion.ctl.command.FleetResponses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,11 +36,8 @@ abstract class DeadChangeCommand extends AionCommand {
                     + " AION refuses a dead letter, the command continues with the rest.")
     private boolean all;
 
-    @Option(
-            names = "--queue",
-            paramLabel = "QUEUE",
-            description = "With --all: selects only the dead letters in this queue, 'dead' or 'unrouted'.")
-    private @Nullable DeadQueue queue;
+    @Mixin
+    private final DeadSelection selection = new DeadSelection();
 
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
@@ -73,10 +71,30 @@ abstract class DeadChangeCommand extends AionCommand {
      */
     private ExitCode processAll(AionApi api) {
         Set<String> seenIds = new HashSet<>();
+        Map<String, Long> counts = selection.count(api);
+        if (!counts.isEmpty()) {
+            env().printErr("selected " + DeadSelection.describe(counts));
+        }
+        int refusedCount = processAll(api, selection.service, seenIds);
+        // Refused kanban stay, and may fill the list. Look behind them for each microservice.
+        for (String name : refusedCount > 0 ? counts.keySet() : Set.<String>of()) {
+            refusedCount += processAll(api, name, seenIds);
+        }
+        if (seenIds.isEmpty()) {
+            env().printErr("there are no dead letters");
+        }
+        if (refusedCount > 0) {
+            throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns the number of refused kanban. */
+    private int processAll(AionApi api, @Nullable String name, Set<String> seenIds) {
         int refusedCount = 0;
-        for (List<String> batch = fetchUnseenIds(api, seenIds);
+        for (List<String> batch = fetchUnseenIds(api, name, seenIds);
                 !batch.isEmpty();
-                batch = fetchUnseenIds(api, seenIds)) {
+                batch = fetchUnseenIds(api, name, seenIds)) {
             for (String id : batch) {
                 try {
                     env().println(id + " " + process(api, pathOf(id)));
@@ -89,18 +107,13 @@ abstract class DeadChangeCommand extends AionCommand {
                 }
             }
         }
-        if (seenIds.isEmpty()) {
-            env().printErr("there are no dead letters");
-        }
-        if (refusedCount > 0) {
-            throw CommandFailedException.refused(refusedCount + " of " + seenIds.size() + " kanban were refused");
-        }
-        return ExitCode.OK;
+        return refusedCount;
     }
 
     /** Returns the ids of the dead letters that are not in {@code seenIds}, and adds them to that set. */
-    private List<String> fetchUnseenIds(AionApi api, Set<String> seenIds) {
-        return DeadQueue.list(api, queue).stream()
+    private List<String> fetchUnseenIds(AionApi api, @Nullable String name, Set<String> seenIds) {
+        return api.get(selection.listPath(name)).items().stream()
+                .filter(letter -> DeadSelection.belongsTo(letter, name))
                 .map(letter -> letter.text("id"))
                 .filter(seenIds::add)
                 .toList();

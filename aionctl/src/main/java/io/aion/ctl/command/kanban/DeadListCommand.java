@@ -7,23 +7,21 @@ import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists dead letters. */
-@Command(name = "list", description = "Lists dead letters, without changing them. On a master, includes the workers.")
+@Command(
+        name = "list",
+        description = "Lists the oldest dead letters, without changing them. On a master, includes the workers.")
 public final class DeadListCommand extends ShowCommand {
 
     /** The terminal width from which all columns are shown. */
     private static final int WIDE_TERMINAL_WIDTH = 150;
 
-    @Option(
-            names = "--queue",
-            paramLabel = "QUEUE",
-            description = "Lists only the dead letters in this queue, 'dead' or 'unrouted'.")
-    private @Nullable DeadQueue queue;
+    @Mixin
+    private final DeadSelection selection = new DeadSelection();
 
     @Mixin
     private final DeviceOption deviceOption = new DeviceOption();
@@ -32,11 +30,18 @@ public final class DeadListCommand extends ShowCommand {
 
     @Override
     protected Json fetch(AionApi api) {
-        fleetResponses = deviceOption.queryFleet(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
-        return new Json.Arr(
-                fleetResponses.isEmpty()
-                        ? DeadQueue.list(deviceOption.targetApi(api), queue)
-                        : fleetResponses.items().toList());
+        String path = selection.listPath(selection.service);
+        fleetResponses = deviceOption.queryFleet(api, path);
+        AionApi device = deviceOption.targetApi(api);
+        List<Json> listed = (fleetResponses.isEmpty() ? device.get(path).items().stream() : fleetResponses.items())
+                .filter(letter -> DeadSelection.belongsTo(letter, selection.service))
+                .toList();
+        Map<String, Long> counts = selection.count(device);
+        if (counts.values().stream().mapToLong(Long::longValue).sum() > listed.size()) {
+            env().printErr("aionctl: only the oldest are listed; select with --service. There are "
+                    + DeadSelection.describe(counts));
+        }
+        return new Json.Arr(listed);
     }
 
     @Override
