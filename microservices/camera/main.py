@@ -20,7 +20,7 @@ from aion.store import Seldom
 from camera_address import shown
 from readymade import incoming, template
 from readymade.frame_check import FrameCheck
-from readymade.payload_window import PAYLOAD_KEEP_SECONDS, PayloadWindow, reader_count
+from readymade.payload_window import PayloadWindow, reader_count
 from readymade.periodic_frames import FRAMES_PER_READER, FrameRate
 from readymade.retry import Backoff, TryLater
 from readymade.scene_file import load_and_autosave
@@ -130,7 +130,6 @@ class Camera:
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, CameraSettings), Service()
     camera = Camera(service, settings)
     service.outage = camera.outage
