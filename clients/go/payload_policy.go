@@ -7,9 +7,6 @@ import (
 	"time"
 )
 
-// A payload with at most this lifetime is a streamed frame, which a full cache may evict.
-const maxStreamedKeep = 5 * time.Minute
-
 // payloadPolicy is what AION derives from services.yml for the payloads of an output.
 type payloadPolicy struct {
 	receivers int

@@ -83,7 +83,7 @@ func (p *payloads) writeOne(ctx context.Context, one *attached) error {
 	if one.In == InCache {
 		cache, err := p.cache()
 		keep := p.env.PayloadKeep
-		if err == nil && one.policy.receivers > 0 && keep > maxStreamedKeep {
+		if err == nil && one.policy.receivers > 0 {
 			if err = cache.CheckRoom(ctx, len(one.data)); !one.policy.expires {
 				keep = 0
 			}
@@ -143,7 +143,8 @@ func (p *payloads) writeFile(file string, data []byte, expires bool) (err error)
 func (p *payloads) clean(folder string) {
 	p.mu.Lock()
 	now := p.now()
-	due := p.cleaned.IsZero() || now.Sub(p.cleaned).Abs() >= cleanPause // also after the clock was set back
+	elapsed := now.Sub(p.cleaned).Abs() // also after the clock was set back
+	due := p.cleaned.IsZero() || elapsed >= cleanPause || elapsed >= p.env.PayloadKeep
 	if due {
 		p.cleaned = now
 	}

@@ -1,12 +1,10 @@
 """Starts flows from a browser's camera and microphone, and shows the frames of incoming kanban as live video."""
 
 import asyncio
-import os
 
 from access import Browsers
 from capture import Capture
 from live import LiveVideo
-from readymade.payload_window import PAYLOAD_KEEP_SECONDS
 from readymade.service import Service
 from readymade.settings import load
 from settings import BrowserSettings
@@ -15,7 +13,6 @@ from whip import Signalling
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, BrowserSettings), Service()
     loop = asyncio.new_event_loop()
     live = LiveVideo(service.here, loop, settings["handOn"], settings["hold"])

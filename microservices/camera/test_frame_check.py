@@ -15,7 +15,8 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
-from conftest import free_port, until
+import redis
+from conftest import free_port, redis_server, until
 from readymade.frame_check import BLANK_FAULT, COVERED_FAULT, FROZEN_FAULT, FrameCheck
 from readymade.scene_memory import SceneMemory
 
@@ -54,6 +55,22 @@ def test_frozen_and_blank_pictures_are_detected_within_half_a_minute(frame, keyf
     # One new picture clears the fault.
     check.see(photo(99), True, 30)
     assert not check.fault
+
+
+def test_triggered_frame_does_not_expire(device, tmp_path, monkeypatch):
+    (policy := device.home / "Data/.payloads/a_1").parent.mkdir(parents=True)
+    policy.write_text('{"keep": 86400, "key:default": 1}')
+    cv2.imwrite(str(tmp_path / "a.png"), photo(1))
+    files = functools.partial(http.server.SimpleHTTPRequestHandler, directory=tmp_path)
+    with redis_server(tmp_path) as redis_port, http.server.ThreadingHTTPServer(("127.0.0.1", port := free_port()), files) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        monkeypatch.setenv("REDIS_HOST", "127.0.0.1")
+        monkeypatch.setenv("REDIS_PORT", str(redis_port))
+        device.start("camera", {"url": f"http://127.0.0.1:{port}/a.png", "maxAge": 60})
+        device.put({"part": 1})
+        key = device.take()["metadata"]["aion-payloads"]["frame"]["key"]
+        assert redis.Redis(port=redis_port).ttl(f"aion:payload:a_1:{key}") == -1
+        server.shutdown()
 
 
 def test_picture_serves_only_one_trigger_and_a_blank_camera_raises_a_health_alert(device, tmp_path, monkeypatch):

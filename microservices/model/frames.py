@@ -49,18 +49,21 @@ class Examined:
 class OutgoingPayloads:
     """Prepares the outgoing payloads.
 
-    Snapshots and copies of streamed frames are kept in the memory of Redis, even if the kanban are persistent, because only the frames of
-    alarms belong on disk. They go to a file only if Redis does not take them.
+    The snapshots and copies of streamed frames expire. They are kept in the memory of Redis, even if the kanban are persistent, because only
+    the frames of alarms belong on disk. They go to a file only if Redis does not take them. All other payloads wait as long as their kanban.
     """
 
     def __init__(self, here: aion.Environment) -> None:
         self._write_log = Seldom()
         self._sent = SentPayloads(replace(here, in_memory=(("default", True),)))
+        self._durable = SentPayloads(here, is_stream=False)
         self._streamed: list[aion.PayloadReference] = []
 
     def for_output(self, work: aion.Work, examined: Examined | None) -> dict[str, payloads.Given]:
         """Returns the payloads for one output. `examined` is its picture, if the input is one."""
         count = reader_count()
+        # A frame that another service has forwarded shows only by its expiry that it is part of a stream.
+        write = self._stream if is_streamed(work) or any(map(self._sent.expires_soon, work.payloads.values())) else self._durable.add
         outgoing: dict[str, payloads.Given] = {}
         for name, reference in work.payloads.items():
             if reference.readers == 1:
@@ -68,28 +71,25 @@ class OutgoingPayloads:
                 outgoing[name] = replace(reference, readers=count)
             elif "camera" in work.kanban.metadata:
                 # Other services read this frame too, so its reader count can't be changed to suit the next services. Forward a copy.
-                data = work.payload(name)
-                outgoing[name] = self._write(work, data) if work.here.in_memory or is_streamed(work) else aion.Payload(data, readers=count)
+                outgoing[name] = write(work.payload(name))
         # AION sets this variable if the results lead to an alarm rule.
         if examined and "AION_SEND_SNAPSHOT" in os.environ and not work.kanban.file_list:
             try:
-                outgoing[SNAPSHOT_PAYLOAD] = self._write(work, examined.snapshot)
+                outgoing[SNAPSHOT_PAYLOAD] = write(examined.snapshot)
             except OSError as error:
                 self._write_log.warning("alarms get no snapshot, because it could not be stored in the cache or on disk: %s", error)
         return outgoing
 
-    def _write(self, work: aion.Work, data: bytes) -> aion.PayloadReference:
-        """Stores a payload, and keeps streamed frames from piling up for one slow service.
+    def _stream(self, data: bytes) -> aion.PayloadReference:
+        """Stores a streamed frame, and keeps such frames from piling up for one slow service.
 
         If more than MAX_STREAMED such frames are tracked, the oldest is deleted, provided that some but not all of its readers have freed
         it.
         """
-        written = self._sent.add(data)
-        if is_streamed(work):
-            self._streamed.append(written)
-            # `freed_count` is the number of readers that have freed the payload, or FREED_BY_ALL if it is deleted already.
-            if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_count(oldest := self._streamed.pop(0)) < FREED_BY_ALL:
-                self._sent.discard(oldest)
+        self._streamed.append(written := self._sent.add(data))
+        # `freed_count` is the number of readers that have freed the payload, or FREED_BY_ALL if it is deleted already.
+        if len(self._streamed) > MAX_STREAMED and 0 < self._sent.freed_count(oldest := self._streamed.pop(0)) < FREED_BY_ALL:
+            self._sent.discard(oldest)
         return written
 
 

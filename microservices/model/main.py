@@ -26,7 +26,6 @@ from providers import Runtime
 from readings import ReadingsTask
 from readymade import template
 from readymade.model_input import inputs, picture
-from readymade.payload_window import PAYLOAD_KEEP_SECONDS
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
@@ -215,7 +214,6 @@ def ask_for_next_frame(work: aion.Work) -> None:
 
 
 def main() -> None:
-    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP_SECONDS)
     settings, service = load(__file__, ModelSettings), Service()
     models = Path(os.environ.setdefault("HF_HOME", str(service.here.home / "ready-made" / "models")))
     os.environ |= {"HF_HUB_DISABLE_TELEMETRY": "1", "HF_HUB_DISABLE_PROGRESS_BARS": "1", "TRANSFORMERS_VERBOSITY": "error"}

@@ -8,6 +8,7 @@ import contextlib
 import json
 import os
 import time
+from collections import deque
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -17,7 +18,7 @@ from aion.store import Seldom, Store
 from aion.work import output_of
 
 FREE_TIMEOUT_SECONDS = 10.0  # after this time a payload no longer occupies the window, because its kanban may be dead-lettered
-PAYLOAD_KEEP_SECONDS = "300"  # the payloads' lifetime; with the usual 24 h, unhandled frames would push everything else out of the cache
+STREAM_KEEP_SECONDS = 300  # the default lifetime of a streamed frame, which newer frames supersede; PayloadReaderCounts.java has the same
 MAX_SPARES = 8  # payloads kept for an absent reader; more would be stale when it returns
 FREED_BY_ALL = payloads.MAX_READERS  # a sentinel reader count, which means that all readers have freed the payload
 STUCK_MESSAGE = "the payload '%s' is unreleased after %d s, so %s; check that the next services run and the last one does not forward it"
@@ -25,21 +26,37 @@ STUCK_MESSAGE = "the payload '%s' is unreleased after %d s, so %s; check that th
 
 def reader_count(key: str = "default") -> int:
     """Returns how many microservices get an output with this connection key, or 1 if none does."""
+    # The client's policy file has the same counts, but a pod on another node can't see that file.
     counts = json.loads(os.environ.get("AION_READERS", "{}"))
     return max(int(counts.get(key, counts.get("default", 1))), 1)
 
 
 class SentPayloads(Store):
-    """Writes payloads and tracks when their readers free them."""
+    """Writes payloads and tracks when their readers free them. The payloads of a stream expire, even if their kanban still wait."""
 
-    def __init__(self, here: aion.Environment) -> None:
-        super().__init__(here, aion.Cache(here), lambda: time.time_ns() // 1000)
+    def __init__(self, here: aion.Environment, is_stream: bool = True, clock: Callable[[], float] = time.monotonic) -> None:
+        keep = here.payload_keep if "AION_PAYLOAD_KEEP" in os.environ else STREAM_KEEP_SECONDS
+        super().__init__(here, aion.Cache(here), lambda: time.time_ns() // 1000, keep if is_stream else 0)
+        self._clock = clock
+        # The stream's files and when they expire. Their folder also holds payloads that must stay, such as triggered frames.
+        self._files: deque[tuple[float, aion.PayloadReference]] = deque()
 
     def add(self, data: bytes, key: str = "default") -> aion.PayloadReference:
         """Writes a payload for all next services of this connection key. Raises OSError."""
         # The payload's name, "one", is arbitrary.
         output = output_of(aion.Kanban(connection_key=key), self._here, {"one": aion.Payload(data, readers=reader_count(key))})
-        return payloads.reference("one", self.write([output])[0].kanban.metadata[payloads.MEMBER]["one"])
+        while self._files and (self._files[0][0] <= self._clock() or not self._files[0][1].file(self._here.home).exists()):
+            self.discard(self._files.popleft()[1])
+        reference = payloads.reference("one", self.write([output])[0].kanban.metadata[payloads.MEMBER]["one"])
+        if self._stream_keep and reference.place == "file":
+            self._files.append((self._clock() + self._stream_keep, reference))
+        return reference
+
+    def expires_soon(self, reference: aion.PayloadReference) -> bool:
+        """Returns whether a cached payload expires within the lifetime of a streamed frame."""
+        with contextlib.suppress(aion.CacheError):
+            return reference.place == "cache" and 0 <= int(self._cache.ask("TTL", reference.cache_key)) <= STREAM_KEEP_SECONDS
+        return False
 
     def freed_count(self, reference: aion.PayloadReference) -> int:
         """Returns how many readers have freed the payload, or FREED_BY_ALL if it no longer exists."""
@@ -73,7 +90,7 @@ class PayloadWindow:
 
     def __init__(self, here: aion.Environment, name: str, size: int, clock: Callable[[], float] = time.monotonic) -> None:
         self._name, self._size, self._clock = name, size, clock
-        self._sent = SentPayloads(here)
+        self._sent = SentPayloads(here, clock=clock)
         # `_in_window` holds the payloads that occupy the window, and `_spares` the payloads that only absent readers need. Each has a
         # timestamp.
         self._in_window: list[tuple[float, aion.PayloadReference]] = []

@@ -11,9 +11,10 @@ import aion
 import pytest
 from aion import payloads
 from aion.store import Store
+from aion.work import output_of
 from conftest import redis_server
 
-from readymade.payload_window import MAX_SPARES, PayloadWindow
+from readymade.payload_window import MAX_SPARES, STREAM_KEEP_SECONDS, PayloadWindow
 
 TICKS = 10  # per second; the camera has a new frame at each tick
 
@@ -99,3 +100,21 @@ def test_sole_reader_that_is_down_gets_few_frames_and_loses_none(here):
     assert pipeline.run(100) == 0.2
     pipeline.run(10, detector=1)
     assert pipeline.lost["detector"] == 0
+
+
+def test_stream_behind_a_stopped_reader_expires_but_a_triggered_frame_stays(here):
+    (policy := here.home / "Data/.payloads/gate_1").parent.mkdir(parents=True)
+    policy.write_text('{"keep": 86400, "key:default": 1}')
+    store = Store(here, aion.Cache(here), int)
+    [output] = store.write([output_of(aion.Kanban(), here, {"frame": b"triggered"})])
+    triggered = payloads.received(output.kanban)["frame"]
+    pipeline = Pipeline(here, "detector")
+    pipeline.run(3 * STREAM_KEEP_SECONDS)
+
+    assert store.read(triggered) == b"triggered"
+    if here.payload_in_cache:
+        assert aion.Cache(here).ask("TTL", triggered.cache_key) == -1
+        assert all(0 < aion.Cache(here).ask("TTL", frame.cache_key) <= STREAM_KEEP_SECONDS for frame in pipeline.queues["detector"])
+    else:
+        # The camera sends 2 frames in 10 s.
+        assert stored(here) == 1 + STREAM_KEEP_SECONDS / 5

@@ -13,17 +13,11 @@ type payloads struct{ cache *Cache }
 // freed notes a reader; the last of them deletes the value and the note. A value that is not there any more needs none.
 var freed = redis.NewScript(`
 local left = redis.call('PTTL', KEYS[1])
-if left == -2 then
-  return 0
-end
+if left == -2 then return 0 end
 redis.call('SADD', KEYS[2], ARGV[1])
-if redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[2]) then
-  return redis.call('DEL', KEYS[1], KEYS[2])
-end
-if left > 0 then
-  redis.call('PEXPIRE', KEYS[2], left)
-end
-return 0
+if left > 0 then redis.call('PEXPIRE', KEYS[2], left) end
+if redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[2]) then redis.call('DEL', KEYS[1], KEYS[2]) end
+return 1
 `)
 
 // checkRoom leaves half of the memory to the state of rules. A fuller Redis would also evict payloads.

@@ -28,8 +28,6 @@ return 0`;
 const CHECK_ROOM = `local memory = redis.call('INFO', 'memory')
 local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
 return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1`;
-/** A payload with at most this lifetime in seconds is a streamed frame, which a full cache may evict. */
-const MAX_STREAMED_KEEP = 300;
 
 /** Writes, reads and frees payloads. */
 export class Payloads {
@@ -99,7 +97,7 @@ export class Payloads {
   async #put({ name, data, reference, fixed, policy }: Attachment): Promise<PayloadReference> {
     if (reference.in === 'file') return this.#writeFile(name, data, reference, policy.expires);
     try {
-      const isDurable = policy.receivers > 0 && this.environment.payloadKeep > MAX_STREAMED_KEEP;
+      const isDurable = policy.receivers > 0;
       if (isDurable) await this.redis.ask('EVAL', CHECK_ROOM, '0', String(data.length));
       const expiry = isDurable && !policy.expires ? [] : ['EX', String(this.environment.payloadKeep)];
       await this.redis.ask('SET', cacheKey(reference), bufferOf(data), ...expiry);
@@ -125,7 +123,7 @@ export class Payloads {
   #clean(): void {
     const now = this.clock.micros();
     // Not `<`: a clock that was set back must not keep it from being done.
-    if (Math.abs(now - this.#cleaned) < CLEAN_PAUSE) return;
+    if (Math.abs(now - this.#cleaned) < Math.min(CLEAN_PAUSE, this.environment.payloadKeep * 1_000_000)) return;
     this.#cleaned = now;
     this.#background.add('could not delete old payload files; retrying in an hour', () => this.#files.clean(ownerOf(this.environment), now / 1000, this.environment.payloadKeep * 1000));
   }

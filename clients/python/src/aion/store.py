@@ -34,7 +34,6 @@ return 1"""
 _CHECK_ROOM = """local memory = redis.call('INFO', 'memory')
 local used, limit = memory:match('used_memory:(%d+)'), tonumber(memory:match('maxmemory:(%d+)'))
 return limit > 0 and used + ARGV[1] > limit / 2 and redis.error_reply('OOM payloads may fill only half of it') or 1"""
-MAX_STREAMED_KEEP = 300  # seconds; a payload with at most this lifetime is a streamed frame, which a full cache may evict
 
 # Only a script can keep a command out of Redis's append-only file.
 _SET_IN_MEMORY = "redis.set_repl(redis.REPL_NONE) return redis.call('SET', KEYS[1], unpack(ARGV))"
@@ -60,13 +59,16 @@ class Seldom:
 class Store:
     """The payloads that an instance writes, reads and frees."""
 
-    def __init__(self, here: Environment, cache: Cache, now: Callable[[], int]) -> None:
-        """``now``: microseconds since the epoch."""
+    def __init__(self, here: Environment, cache: Cache, now: Callable[[], int], stream_keep: int = 0) -> None:
+        """``now``: microseconds since the epoch.
+
+        With ``stream_keep``, cached payloads are a live stream: they expire after that many seconds, and a full cache may evict them.
+        """
         self._here = here
         self._me = here.data_path.name
         self._cache = cache
         self._in_memory = InMemoryKeys(here)
-        self._now = now
+        self._now, self._stream_keep = now, stream_keep
         self._fallbacks, self._failures = Seldom(), Seldom()
         self._lock = threading.Lock()
         self._next_look = 0.0
@@ -143,17 +145,16 @@ class Store:
         self._failures.warning("could not free a payload; it will expire: %s", why)
 
     def _write(self, payload: Payload, output: Output) -> PayloadReference:
-        in_memory = self._in_memory.covers(output.key)
         receivers, expires = payload_policy(self._here, output.kanban)
-        is_durable = not in_memory and receivers > 0 and self._here.payload_keep > MAX_STREAMED_KEEP
+        is_durable = receivers > 0 and not self._stream_keep
         small = len(payload.data) <= self._here.payload_in_cache and self._here.payload_in_cache > 0
         if payload.place == "cache" or payload.place is None and small:
             reference = self._new(payload, "cache")
-            command = ("EVAL", _SET_IN_MEMORY, "1") if in_memory else ("SET",)
+            command = ("EVAL", _SET_IN_MEMORY, "1") if self._in_memory.covers(output.key) else ("SET",)
             try:
                 if is_durable:
                     self._cache.ask("EVAL", _CHECK_ROOM, 0, len(payload.data))
-                expiry = ("EX", self._here.payload_keep) if expires or not is_durable else ()
+                expiry = ("EX", self._stream_keep or self._here.payload_keep) if expires or not is_durable else ()
                 self._cache.ask(*command, reference.cache_key, payload.data, *expiry)
                 return reference
             except CacheError as error:
@@ -189,7 +190,7 @@ class Store:
             now = time.monotonic()
             if now < self._next_look:
                 return
-            self._next_look = now + HOUR
+            self._next_look = now + min(HOUR, self._here.payload_keep)
         now = self._now() / 1_000_000
         old = _old(folder.iterdir(), now - self._here.payload_keep)
         if old:  # mostly there is none by any clock

@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -153,20 +152,11 @@ final class PayloadFiles {
         }
     }
 
-    private static List<Path> olderThan(List<Path> files, Instant cutoff) throws IOException {
-        List<Path> oldFiles = new ArrayList<>();
-        for (Path file : files) {
-            try {
-                if (Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS)
-                        .toInstant()
-                        .isBefore(cutoff)) {
-                    oldFiles.add(file);
-                }
-            } catch (NoSuchFileException e) {
-                // A reader has just deleted the file.
-            }
-        }
-        return oldFiles;
+    /** A file that a reader has just deleted counts as old, which does no harm. */
+    private static List<Path> olderThan(List<Path> files, Instant cutoff) {
+        return files.stream()
+                .filter(file -> file.toFile().lastModified() < cutoff.toEpochMilli())
+                .toList();
     }
 
     private Path folder(String instance) {

@@ -3,11 +3,9 @@ package io.aion.cache;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,26 +53,6 @@ final class PayloadMetadata {
                 .keySet()
                 .forEach(name -> references.put(String.valueOf(name), parseReference(String.valueOf(name), rawByName)));
         return references;
-    }
-
-    /**
-     * Returns the received payloads that no output forwards. Skips malformed references.
-     *
-     * @param inputRawReferences the raw references of the input
-     * @param forwardedIdentities the {@link #identities} of the outputs' references
-     */
-    static List<PayloadReference> notForwarded(@Nullable Object inputRawReferences, Set<String> forwardedIdentities) {
-        return validReferences(inputRawReferences).values().stream()
-                .filter(ref -> !forwardedIdentities.contains(ref.identity()))
-                .distinct()
-                .toList();
-    }
-
-    /** Returns the identities of the valid references. */
-    static Set<String> identities(@Nullable Object raw) {
-        return validReferences(raw).values().stream()
-                .map(PayloadReference::identity)
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -135,7 +113,7 @@ final class PayloadMetadata {
      * {@value #METADATA_KEY} entry, or an empty map if the kanban has no payloads. Malformed references and unknown
      * fields stay unchanged.
      */
-    static Map<String, Object> relocateToFiles(String instance, Kanban kanban, int readers) {
+    static Map<String, Object> relocateToFiles(String instance, Kanban kanban, IntUnaryOperator readers) {
         Map<?, ?> rawByName = asMap(rawReferences(kanban));
         if (rawByName.isEmpty()) {
             return Map.of();
@@ -148,8 +126,9 @@ final class PayloadMetadata {
             // In a reference, "in" is the place and "of" is the owning instance.
             members.put("in", Place.FILE.wireName());
             members.put("of", instance);
-            // The sender has counted the readers of the original, which do not all read this copy.
-            members.put("readers", (long) readers);
+            // The connectors count only the receivers of the original frame, also in release 0.2.0.
+            int count = kanban.metadata().containsKey("camera") ? 1 : reference.readers();
+            members.put("readers", (long) readers.applyAsInt(count));
             relocated.put(name, members);
         });
         return Map.of(METADATA_KEY, relocated);

@@ -2,18 +2,18 @@ package io.aion.cache;
 
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +29,6 @@ public final class Payloads implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Payloads.class);
     private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
-
-    /** A payload with at most this lifetime is a streamed frame, which a full cache may evict. */
-    private static final Duration MAX_STREAMED_KEEP = Duration.ofMinutes(5);
 
     private final String instance;
     private final Path home;
@@ -89,14 +86,10 @@ public final class Payloads implements AutoCloseable {
      * Rewrites a kanban's references for payloads that were copied to files of another instance.
      *
      * @param instance the new owner, {@code <service>_<number>}
+     * @param readers maps the reader count of each original to that of its copy
      * @return the metadata entry to replace; empty if the kanban has no payloads
      */
-    public static Map<String, Object> inFilesOf(String instance, Kanban kanban) {
-        return inFilesOf(instance, kanban, 1);
-    }
-
-    /** Does the same as {@link #inFilesOf(String, Kanban)} for copies that several microservices will read. */
-    public static Map<String, Object> inFilesOf(String instance, Kanban kanban, int readers) {
+    public static Map<String, Object> inFilesOf(String instance, Kanban kanban, IntUnaryOperator readers) {
         return PayloadMetadata.relocateToFiles(instance, kanban, readers);
     }
 
@@ -134,8 +127,7 @@ public final class Payloads implements AutoCloseable {
     public Attachment write(Attachment attachment) {
         List<PayloadReference> writtenReferences = new ArrayList<>();
         PayloadPolicy policy = PayloadPolicy.read(home, instance);
-        boolean isDurable = policy.receivers(attachment.kanban()) > 0
-                && settings.payloadKeep().compareTo(MAX_STREAMED_KEEP) > 0;
+        boolean isDurable = policy.receivers(attachment.kanban()) > 0;
         boolean expires = policy.keepSeconds() != settings.payloadKeep().toSeconds();
         try {
             return attachment.write((planned, payload) -> {
@@ -147,6 +139,25 @@ public final class Payloads implements AutoCloseable {
             writtenReferences.forEach(this::delete);
             throw e;
         }
+    }
+
+    /**
+     * Copies a payload for other readers. The copy of a cached payload that expires within {@code maxLifetime} expires
+     * with it, and a full cache may evict both.
+     *
+     * @return the reference of such a copy, or else the bytes, which the caller must attach and write
+     * @throws RuntimeException as {@link #read} does, or if the cache refuses the copy
+     */
+    public Payload copy(Kanban kanban, String name, int readers, Duration maxLifetime) {
+        byte[] bytes = read(kanban, name);
+        PayloadReference original = of(kanban, name);
+        long millisLeft = original.place() == Place.CACHE ? cache.redis().millisLeft(original.cacheKey()) : 0;
+        if (millisLeft <= 0 || millisLeft > maxLifetime.toMillis()) {
+            return Payload.of(bytes).forReaders(readers);
+        }
+        var copy = new PayloadReference(Place.CACHE, instance, KanbanId.newFlowId(clock), bytes.length, readers);
+        cache.redis().put(copy.cacheKey(), bytes, Duration.ofMillis(millisLeft));
+        return copy;
     }
 
     /** Deletes the written payloads of a kanban that will not be sent. */
@@ -161,10 +172,12 @@ public final class Payloads implements AutoCloseable {
      * @param outputReferences the unparsed payload references of each output, as {@link #handedOn} returns them
      */
     public static List<PayloadReference> unused(Kanban received, List<@Nullable Object> outputReferences) {
-        Set<String> forwardedIdentities = new HashSet<>();
-        outputReferences.forEach(
-                rawReferences -> forwardedIdentities.addAll(PayloadMetadata.identities(rawReferences)));
-        return PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(received), forwardedIdentities);
+        Map<String, PayloadReference> unused = new LinkedHashMap<>();
+        usable(received).values().forEach(ref -> unused.putIfAbsent(ref.identity(), ref));
+        for (Object references : outputReferences) {
+            PayloadMetadata.validReferences(references).values().forEach(ref -> unused.remove(ref.identity()));
+        }
+        return List.copyOf(unused.values());
     }
 
     /**
@@ -214,14 +227,10 @@ public final class Payloads implements AutoCloseable {
         if (planned.place() == Place.CACHE) {
             try {
                 if (isDurable) {
-                    cache.redis()
-                            .putDurable(
-                                    planned.cacheKey(),
-                                    payload.bytes(),
-                                    expires ? settings.payloadKeep() : Duration.ZERO);
-                } else {
-                    cache.redis().put(planned.cacheKey(), payload.bytes(), settings.payloadKeep());
+                    cache.redis().checkRoom(payload.bytes().length);
                 }
+                Duration ttl = isDurable && !expires ? Duration.ZERO : settings.payloadKeep();
+                cache.redis().put(planned.cacheKey(), payload.bytes(), ttl);
                 return planned;
             } catch (CacheException e) {
                 if (payload.place() == Place.CACHE) {
@@ -245,7 +254,8 @@ public final class Payloads implements AutoCloseable {
     private synchronized void deleteExpiredFilesIfDue() {
         Instant now = clock.instant();
         // Use the absolute difference, so that a clock that is set back does not postpone the cleanup.
-        if (Duration.between(lastCleanupAt, now).abs().compareTo(CLEANUP_INTERVAL) >= 0) {
+        Duration elapsed = Duration.between(lastCleanupAt, now).abs();
+        if (elapsed.compareTo(CLEANUP_INTERVAL) >= 0 || elapsed.compareTo(settings.payloadKeep()) >= 0) {
             lastCleanupAt = now;
             cleaner.submit(
                     "delete old payload files of " + instance,

@@ -80,15 +80,20 @@ final class RedisCommands {
         return Optional.ofNullable(execute(client -> client.get(toUtf8(key))));
     }
 
+    /** Stores a value. A {@code ttl} of zero protects it from expiry and eviction. */
     void put(String key, byte[] value, Duration ttl) {
         SetParams expiry = ttl.isZero() ? new SetParams() : new SetParams().px(ttl.toMillis());
         execute(client -> client.set(toUtf8(key), value, expiry));
     }
 
-    /** Stores a payload if the cache has room. A {@code ttl} of zero protects it from expiry and eviction. */
-    void putDurable(String key, byte[] value, Duration ttl) {
-        execute(client -> client.eval(CHECK_ROOM_SCRIPT, 0, Integer.toString(value.length)));
-        put(key, value, ttl);
+    /** Throws {@link CacheFull} unless the payloads' share of the cache has room for that many bytes. */
+    void checkRoom(int bytes) {
+        execute(client -> client.eval(CHECK_ROOM_SCRIPT, 0, Integer.toString(bytes)));
+    }
+
+    /** Returns the time until the key expires. The result is negative if the key is missing or has no expiry. */
+    long millisLeft(String key) {
+        return execute(client -> client.pttl(key));
     }
 
     void delete(String key) {

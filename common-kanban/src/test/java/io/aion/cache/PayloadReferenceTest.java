@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -103,9 +102,8 @@ class PayloadReferenceTest {
                 .withMessage("its payload 'bad' has a bad reference: the field 'in' must be 'cache' or 'file'");
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanban, "b d"));
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.allReferences(kanban));
-        // notForwarded lists the payloads to free after handling, and skips the bad references.
-        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(kanban), Set.of()))
-                .containsExactly(GOOD);
+        // unused() lists the payloads to free after handling, and skips the bad references.
+        assertThat(Payloads.unused(kanban, List.of())).containsExactly(GOOD);
         // Asking for an absent payload is the caller's error, not a bad reference.
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PayloadMetadata.get(kanban, "other"))
@@ -119,8 +117,7 @@ class PayloadReferenceTest {
         assertThat(PayloadMetadata.allReferences(none)).isEmpty();
         assertThat(PayloadMetadata.allReferences(PayloadMetadata.withReferences(none, Map.of("image", GOOD))))
                 .isEqualTo(Map.of("image", GOOD));
-        assertThat(PayloadMetadata.notForwarded(PayloadMetadata.rawReferences(none), Set.of()))
-                .isEmpty();
+        assertThat(Payloads.unused(none, List.of())).isEmpty();
     }
 
     @Test
@@ -139,7 +136,7 @@ class PayloadReferenceTest {
         // In a received kanban with 101 payloads, none is readable or freed.
         hundred.put("more", GOOD.toMetadata());
         assertThatExceptionOfType(BadReference.class).isThrownBy(() -> PayloadMetadata.get(kanbanWith(hundred), "p7"));
-        assertThat(PayloadMetadata.notForwarded(hundred, Set.of())).isEmpty();
+        assertThat(Payloads.unused(kanbanWith(hundred), List.of())).isEmpty();
     }
 
     @Test
@@ -151,9 +148,9 @@ class PayloadReferenceTest {
         received.put("other", other.toMetadata());
         received.put("file", GOOD.withPlace(Place.FILE).toMetadata());
         // The output refers to GOOD under another name. The same key with another writer or place is another payload.
-        Set<String> named = PayloadMetadata.identities(Map.of("renamed", GOOD.toMetadata(), "bad", 1));
-        assertThat(PayloadMetadata.notForwarded(received, named)).containsExactly(other, GOOD.withPlace(Place.FILE));
-        assertThat(PayloadMetadata.notForwarded(received, Set.of()))
+        List<@Nullable Object> named = List.of(Map.of("renamed", GOOD.toMetadata(), "bad", 1));
+        assertThat(Payloads.unused(kanbanWith(received), named)).containsExactly(other, GOOD.withPlace(Place.FILE));
+        assertThat(Payloads.unused(kanbanWith(received), List.of()))
                 .containsExactly(GOOD, other, GOOD.withPlace(Place.FILE));
     }
 

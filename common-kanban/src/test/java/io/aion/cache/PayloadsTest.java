@@ -242,6 +242,37 @@ class PayloadsTest {
     }
 
     @Test
+    void filesWithAShortLifetimeAreCheckedAsOftenAsTheyExpire() throws Exception {
+        MovingClock clock = new MovingClock();
+        CacheSettings brief = new CacheSettings(settings.host(), settings.port(), 100, Duration.ofMinutes(5));
+        Path date = Files.createDirectories(home.resolve("Data/.sweeper")).resolve("date");
+        try (Payloads moving = new Payloads(camera, home, cache, brief, clock)) {
+            writeFile(moving);
+            Path frame = writeWithTime(home.resolve("Data/" + camera + "/payload/frame"), clock.now);
+            clock.now = clock.now.plus(Duration.ofMinutes(6));
+            writeWithTime(date, clock.now);
+            writeFile(moving);
+            await().atMost(SOON).until(() -> Files.notExists(frame));
+        }
+    }
+
+    @Test
+    void onlyTheCopyOfAPayloadThatExpiresSoonExpiresWithIt() {
+        Kanban kanban = send(Payload.of(BYTES));
+        Duration soon = Duration.ofMinutes(5);
+        assertThat(payloads.copy(kanban, "image", 2, soon))
+                .isEqualTo(Payload.of(BYTES).forReaders(2));
+
+        redis.expire(reference(kanban).cacheKey(), 200);
+        PayloadReference copy = (PayloadReference) payloads.copy(kanban, "image", 2, soon);
+        assertThat(copy.readers()).isEqualTo(2);
+        assertThat(redis.ttl(copy.cacheKey())).isBetween(100L, 200L);
+        payloads.free(List.of(reference(kanban)));
+        await().atMost(SOON).until(() -> !redis.exists(reference(kanban).cacheKey()));
+        assertThat(payloads.read(kanban(copy), "image")).isEqualTo(BYTES);
+    }
+
+    @Test
     void clockAheadOfTheTrustedTimeDoesNotExpireFiles() throws Exception {
         MovingClock clock = new MovingClock();
         Instant real = clock.now;

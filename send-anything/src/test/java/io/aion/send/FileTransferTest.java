@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.Payload;
+import io.aion.cache.PayloadPolicy;
 import io.aion.cache.Payloads;
 import io.aion.cache.Place;
 import io.aion.kanban.Kanban;
@@ -36,6 +37,47 @@ import org.springframework.util.FileSystemUtils;
  * payload is binary data that a kanban refers to, in Redis or in a file.
  */
 class FileTransferTest extends FileTransferFixture {
+
+    /** The sender has two receivers in services.yml, one of them on edge-2. */
+    @Test
+    void copyKeepsTheSendersReaderCountIfItMayBeMeantForThisDevice() throws Exception {
+        try (DeviceReceiver _ = devices.receive();
+                KanbanReader _ = devices.record(arrived)) {
+            devices.senders().update(DeviceParts.file("""
+                    deviceName: edge-1
+                    devices: {edge-2: {addr: 127.0.0.1, aionPort: %d}}
+                    microservices:
+                      sensor: {nextService: {default: [{name: recorder, device: edge-2}, {name: preview}]}}
+                      preview: {}
+                    """.formatted(devices.port)), "edge-1");
+
+            assertThat(readersOfCopy(2, 0)).isEqualTo(1);
+            assertThat(readersOfCopy(3, 0)).isEqualTo(3);
+            assertThat(readersOfCopy(2, 2)).isEqualTo(2);
+            assertThat(readersOfCopy(2, 3)).isEqualTo(3);
+            assertThat(readersOfCopy(1, 2)).isEqualTo(1);
+        }
+    }
+
+    /** Sends a payload to a program on edge-2 that has further receivers, and returns the reader count there. */
+    private int readersOfCopy(int sentReaders, int furtherReceivers) throws Exception {
+        Files.writeString(
+                Files.createDirectories(devices.there.resolve(PayloadPolicy.FOLDER))
+                        .resolve("recorder_1"),
+                "{\"key:default\": " + furtherReceivers + "}");
+        int count = arrived.size();
+        try (Payloads payloads = new Payloads(
+                "sensor_1", devices.here, Cache.at(CacheSettings.NONE), CacheSettings.NONE, DevicePair.CLOCK)) {
+            Map<String, Payload> picture =
+                    Map.of("picture", Payload.of(new byte[9]).forReaders(sentReaders));
+            devices.put(
+                    DevicePair.RECORDER,
+                    "k" + count,
+                    payloads.write(payloads.attach(Kanban.empty(), picture)).kanban());
+        }
+        soon().until(() -> arrived.size() > count);
+        return Payloads.of(arrived.getLast().kanban(), "picture").readers();
+    }
 
     @Test
     void filesFoldersAndPayloadsArriveBeforeTheirKanban() throws Exception {

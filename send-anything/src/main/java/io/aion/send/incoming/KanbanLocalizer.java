@@ -1,6 +1,7 @@
 package io.aion.send.incoming;
 
 import com.rabbitmq.client.AMQP;
+import io.aion.cache.PayloadPolicy;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
@@ -11,6 +12,7 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.send.files.IncomingFileStore;
 import io.aion.send.plan.TransferPaths;
 import io.aion.send.protocol.Frame;
+import io.aion.send.protocol.MessagePropertiesCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -75,7 +77,21 @@ record KanbanLocalizer(IncomingFileStore fileStore) {
                 message.body(),
                 folder.toString(),
                 files.stream().map(Path::toString).toList(),
-                Payloads.inFilesOf(message.fileOwner(), kanban, readers));
+                Payloads.inFilesOf(message.fileOwner(), kanban, sent -> readersOfCopy(sent, message, owner, readers)));
+    }
+
+    /**
+     * Returns the reader count of a payload's copy. The sender's count normally stands for its own receivers, which do
+     * not all read this copy. That count still applies here if it exceeds them, or if the receiving program may forward
+     * the payload to several others, because an older client or gRPC can't raise it. A count that is too high only
+     * leaves the copy to the data-sweeper.
+     */
+    private int readersOfCopy(int sentReaders, Frame.KanbanMessage message, String owner, int localReaders) {
+        int counted = message.properties().get(MessagePropertiesCodec.RECEIVERS) instanceof Integer count ? count : 1;
+        Path home = fileStore.instanceFolder(owner).resolve("../..").normalize();
+        int nextReaders = PayloadPolicy.read(home, owner).receivers(Kanban.empty());
+        boolean applies = sentReaders > 1 && (sentReaders > counted || nextReaders > 1);
+        return Math.max(localReaders, applies ? Math.max(sentReaders, nextReaders) : 1);
     }
 
     /**

@@ -222,11 +222,12 @@ final class OutgoingConnection implements AutoCloseable {
                         .correlationId(trail.flow())
                         .build();
         Map<String, @Nullable Object> packedProperties = MessagePropertiesCodec.pack(properties);
+        var receivers = InstanceRoutes.of(context.servicesFile().get())
+                .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()));
+        packedProperties.put(MessagePropertiesCodec.RECEIVERS, isRoutedByKey ? 1 : receivers.size());
         // If several devices get this kanban for the same microservice, mark it as a copy. Each receiving worker device
         // then gives its copy a new ID.
-        long receiverCount = InstanceRoutes.of(context.servicesFile().get())
-                .destinations(trail.service(), kanban.connectionKey(), Math.max(1, trail.number()))
-                .stream()
+        long receiverCount = receivers.stream()
                 .filter(target -> target.service().equals(queue.service()))
                 .count();
         if (receiverCount > 1) {

@@ -22,6 +22,9 @@ public final class MessagePropertiesCodec {
     private static final String APP_ID = "appId";
     private static final String HEADERS = "headers";
 
+    /** The entry with the number of receivers that services.yml gives the kanban. Release 0.2.0 does not send it. */
+    public static final String RECEIVERS = "receivers";
+
     private static final String COPY = "copy";
     private static final int PERSISTENT_DELIVERY_MODE = 2;
     /** The prefixes of the headers in which the local RabbitMQ records delivery history. */

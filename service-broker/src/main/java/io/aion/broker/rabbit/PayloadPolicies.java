@@ -34,8 +34,7 @@ final class PayloadPolicies {
     void write(ServicesFile file, Predicate<Microservice> isRouted) {
         try {
             for (Microservice service : file.microservices().values()) {
-                // Rules get their reader counts from services.yml itself.
-                for (int number = 1; number <= service.scale() && !service.isRule(); number++) {
+                for (int number = 1; number <= service.scale(); number++) {
                     String instance = service.name() + "_" + number;
                     Map<String, Integer> stored =
                             PayloadPolicy.read(home, instance).entries();
@@ -65,10 +64,9 @@ final class PayloadPolicies {
         routes.receiverCounts(service, number)
                 .forEach((key, count) -> entries.put("key:" + key, Math.min(count, Payload.MAX_READERS)));
         routes.otherDevices().forEach(device -> entries.put("device:" + device, 1));
-        // Erasure does not reach the cache, so personal data must expire. Connectors set their own limits for frames.
+        // Erasure does not reach the cache, so personal data must expire.
         boolean expires = service.env().containsKey("AION_PAYLOAD_KEEP")
-                || service.personalData().isPresent()
-                || service.readyMade().isPresent();
+                || service.personalData().isPresent();
         entries.put("keep", expires ? 0 : Variables.defaultPayloadKeepSeconds(file, service));
         return entries;
     }

@@ -61,6 +61,15 @@ class PayloadPoliciesTest {
     }
 
     @Test
+    void payloadsOfConnectorsAndRulesDoNotExpire() {
+        String receiver = ", nextService: {default: [{name: archive}]}";
+
+        assertThat(apply("readyMade: {compute: {set: {a: b}}}" + receiver, true).keepSeconds())
+                .isEqualTo(86_400);
+        assertThat(apply("readyMade: {camera: {url: a.mp4}}" + receiver, true).keepSeconds()).isEqualTo(86_400);
+    }
+
+    @Test
     void explicitLimitAndPersonalDataLetPayloadsExpire() {
         assertThat(apply("startup: yes", true).keepSeconds()).isEqualTo(86_400);
         assertThat(apply("env: {AION_PAYLOAD_KEEP: 86400}", true).keepSeconds()).isZero();

@@ -6,6 +6,7 @@ import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
 import io.aion.rules.RuleOutput;
 import io.aion.status.rules.plan.RuleDefinition;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,9 @@ import java.util.Map;
  * several microservices, the count must rise, or the first reader would delete the payload too early.
  */
 final class PayloadReaderCounts {
+
+    /** The lifetime of a camera's streamed frames, as in microservices/readymade/payload_window.py. */
+    private static final Duration STREAM_KEEP = Duration.ofMinutes(5);
 
     private PayloadReaderCounts() {}
 
@@ -43,7 +47,7 @@ final class PayloadReaderCounts {
                 } else if (kanban.metadata().containsKey("camera")) {
                     // The camera sent this frame to other microservices too, and counted this rule as one reader.
                     // That shared count can't be changed, so forward a copy with its own count.
-                    forwarded.put(name, Payload.of(payloads.read(kanban, name)).forReaders(readerCount));
+                    forwarded.put(name, payloads.copy(kanban, name, readerCount, STREAM_KEEP));
                 }
             });
             return new RuleOutput(
