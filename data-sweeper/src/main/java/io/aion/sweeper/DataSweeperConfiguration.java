@@ -136,11 +136,14 @@ public class DataSweeperConfiguration {
             RulesSource source,
             KeptFiles keptFiles,
             KanbanWatch kanbanWatch,
+            PersonalDataService.Addresses addresses,
             Clock clock,
             MeterRegistry registry) {
         Sweeper sweeper =
                 new Sweeper(home.root(), stateDir(home), settings(properties), source, keptFiles, kanbanWatch, clock);
-        sweeper.startDeletingOrphans(aion.redis().cacheSettings());
+        sweeper.startDeletingOrphans(
+                aion.redis().cacheSettings(),
+                () -> addresses.of(PersonalDataService.STATUS_KANBAN).orElseThrow());
         AionMeter.SWEPT_FILES.counter(registry, sweeper, Sweeper::deletedFiles);
         AionMeter.SWEPT_BYTES.counter(registry, sweeper, Sweeper::deletedBytes);
         AionMeter.SWEEP_LEFT.gauge(registry, () -> sweeper.keptCount(FileVerdict.USED), "used");

@@ -4,6 +4,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionProperties;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
+import io.aion.status.api.HeldPayloadsController;
 import io.aion.status.api.StaticController;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.cache.RedisConnections;
@@ -23,7 +24,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
  * with an empty {@code destroyMethod} is closed by {@link StatusKanbanLifecycle}.
  */
 @Configuration(proxyBeanMethods = false)
-@Import({StaticController.class, StaticErasureController.class})
+@Import({StaticController.class, StaticErasureController.class, HeldPayloadsController.class})
 class RedisConfiguration {
 
     /**

@@ -13,6 +13,9 @@ import io.aion.sweeper.waiting.PathHash;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,18 +23,22 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Deletes orphans: payloads in files and in the cache that no kanban waits for, and that no receiver has deleted.
  *
- * <p>An orphan stays for the time in its {@link PayloadPolicy}, because a static kanban or another use that AION can't
+ * <p>An orphan stays for the time in its {@link PayloadPolicy}, because a use that AION can't
  * see may need it. An orphan whose kanban were seen to leave their queues is <em>released</em>. Only a few released
  * orphans stay, because a pipeline may leave one for each picture. Not thread-safe.
  */
@@ -46,6 +53,8 @@ final class OrphanedPayloads {
     /** The size of an instance's released orphans that may stay: a quarter of the payloads' share of the cache. */
     private static final long MAX_RELEASED_BYTES = 16 << 20;
 
+    private static final int TIMEOUT_MILLIS = 10_000;
+
     /** Matches a payload's file, its temporary file, and the markers of its readers. */
     private static final Pattern FILE_NAME = Pattern.compile("\\.?([0-9a-f-]{36})(\\..+)?");
 
@@ -54,6 +63,7 @@ final class OrphanedPayloads {
     private final Path home;
     private final CacheSettings cache;
     private final FilesInUse filesInUse;
+    private final Supplier<URI> statusKanban;
     private final Duration maxKeep;
     /** The sorted path hashes of the existing payloads that a kanban has waited for, up to the previous sweep. */
     private long[] seenBefore = {};
@@ -65,18 +75,28 @@ final class OrphanedPayloads {
 
     private Map<String, Long> oldestWaiting = new HashMap<>();
     private long sweepsSinceBlock = HOUR_OF_SWEEPS;
-    /** Delays deletions after an outage of RabbitMQ, so that senders can publish the kanban that they have held back. */
-    private boolean knewQueuesBefore;
+    /** Whether the previous sweep found a payload. A device without payloads never asks status-kanban. */
+    private boolean hasPayloads = true;
+    /** Tests the key of a payload for a kanban outside the queues. True for all keys while the waiting kanban are unknown. */
+    private Predicate<String> isHeld = _ -> true;
+    /**
+     * The value of {@link #isHeld} in the previous sweep. A rule's output needs a moment to reach the index, and after
+     * an outage of RabbitMQ, senders need time to publish the kanban that they have held back.
+     */
+    private Predicate<String> wasHeld = isHeld;
 
     /**
      * Creates the cleanup.
      *
+     * @param statusKanban returns the address of status-kanban, or throws if it has none yet
      * @param maxKeep how long an orphan stays if its instance has a limit of its own, which its client enforces
      */
-    OrphanedPayloads(Path home, CacheSettings cache, FilesInUse filesInUse, Duration maxKeep) {
+    OrphanedPayloads(
+            Path home, CacheSettings cache, FilesInUse filesInUse, Supplier<URI> statusKanban, Duration maxKeep) {
         this.home = home;
         this.cache = cache;
         this.filesInUse = filesInUse;
+        this.statusKanban = statusKanban;
         this.maxKeep = maxKeep;
     }
 
@@ -84,6 +104,9 @@ final class OrphanedPayloads {
     void sweep(SweepTime now) {
         releasedBytesByOwner.clear();
         sweepsSinceBlock = new SpillFile(new AionHome(home)).read().sendersWait() ? 0 : sweepsSinceBlock + 1;
+        wasHeld = isHeld;
+        isHeld = hasPayloads && filesInUse.uncertaintyReason(now.wallNow()).isEmpty() ? askForHeld() : _ -> true;
+        hasPayloads = false;
         seen = LongStream.builder();
         File[] owners = home.resolve(RuleScope.DATA).toFile().listFiles();
         Stream.ofNullable(owners).flatMap(Arrays::stream).forEach(owner -> sweepFiles(owner, now));
@@ -93,7 +116,19 @@ final class OrphanedPayloads {
         oldestWaitingBefore = oldestWaiting;
         oldestWaiting = new HashMap<>();
         seenBefore = seen.build().sorted().toArray();
-        knewQueuesBefore = filesInUse.uncertaintyReason(now.wallNow()).isEmpty();
+    }
+
+    /** Asks status-kanban for the payloads of static kanban, and of the outputs that rules have not sent yet. */
+    private Predicate<String> askForHeld() {
+        try {
+            URLConnection call =
+                    statusKanban.get().resolve("/api/board/payloads").toURL().openConnection(Proxy.NO_PROXY);
+            call.setConnectTimeout(TIMEOUT_MILLIS);
+            call.setReadTimeout(TIMEOUT_MILLIS);
+            return JsonMapper.shared().readValue(call.getInputStream(), Set.class)::contains;
+        } catch (IOException | RuntimeException e) {
+            return _ -> true; // The device's health reports a status-kanban that does not answer.
+        }
     }
 
     /** Streams the folder, because the files of a long outage would not fit into the heap. */
@@ -127,6 +162,7 @@ final class OrphanedPayloads {
     }
 
     private boolean isDue(String owner, String key, long writtenAt, LongSupplier bytes, SweepTime now) {
+        hasPayloads = true;
         // The index has the path of a payload's file even if the payload is in the cache.
         long hash = PathHash.of(String.join("/", RuleScope.DATA, owner, RuleSet.PAYLOAD_DIR, key));
         boolean isInUse = !filesInUse.useReason(hash).isEmpty();
@@ -138,9 +174,9 @@ final class OrphanedPayloads {
             oldestWaiting.merge(owner, writtenAt, Math::min);
             return false;
         }
-        // A blocked program or rule holds back kanban that are in no queue. They are newer than the queued ones.
+        // A blocked program holds back kanban that are in no queue. They are newer than the queued ones.
         if ((sweepsSinceBlock < HOUR_OF_SWEEPS && writtenAt >= oldestWaitingBefore.getOrDefault(owner, Long.MAX_VALUE))
-                || !knewQueuesBefore
+                || isHeld.or(wasHeld).test(key)
                 || !filesInUse.uncertaintyReason(writtenAt).isEmpty()) {
             return false;
         }

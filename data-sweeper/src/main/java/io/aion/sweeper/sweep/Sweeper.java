@@ -20,6 +20,7 @@ import io.aion.sweeper.tables.IgnoreTableReader;
 import io.aion.sweeper.waiting.FilesInUse;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.time.SteadyClock;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -32,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -120,8 +122,9 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /** Starts deleting the payloads that no kanban waits for. */
-    public void startDeletingOrphans(CacheSettings cache) {
-        OrphanedPayloads orphans = new OrphanedPayloads(home, cache, filesInUse, settings.payloadMinAge());
+    public void startDeletingOrphans(CacheSettings cache, Supplier<URI> statusKanban) {
+        OrphanedPayloads orphans =
+                new OrphanedPayloads(home, cache, filesInUse, statusKanban, settings.payloadMinAge());
         scheduler.repeat(OrphanedPayloads.INTERVAL, () -> orphans.sweep(sweepClock.now()));
     }
 

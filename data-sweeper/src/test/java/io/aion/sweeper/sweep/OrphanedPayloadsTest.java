@@ -2,6 +2,7 @@ package io.aion.sweeper.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.Payload;
@@ -19,6 +20,7 @@ import io.aion.sweeper.waiting.PathHash;
 import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the deletion of payloads that the Java client has written to files and to a real Redis. */
 @OnServers
@@ -39,6 +42,10 @@ class OrphanedPayloadsTest {
 
     private final TestRedis redis = TestRedis.own();
     private final Queues queues = new Queues();
+    /** Stands in for status-kanban, and lists the payloads of {@link #held}. */
+    private final HttpServer statusKanban = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+
+    private volatile List<Kanban> held = List.of();
     private final Path home;
     private final Cache cache;
     private final Payloads payloads;
@@ -52,11 +59,24 @@ class OrphanedPayloadsTest {
         CacheSettings settings = new CacheSettings(url.getHost(), url.getPort(), 1 << 20, CacheSettings.PAYLOAD_KEEP);
         cache = Cache.at(settings);
         payloads = new Payloads("scanner_1", home, cache, settings, Clock.systemUTC());
-        orphans = new OrphanedPayloads(home, settings, queues, Duration.ofDays(7));
+        statusKanban.createContext("/api/board/payloads", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            JsonMapper.shared()
+                    .writeValue(
+                            exchange.getResponseBody(),
+                            held.stream()
+                                    .map(kanban ->
+                                            Payloads.of(kanban, "picture").key())
+                                    .toList());
+        });
+        statusKanban.start();
+        URI address = URI.create("http://127.0.0.1:" + statusKanban.getAddress().getPort());
+        orphans = new OrphanedPayloads(home, settings, queues, () -> address, Duration.ofDays(7));
     }
 
     @AfterEach
     void close() {
+        statusKanban.stop(0);
         payloads.close();
         cache.close();
         redis.close();
@@ -137,7 +157,39 @@ class OrphanedPayloadsTest {
     }
 
     @Test
-    void largePayloadOfAStaticKanbanOutlastsTheOrphansOfOtherInstances() throws IOException {
+    void payloadsOfStaticKanbanAndOfUnsentOutputsStayWithoutAnyQueue() {
+        List<Kanban> kanban = Stream.of(write(Place.CACHE, 3), write(Place.FILE, 17 << 20), write(Place.FILE, 17 << 20))
+                .toList();
+        kanban.forEach(queues::add);
+        sweepAfter(Duration.ZERO);
+
+        queues.paths.clear();
+        held = kanban;
+        sweepAfter(Duration.ofMinutes(2));
+        sweepAfter(Duration.ofDays(30));
+        held = List.of();
+        // An output that a rule has just sent is not in the index yet.
+        sweepAfter(Duration.ofDays(30));
+        assertThat(kanban).allMatch(this::hasPayload);
+
+        sweepAfter(Duration.ofDays(30));
+        assertThat(kanban).noneMatch(this::hasPayload);
+    }
+
+    @Test
+    void nothingIsDeletedWhileStatusKanbanDoesNotAnswer() {
+        Kanban orphan = write(Place.FILE, 3);
+        sweepAfter(Duration.ZERO);
+
+        statusKanban.stop(0);
+        sweepAfter(Duration.ofDays(30));
+        sweepAfter(Duration.ofDays(30));
+
+        assertThat(orphan).matches(this::hasPayload);
+    }
+
+    @Test
+    void largeOrphanOutlastsTheOrphansOfOtherInstances() throws IOException {
         Files.writeString(home.resolve(PayloadPolicy.FOLDER).resolve("teach_1"), "{\"keep\":86400}");
         Files.writeString(home.resolve(PayloadPolicy.FOLDER).resolve("limited_1"), "{\"keep\":0}");
         List<Kanban> retained = Stream.of("teach_1", "limited_1", "limited_1")

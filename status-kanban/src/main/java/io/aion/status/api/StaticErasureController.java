@@ -22,7 +22,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public final class StaticErasureController {
 
-    private static final int PAGE_SIZE = 100;
     /** The maximum number of kanban that one call erases. The next call continues with the rest. */
     private static final int MAX_ERASED_PER_CALL = 1_000;
     /**
@@ -45,24 +44,18 @@ public final class StaticErasureController {
     public ErasureResponse erase(@RequestBody ErasureCriteria request) {
         ErasureCriteria.ItemMatcher matcher = request.new ItemMatcher();
         List<String> files = new ArrayList<>();
-        long matchCount = 0;
-        for (String topic : store.topics().stream().sorted().toList()) {
-            List<StaticEntry> entries = store.read(topic, StaticStore.START_ID, PAGE_SIZE);
-            while (!entries.isEmpty()) {
-                for (StaticEntry entry : entries) {
-                    // A dry run counts all matches, but lists only the files of the kanban that one call would erase. A
-                    // real run counts only the kanban that it has deleted.
-                    if ((request.dryRun() || matchCount < MAX_ERASED_PER_CALL) && matches(matcher, entry)) {
-                        matchCount += request.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
-                        if (matchCount <= MAX_ERASED_PER_CALL) {
-                            files.addAll(filePaths(entry.kanban()));
-                        }
-                    }
+        long[] matchCount = {0};
+        store.forEach((topic, entry) -> {
+            // A dry run counts all matches, but lists only the files of the kanban that one call would erase. A real
+            // run counts only the kanban that it has deleted.
+            if ((request.dryRun() || matchCount[0] < MAX_ERASED_PER_CALL) && matches(matcher, entry)) {
+                matchCount[0] += request.dryRun() || store.delete(topic, entry.id()) ? 1 : 0;
+                if (matchCount[0] <= MAX_ERASED_PER_CALL) {
+                    files.addAll(filePaths(entry.kanban()));
                 }
-                entries = store.read(topic, entries.getLast().id(), PAGE_SIZE);
             }
-        }
-        return new ErasureResponse(matchCount, "", files);
+        });
+        return new ErasureResponse(matchCount[0], "", files);
     }
 
     private static List<String> filePaths(Kanban kanban) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,6 +39,7 @@ public final class StaticStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticStore.class);
     private static final Pattern ID_PATTERN = Pattern.compile("\\d{1,18}-\\d{1,18}");
+    private static final int PAGE_SIZE = 100;
     private static final String BODY_FIELD = "k";
     private static final String DELETED_REPLY = "1";
     /** The prefix of Redis's error when {@code maxmemory} is reached and nothing can be evicted. */
@@ -142,6 +144,17 @@ public final class StaticStore {
     /** Returns all non-empty topics. May throw {@link StaticsUnavailableException}. */
     public Set<String> topics() {
         return execute(() -> redis.opsForSet().members(prefix + "topics"));
+    }
+
+    /** Passes each entry and its topic to the action, which may delete it. May throw {@link StaticsUnavailableException}. */
+    public void forEach(BiConsumer<String, StaticEntry> action) {
+        for (String topic : topics().stream().sorted().toList()) {
+            List<StaticEntry> entries = read(topic, START_ID, PAGE_SIZE);
+            while (!entries.isEmpty()) {
+                entries.forEach(entry -> action.accept(topic, entry));
+                entries = read(topic, entries.getLast().id(), PAGE_SIZE);
+            }
+        }
     }
 
     /** Deletes an entry and returns whether it existed. May throw {@link StaticsUnavailableException}. */
