@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
@@ -224,22 +223,19 @@ public final class Eraser implements AutoCloseable {
                     .add(
                             "the clock was set back after the erasure was requested. To miss no data, AION repeats the erasure until the clock has caught up with the time of the request");
         }
-        if (dryRun) {
-            return erasure.withAttempt(
-                    clock.instant(),
-                    Set.of(),
-                    attempt.counts(),
-                    attempt.retryReasons().messages(),
-                    attempt.unerasable());
+        if (!dryRun) {
+            // If RabbitMQ's log stream still has messages from before the request, add a reason to retry.
+            logStream.checkForOldMessages(erasure.asked(), attempt.retryReasons());
         }
-        // If RabbitMQ's log stream still has messages from before the request, add a reason to retry.
-        logStream.checkForOldMessages(erasure.asked(), attempt.retryReasons());
         Erasure updated = erasure.withAttempt(
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 attempt.notifiedDevices(),
                 attempt.counts(),
                 attempt.retryReasons().messages(),
                 attempt.unerasable());
+        if (dryRun) {
+            return updated;
+        }
         erasures.put(updated);
         log.info("erasure {}: {}", updated.id(), attempt.counts());
         long ageMillis = Duration.between(erasure.asked(), clock.instant()).toMillis();

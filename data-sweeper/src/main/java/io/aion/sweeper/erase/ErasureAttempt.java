@@ -104,7 +104,7 @@ final class ErasureAttempt {
                     span.service(),
                     folders,
                     // Use the modification time, because the creation time of a restored file is that of the restore.
-                    entry -> isWithin(span, entry.modifiedAt()));
+                    entry -> span.contains(Instant.ofEpochMilli(entry.modifiedAt())));
         }
     }
 
@@ -126,11 +126,6 @@ final class ErasureAttempt {
                         device -> retryReasons.add(
                                 "device " + device
                                         + " may not have received the erasure request yet: the request is still queued, or there is no route to that device"));
-    }
-
-    private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
-        return epochMillis >= span.from().toEpochMilli()
-                && epochMillis < span.to().toEpochMilli();
     }
 
     /** Returns the devices that this attempt or an earlier one has notified. */

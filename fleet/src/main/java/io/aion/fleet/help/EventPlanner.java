@@ -59,7 +59,9 @@ public final class EventPlanner {
                 String reason = Arrays.stream(trouble.code().split("-"))
                         .map(StringUtils::capitalize)
                         .collect(Collectors.joining());
-                String message = Stream.of(title, trouble.reason(), trouble.cure())
+                // Erasure can't reach Events. The details of an ongoing alert may quote a kanban or a program's output.
+                boolean hasOwnWords = trouble.kind().isEvent() || trouble.kind() == PipelineTrouble.REFUSED_FILE;
+                String message = Stream.of(title, hasOwnWords ? trouble.reason() : "", trouble.cure())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(". "));
                 sink.accept(new DueEvent(true, reason, message));

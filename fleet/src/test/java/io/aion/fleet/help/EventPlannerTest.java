@@ -28,12 +28,24 @@ class EventPlannerTest {
                 .isThrownBy(() -> planner.update(List.of(DOWN), 20_000, _ -> {
                     throw new IllegalStateException("no API server");
                 }));
-        assertThat(eventsAt(30, DOWN)).containsExactly("Down: press is down. no image. See: aionctl explain press");
+        assertThat(eventsAt(30, DOWN)).containsExactly("Down: press is down. See: aionctl explain press");
         // Crashing and being down count as the same alert.
         assertThat(eventsAt(40, PipelineTrouble.CRASHING.createAlert("press", "")))
                 .isEmpty();
         assertThat(eventsAt(3_500, DOWN)).hasSize(1);
         assertThat(eventsAt(3_510)).containsExactly("Cleared: Over: press is down");
+    }
+
+    @Test
+    void eventQuotesNoKanban() {
+        DeviceTrouble rejected = PipelineTrouble.GIVES_UP.createAlert("erp", "unknown badge 4711");
+        DeviceTrouble moved = PipelineTrouble.RESTARTED.createAlert("AION", "AION has moved from node a to node b");
+        eventsAt(0, rejected, moved);
+
+        assertThat(eventsAt(30, rejected, moved))
+                .containsExactly(
+                        "GivesUp: erp moves kanban to the dead-letter queue",
+                        "Restarted: AION was restarted. AION has moved from node a to node b");
     }
 
     @Test
