@@ -39,6 +39,7 @@ final class ErasureAttempt {
     private final ErasureNotices notices;
     private final Set<String> notifiedDevices;
     private final String erasureId;
+    private final boolean isFirstAttempt;
     private final ErasureCriteria criteria;
     private final FileEraser.ErasureRun fileRun;
     private final RetryReasons retryReasons;
@@ -70,6 +71,7 @@ final class ErasureAttempt {
         this.client = client;
         this.dataPaths = dataPaths;
         this.erasureId = erasure.id();
+        this.isFirstAttempt = erasure.tried() == null;
         this.needsOldFilesNote = erasure.remains().stream().noneMatch(note -> note.startsWith(OLD_FILES_NOTE_PREFIX));
         this.criteria = criteria;
         this.fileRun = fileEraser.startRun(criteria.dryRun());
@@ -88,6 +90,12 @@ final class ErasureAttempt {
         this.services = services;
         // Erase in the other services first, because dead and unrouted ("parked") kanban protect their files from
         // deletion.
+        // The output comes first, because AION copies its lines to the log store. A retry would erase newer lines.
+        if (isFirstAttempt) {
+            Instant from =
+                    criteria.span() == null ? Instant.MIN : criteria.span().from();
+            new OutputLogs(journals.dataFolder()).erase(criteria, from::isBefore, fileRun::addUnerasable);
+        }
         remote.erase(criteria);
         journals.erase(criteria, fileRun::addUnerasable);
         retryReasons.attempt(this::eraseFromLog);

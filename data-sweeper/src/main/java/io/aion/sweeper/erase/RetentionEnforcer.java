@@ -94,6 +94,7 @@ final class RetentionEnforcer {
                         .gone());
         RemoteErasure remote = new RemoteErasure(client, dataPaths, run);
         ErasureCriteria criteria = new ErasureCriteria(null, expired, expired.to(), List.of(), false);
+        new OutputLogs(fileEraser.dataFolder()).erase(criteria, expired::contains, run::addUnerasable);
         remote.erase(criteria);
         new HandlerJournals(fileEraser.dataFolder()).erase(criteria, run::addUnerasable);
         // A removed microservice's settings are needed as long as it has files, or an erasure must be retried.

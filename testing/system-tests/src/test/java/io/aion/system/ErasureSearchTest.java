@@ -119,11 +119,7 @@ class ErasureSearchTest {
                     .untilAsserted(() -> assertThat(search(device))
                             .containsExactlyInAnyOrder(
                                     // "an ID that a rule has copied into a field that no metadata names"
-                                    "/api/board/kept/copied",
-                                    "Redis: copied",
-                                    // "what microservices print, in the files run/<instance>/output.log*"
-                                    "/api/services/printer/1/log",
-                                    "run/printer-001/output.log"));
+                                    "/api/board/kept/copied", "Redis: copied"));
         }
     }
 
