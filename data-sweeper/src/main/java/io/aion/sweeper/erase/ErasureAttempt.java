@@ -39,6 +39,7 @@ final class ErasureAttempt {
     private final ErasureNotices notices;
     private final Set<String> notifiedDevices;
     private final String erasureId;
+    private final boolean isFirstAttempt;
     private final ErasureCriteria criteria;
     private final FileEraser.ErasureRun fileRun;
     private final RetryReasons retryReasons;
@@ -70,6 +71,7 @@ final class ErasureAttempt {
         this.client = client;
         this.dataPaths = dataPaths;
         this.erasureId = erasure.id();
+        this.isFirstAttempt = erasure.tried() == null;
         this.needsOldFilesNote = erasure.remains().stream().noneMatch(note -> note.startsWith(OLD_FILES_NOTE_PREFIX));
         this.criteria = criteria;
         this.fileRun = fileEraser.startRun(criteria.dryRun());
@@ -88,6 +90,12 @@ final class ErasureAttempt {
         this.services = services;
         // Erase in the other services first, because dead and unrouted ("parked") kanban protect their files from
         // deletion.
+        // The output comes first, because AION copies its lines to the log store. A retry would erase newer lines.
+        if (isFirstAttempt) {
+            Instant from =
+                    criteria.span() == null ? Instant.MIN : criteria.span().from();
+            new OutputLogs(journals.dataFolder()).erase(criteria, from::isBefore, fileRun::addUnerasable);
+        }
         remote.erase(criteria);
         journals.erase(criteria, fileRun::addUnerasable);
         retryReasons.attempt(this::eraseFromLog);
@@ -104,7 +112,7 @@ final class ErasureAttempt {
                     span.service(),
                     folders,
                     // Use the modification time, because the creation time of a restored file is that of the restore.
-                    entry -> isWithin(span, entry.modifiedAt()));
+                    entry -> span.contains(Instant.ofEpochMilli(entry.modifiedAt())));
         }
     }
 
@@ -126,11 +134,6 @@ final class ErasureAttempt {
                         device -> retryReasons.add(
                                 "device " + device
                                         + " may not have received the erasure request yet: the request is still queued, or there is no route to that device"));
-    }
-
-    private static boolean isWithin(ServiceTimeRange span, long epochMillis) {
-        return epochMillis >= span.from().toEpochMilli()
-                && epochMillis < span.to().toEpochMilli();
     }
 
     /** Returns the devices that this attempt or an earlier one has notified. */
