@@ -135,7 +135,7 @@ export type LogPick = View<Api.PickView, "id" | "group" | "service" | "number" |
 
 /** The reason why AION picked a group of log lines. */
 export type PickReason = View<Api.PickViewWhy, "code", {
-  values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string };
+  values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string; trouble?: string; subject?: string };
 }>;
 
 /** The picks of a time range. `lines` is the total number of log lines, and `other` is the number that belong to no pick. */

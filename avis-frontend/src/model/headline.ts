@@ -104,7 +104,8 @@ function deviceHeadline(facts: DeviceFacts, words: Words): Headline {
 const HOUR_MS = 3_600_000;
 
 /** Describes a health alert in the user's language. `similarAlerts` holds all alerts that the sentence summarizes. */
-function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, similarAlerts: readonly DeviceTrouble[], facts: DeviceFacts, words: Words): Headline {
+function describeAlert(trouble: DeviceTrouble, similarAlerts: readonly DeviceTrouble[], facts: DeviceFacts, words: Words): Headline {
+  const { code, subject, reason, figures } = trouble;
   // `affected` of the service's `instances` have the problem. Each kind of alert sends only some of these figures.
   const { affected = 1, instances = 1, onTime = 0, goal = 0, percent, hours } = figures ?? {};
   const services = facts.services.filter(({ name }) => similarAlerts.some((alert) => alert.subject === name));
@@ -114,7 +115,12 @@ function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, 
   const otherCount = similarAlerts.length - 1;
   const affectsOnlySome = otherCount === 0 && affected < instances;
   const serviceHeadline = (tone: Tone, title: string) => headline(tone, title, "", { service: subject });
-  const fallback = words.health.headlines[code]?.(escapeHidden(subject)) ?? toSentence(escapeHidden(text));
+  const heading = escapeHidden(words.health.heading(trouble));
+  const isEnglish = words.language === "en";
+  // AION's own English text is a phrase, not a sentence.
+  const fallback = isEnglish && heading === escapeHidden(trouble.text) ? toSentence(heading) : heading;
+  // A reason is in English, so a Japanese headline leads to the health page instead.
+  const withReason = (tone: Tone, title: string, text: string, link: Headline["link"] = null) => (isEnglish ? headline(tone, title, toSentence(escapeHidden(text)), link) : headline(tone, title, words.seeWhatToDo, "health"));
   switch (code) {
     case "lost":
       return headline("bad", words.lost(words.format.count(facts.lost)), words.seeWhatToDo, "parked");
@@ -122,9 +128,9 @@ function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, 
       return headline("bad", fallback, words.seeWhatToDo, "health");
     case "blocked":
       // Remove the reason's prefix, up to the first colon.
-      return headline("bad", words.brokerBlocked, toSentence(reason.replace(/^[^:]*: /, "")));
+      return withReason("bad", words.brokerBlocked, reason.replace(/^[^:]*: /, ""));
     case "full":
-      return headline("bad", fallback, toSentence(escapeHidden(reason)), "health");
+      return withReason("bad", fallback, reason, "health");
     case "down":
       return serviceHeadline("bad", affectsOnlySome ? words.partlyDown(subject, affected, instances, waiting) : words.down(subject, otherCount, waiting));
     case "cant-judge":
@@ -145,7 +151,7 @@ function describeAlert({ code, subject, text, reason, figures }: DeviceTrouble, 
     case "cycle":
       return headline("note", goal ? words.cycle.onTime(subject, onTime) : fallback, goal ? words.cycle.goal(goal) : "", { service: subject, cycle: true });
     case "page":
-      return headline("note", words.screen.notServed(subject.replace("page ", ""), otherCount), toSentence(escapeHidden(reason)));
+      return withReason("note", words.screen.notServed(subject.replace("page ", ""), otherCount), reason);
     case "log-behind":
       return headline("note", facts.logLagMs ? words.logBehind(words.format.roughDuration(facts.logLagMs)) : fallback);
     default:

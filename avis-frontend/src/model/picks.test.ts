@@ -57,7 +57,7 @@ describe("the headline of the important lines", () => {
 describe("a reason", () => {
   // Returns the reason in English and in Japanese.
   const reasonTexts = (reason: PickReason, count = 6, isError = false) =>
-    [en, ja].map(({ picks }) => picks.reason(reason, { count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
+    [en, ja].map(({ picks }) => picks.reason(reason, { service: "camera", count, isError, formatTime: () => "06:00", formatNumber: en.format.count }));
 
   it("is one sentence in both languages", () => {
     expect(reasonTexts({ code: "before-end", values: { times: 6, code: 1 } })[0]).toBe("The last line before the service exited, each time.");

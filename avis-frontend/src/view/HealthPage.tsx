@@ -31,18 +31,18 @@ export function HealthPage() {
  * sent, and is empty if they can.
  */
 function Findings({ report: { troubles, writes, callFailure } }: { report: DeviceHealth }) {
-  const { health, format } = useWords();
+  const { health, format, language } = useWords();
   return (
     <>
       <section aria-label={health.troubles}>
         <h2>{health.troubles}</h2>
         {callFailure ? <p className="bad">{escapeHidden(callFailure)}</p> : troubles.length === 0 && <p>{health.noTrouble}</p>}
         <ul className="findings">
-          {troubles.map(({ code, worker, subject, text, reason, since, cure: remedy }) => (
-            <li key={[code, worker, subject, reason].join()}>
-              <b>{escapeHidden(worker ? `${worker}: ${text}` : (health.headlines[code]?.(subject) ?? text))}</b>
-              <p className="quiet">{[since && format.eventTime(Date.parse(since)), escapeHidden(reason)].filter(Boolean).join(": ")}</p>
-              {remedy && <p>{escapeHidden(remedy)}</p>}
+          {troubles.map((alert) => (
+            <li key={[alert.code, alert.worker, alert.subject, alert.reason].join()}>
+              <b>{escapeHidden(alert.worker ? `${alert.worker}: ${health.summary(alert)}` : health.heading(alert))}</b>
+              <p className="quiet">{[alert.since && format.eventTime(Date.parse(alert.since)), escapeHidden(health.detail(alert))].filter(Boolean).join(language === "ja" ? " " : ": ")}</p>
+              {health.advice(alert) && <p>{escapeHidden(health.advice(alert))}</p>}
             </li>
           ))}
         </ul>

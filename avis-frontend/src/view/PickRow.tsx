@@ -68,7 +68,7 @@ export function PickRow({ pick, until, isMultiInstance, href, isExpanded = false
       ) : (
         <div className="what">{summary}</div>
       )}
-      <p className="reason">{words.picks.reason(reason, { count: pick.count, isError: severity === "error", formatTime, formatNumber: count })}</p>
+      <p className="reason">{words.picks.reason(reason, { service, count: pick.count, isError: severity === "error", formatTime, formatNumber: count })}</p>
       {aside ?? <Histogram counts={pick.counts} label={words.picks.timeRange(formatTime(pick.first), formatTime(pick.last))} />}
       {showsContext && <ContextLines pick={pick} hasLinks={isExpanded} />}
       {isExpanded && children}

@@ -67,7 +67,7 @@ export function WorkerTroubleRow({ sharedTrouble, traffic, now, isStale }: Worke
         </span>
       </a>
       <div className="cause">
-        <p className="why">{isUnreachable && ageMs !== null ? words.fleet.noReportFor(words.format.roughDuration(newestReportAge(workers))) : words.fleet.troubleDescriptions[trouble](service)}</p>
+        <p className="why">{isUnreachable && ageMs !== null ? words.fleet.noReportFor(words.format.roughDuration(newestReportAge(workers))) : words.fleet.describe(trouble, service)}</p>
         {isUnreachable && <p className="quiet">{words.fleet.unreachableHint}</p>}
         {reason && (
           <p className="quiet reason" lang="en" title={toPlainText(reason)}>

@@ -1,4 +1,5 @@
 import type { WorkerTrouble } from "../model/kinds";
+import { japaneseAlert } from "./healthAlerts";
 
 /** The singular and plural phrase for each problem. */
 const PHRASES: Record<WorkerTrouble, readonly [string, string]> = {
@@ -23,6 +24,26 @@ const PHRASES: Record<WorkerTrouble, readonly [string, string]> = {
 };
 const countPhrase = (count: number, state: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${state}`] : []);
 const subjectOf = (service: string) => service || "A service";
+const DESCRIPTIONS: Record<WorkerTrouble, (service: string) => string> = {
+  "gives-up": (service) => `${subjectOf(service)} failed to handle some kanban.`,
+  lost: () => "Kanban were lost: a microservice sent them, but they are in no queue.",
+  blocked: () => "The worker's RabbitMQ is not accepting kanban.",
+  full: (service) => `${subjectOf(service)} has a full queue, so its senders wait.`,
+  down: (service) => `${subjectOf(service)} is down.`,
+  "read-only": () => "The worker's disk is read-only.",
+  "cant-judge": (service) => `${subjectOf(service)} can't evaluate its input.`,
+  crashing: (service) => `${subjectOf(service)} keeps exiting.`,
+  stuck: (service) => `${subjectOf(service)} is running, but is not handling any kanban.`,
+  outage: (service) => `${subjectOf(service)} is waiting for its remote system.`,
+  disk: () => "The worker's disk is still full.",
+  "no-routes": (service) => `${subjectOf(service)} is waiting for its new routes.`,
+  behind: (service) => `${subjectOf(service)} is falling behind.`,
+  unknown: () => "The worker is connected, but has not reported its health.",
+  away: () => "The worker has not reported since the master started.",
+  refused: () => "The worker rejected its new configuration, and still runs the previous one.",
+  held: () => "The master is not sending updates to this worker, so the worker keeps its current configuration.",
+  removed: () => "The worker was removed, but services.yml still needs it.",
+};
 
 /** UI text for the page that lists a master's workers. */
 export const fleetInEnglish = {
@@ -41,26 +62,7 @@ export const fleetInEnglish = {
   state: (trouble: WorkerTrouble | null) => (trouble === "away" ? "unreachable" : trouble ? PHRASES[trouble][0].replace(/^has an? /, "") : "healthy"),
   stateSince: (state: string, time: string) => `${state} since ${time}`,
   /** Shown next to a worker's box. */
-  troubleDescriptions: {
-    "gives-up": (service) => `${subjectOf(service)} failed to handle some kanban.`,
-    lost: () => "Kanban were lost: a microservice sent them, but they are in no queue.",
-    blocked: () => "The worker's RabbitMQ is not accepting kanban.",
-    full: (service) => `${subjectOf(service)} has a full queue, so its senders wait.`,
-    down: (service) => `${subjectOf(service)} is down.`,
-    "read-only": () => "The worker's disk is read-only.",
-    "cant-judge": (service) => `${subjectOf(service)} can't evaluate its input.`,
-    crashing: (service) => `${subjectOf(service)} keeps exiting.`,
-    stuck: (service) => `${subjectOf(service)} is running, but is not handling any kanban.`,
-    outage: (service) => `${subjectOf(service)} is waiting for its remote system.`,
-    disk: () => "The worker's disk is still full.",
-    "no-routes": (service) => `${subjectOf(service)} is waiting for its new routes.`,
-    behind: (service) => `${subjectOf(service)} is falling behind.`,
-    unknown: () => "The worker is connected, but has not reported its health.",
-    away: () => "The worker has not reported since the master started.",
-    refused: () => "The worker rejected its new configuration, and still runs the previous one.",
-    held: () => "The master is not sending updates to this worker, so the worker keeps its current configuration.",
-    removed: () => "The worker was removed, but services.yml still needs it.",
-  } satisfies Record<WorkerTrouble, (service: string) => string>,
+  describe: (trouble: WorkerTrouble, service: string) => DESCRIPTIONS[trouble](service),
   noReportFor: (duration: string) => `No report for ${duration}.`,
   unreachableHint: "Check the worker's power and network. Its kanban are queued until it reconnects.",
   givenUp: (count: string) => `${count} failed`,
@@ -82,8 +84,8 @@ const JAPANESE_STATES: Record<WorkerTrouble, string> = {
   "read-only": "書き込み不可",
   "cant-judge": "判定不能",
   crashing: "異常終了が続く",
-  stuck: "処理が停滞",
-  outage: "接続先を待機中",
+  stuck: "処理が停止",
+  outage: "通信断",
   disk: "ディスク満杯",
   "no-routes": "経路待ち",
   behind: "処理に遅れ",
@@ -94,7 +96,14 @@ const JAPANESE_STATES: Record<WorkerTrouble, string> = {
   removed: "削除済み",
 };
 const japaneseCountPhrase = (count: number, state: string) => (count > 0 ? [`${state} ${count} 台`] : []);
-const japaneseSubject = (service: string) => (service ? `${service} が` : "");
+/** The problems that only the master sees. All others are the worker's own health alerts. */
+const JAPANESE_DESCRIPTIONS: Partial<Record<WorkerTrouble, string>> = {
+  unknown: "接続していますが、状態がわかりません。",
+  away: "マスターの起動後、一度も報告がありません。",
+  refused: "services.yml の担当部分を受け付けず、以前のファイルで動いています。",
+  held: "マスターは services.yml の担当部分を送信しません。今の設定で動いています。",
+  removed: "削除されましたが、services.yml ではまだ必要です。",
+};
 
 export const fleetInJapanese: typeof fleetInEnglish = {
   title: "ワーカー",
@@ -109,26 +118,7 @@ export const fleetInJapanese: typeof fleetInEnglish = {
   inTrouble: "異常または未接続",
   state: (trouble) => (trouble ? JAPANESE_STATES[trouble] : "正常"),
   stateSince: (state, time) => `${time} から${state}`,
-  troubleDescriptions: {
-    "gives-up": (service) => `${japaneseSubject(service)}かんばんの処理に失敗しています。`,
-    lost: () => "送り出されたかんばんが、どのキューにもありません。",
-    blocked: () => "RabbitMQ がかんばんを受け付けません。",
-    down: (service) => `${japaneseSubject(service)}停止しています。`,
-    "read-only": () => "ディスクが読み取り専用です。",
-    full: (service) => `${japaneseSubject(service)}キューが満杯のため、送信側が待機しています。`,
-    "cant-judge": (service) => `${japaneseSubject(service)}判定できません。`,
-    crashing: (service) => `${japaneseSubject(service)}異常終了を繰り返しています。`,
-    stuck: (service) => `${japaneseSubject(service)}動いていますが、何も処理していません。`,
-    outage: (service) => `${japaneseSubject(service)}接続先を待っています。`,
-    disk: () => "ディスクの空きが足りません。",
-    "no-routes": (service) => `${japaneseSubject(service)}新しい経路を待っています。`,
-    behind: (service) => `${japaneseSubject(service)}処理に追いついていません。`,
-    unknown: () => "接続していますが、状態がわかりません。",
-    away: () => "マスターの起動後、一度も報告がありません。",
-    refused: () => "services.yml の担当部分を受け付けず、以前のファイルで動いています。",
-    held: () => "マスターは services.yml の担当部分を送信しません。今の設定で動いています。",
-    removed: () => "削除されましたが、services.yml ではまだ必要です。",
-  },
+  describe: (trouble, service) => JAPANESE_DESCRIPTIONS[trouble] ?? `${japaneseAlert(trouble, service || "サービス")}。`,
   noReportFor: (duration) => `最後の報告は ${duration}前です。`,
   unreachableHint: "電源とネットワークを確認してください。宛先がこのデバイスのかんばんは、再接続まで待機します。",
   givenUp: (count) => `${count} 件失敗`,

@@ -1,23 +1,32 @@
-/** UI text for the device health page. */
+import { japaneseAdvice, japaneseAlert, japaneseDetail, type HealthAlert } from "./healthAlerts";
+
+/** Headlines for the health alerts whose text contains no counts, keyed by alert code. */
+const HEADLINES: Partial<Record<string, (subject: string) => string>> = {
+  "read-only": () => "The disk is read-only.",
+  unknown: (subject) => (subject ? `${subject} is not responding.` : "AION's health is not known."),
+  "refused-file": () => "services.yml was refused.",
+  "backup-failed": () => "The last backup has failed.",
+  wear: () => "The flash storage is wearing out fast.",
+  restarted: (subject) => `${subject} was restarted.`,
+  repaired: (subject) => `${subject} was repaired.`,
+  rerouted: (subject) => `${subject} was rerouted while kanban were in transit.`,
+  "no-replica": (subject) => `${subject} has no replica.`,
+  "maybe-lost": (subject) => `${subject} may have lost kanban.`,
+  "state-lost": (subject) => `${subject} has lost part of its state.`,
+  restored: () => "This device was restored from a backup.",
+};
+
+/** UI text for health alerts, and for the device health page. */
 export const healthInEnglish = {
   title: "Health",
   troubles: "Health alerts",
   noTrouble: "No health alerts.",
-  /** Headlines for the health alerts whose text contains no counts, keyed by alert code. */
-  headlines: {
-    "read-only": () => "The disk is read-only.",
-    unknown: (subject) => (subject ? `${subject} is not responding.` : "AION's health is not known."),
-    "refused-file": () => "services.yml was refused.",
-    "backup-failed": () => "The last backup has failed.",
-    wear: () => "The flash storage is wearing out fast.",
-    restarted: (subject) => `${subject} was restarted.`,
-    repaired: (subject) => `${subject} was repaired.`,
-    rerouted: (subject) => `${subject} was rerouted while kanban were in transit.`,
-    "no-replica": (subject) => `${subject} has no replica.`,
-    "maybe-lost": (subject) => `${subject} may have lost kanban.`,
-    "state-lost": (subject) => `${subject} has lost part of its state.`,
-    restored: () => "This device was restored from a backup.",
-  } as Partial<Record<string, (subject: string) => string>>,
+  /** An alert as a short phrase, for a list. */
+  summary: ({ text }: HealthAlert) => text,
+  /** An alert as a heading. */
+  heading: ({ code, subject, text }: HealthAlert) => HEADLINES[code]?.(subject) ?? text,
+  detail: ({ reason = "" }: HealthAlert) => reason,
+  advice: ({ cure = "" }: HealthAlert) => cure,
   cantJudge: (rule: string) => `${rule} can't evaluate its input.`,
   writes: "Disk writes",
   writesPerDay: (gigabytes: string, disk: string, isFlashCard: boolean) => `${gigabytes} GB a day to ${disk}${isFlashCard ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
@@ -33,24 +42,11 @@ export const healthInJapanese: typeof healthInEnglish = {
   title: "状態",
   troubles: "異常",
   noTrouble: "異常はありません。",
-  headlines: {
-    "read-only": () => "ディスクが読み取り専用です",
-    unknown: (subject) => (subject ? `${subject} が応答しません` : "AION の状態は不明です"),
-    "no-routes": (subject) => `${subject} は新しい経路を待っています`,
-    "refused-file": () => "services.yml は適用されませんでした",
-    rollout: () => "ロールアウトを停止しました",
-    "backup-failed": () => "前回のバックアップに失敗しました",
-    wear: () => "フラッシュメモリの消耗が速すぎます",
-    restarted: (subject) => `${subject} を再起動しました`,
-    repaired: (subject) => `${subject} を修復しました`,
-    rerouted: (subject) => `処理中のかんばんを残したまま ${subject} の経路を変更しました`,
-    "no-replica": (subject) => `${subject} にレプリカがありません`,
-    "maybe-lost": (subject) => `${subject} でカンバンが失われた可能性があります`,
-    "state-lost": (subject) => `${subject} の状態の一部が失われました`,
-    restored: () => "バックアップから復元しました",
-    warning: (subject) => `${subject} に警告があります`,
-  },
-  cantJudge: (rule) => `${rule} は判定できません`,
+  summary: ({ code, subject, figures }) => japaneseAlert(code, subject, figures),
+  heading: ({ code, subject, figures }) => japaneseAlert(code, subject, figures),
+  detail: japaneseDetail,
+  advice: japaneseAdvice,
+  cantJudge: (rule) => japaneseAlert("cant-judge", rule),
   writes: "ディスクへの書き込み",
   writesPerDay: (gigabytes, disk, isFlashCard) => `${disk}${isFlashCard ? " (SD カードまたは eMMC)" : ""} に 1 日あたり ${gigabytes} GB (直近 1 時間から換算)。`,
   writesNotYetKnown: "起動の 1 分後に表示されます。",

@@ -6,6 +6,7 @@ import { diskInJapanese } from "./disk";
 import { fileInJapanese } from "./file";
 import { fleetInJapanese } from "./fleet";
 import { healthInJapanese } from "./health";
+import { japaneseAlert } from "./healthAlerts";
 import { historyInJapanese } from "./history";
 import { trialInJapanese } from "./trial";
 import { picksInJapanese } from "./picks";
@@ -16,7 +17,7 @@ import { trendInJapanese } from "./trend";
 import { signInInJapanese } from "./signin";
 import type { Words } from "./words";
 
-const queueSuffix = (waiting: string | null) => (waiting ? `、${waiting} 件が待機中` : "");
+const queueSuffix = (waiting: string | null) => (waiting ? ` (${waiting} 件待ち)` : "");
 const nameAndMore = (name: string, more: number) => (more === 0 ? `${name} ` : `${name} ほか ${more} 件`);
 
 /** The Japanese UI text. See en.ts for the English text and for notes on the keys. */
@@ -26,7 +27,7 @@ export const ja: Words = {
   format: createFormat("ja", { ms: "ms", s: "秒", min: "分", h: "時間", d: "日" }),
 
   pipeline: "パイプライン",
-  parked: "配送不能",
+  parked: "処理不能",
   search: "検索",
   matchCount: (count) => `${count} 件`,
   close: "閉じる",
@@ -37,13 +38,13 @@ export const ja: Words = {
   tryingAgain: "再接続を続けています",
   noUpdatesSince: (since) => `${since} から更新がありません`,
   unreachable: (host) => `${host} から応答がありません。AION は動いていますか?`,
-  brokerBlocked: "RabbitMQ がかんばんを受け取りません",
+  brokerBlocked: japaneseAlert("blocked"),
   nothingRuns: "まだ何も動いていません",
   startHint: "コマンド一つで始まります",
-  down: (name, more, waiting) => `${nameAndMore(name, more)}が停止${queueSuffix(waiting)}`,
-  partlyDown: (name, down, total, waiting) => `${name} の ${total} 個中 ${down} 個が停止${queueSuffix(waiting)}`,
-  fallsBehind: (name, waiting) => `${name} の処理が遅れ、${waiting} 件が待機中`,
-  keepsCrashing: (name, more, waiting) => `${nameAndMore(name, more)}が終了を繰り返しています${waiting ? `。${waiting} 件が待機中` : ""}`,
+  down: (name, more, waiting) => japaneseAlert("down", name, {}, more) + queueSuffix(waiting),
+  partlyDown: (name, affected, instances, waiting) => japaneseAlert("down", name, { affected, instances }) + queueSuffix(waiting),
+  fallsBehind: (name, waiting) => japaneseAlert("behind", name) + queueSuffix(waiting),
+  keepsCrashing: (name, more, waiting) => japaneseAlert("crashing", name, {}, more) + queueSuffix(waiting),
   removed: (name, partly, waiting) => `${name} ${partly ? "の一部" : ""}は削除済みですが、${waiting} 件が待機中`,
   logBehind: (duration) => `ログの保存が ${duration}遅れています`,
   otherDevicesHealthy: "ほかのデバイスは正常です",
@@ -51,15 +52,15 @@ export const ja: Words = {
   restHealthy: "ほかは正常です",
   allHealthy: "すべて正常です",
   servicesHealthy: "サービスはすべて正常です",
-  lost: (count) => `${count} 件のかんばんが失われました`,
+  lost: (count) => `${count} 件のかんばんが消失しました`,
   seeWhatToDo: "対処を見る",
   queuesUnknown: "待ち件数が不明です",
   managementUnreachable: "RabbitMQ の管理機能が応答しません",
-  stuck: (name, waiting) => `${name} の処理が止まり、${waiting} 件が待機中`,
-  outage: (name, waiting) => `${name} は接続先を待っています${waiting ? `（${waiting} 件が待機中）` : ""}`,
-  partlyStuck: (name, stuck, total, waiting) => `${name} の ${total} 個中 ${stuck} 個の処理が止まり、${waiting} 件が待機中`,
-  givenUp: (count) => `${count} 件のかんばんが処理できませんでした`,
-  unrouted: (count) => `${count} 件のかんばんに次のサービスがありません`,
+  stuck: (name, waiting) => japaneseAlert("stuck", name) + queueSuffix(waiting),
+  outage: (name, waiting) => japaneseAlert("outage", name) + queueSuffix(waiting),
+  partlyStuck: (name, affected, instances, waiting) => japaneseAlert("stuck", name, { affected, instances }) + queueSuffix(waiting),
+  givenUp: (count) => `処理不能のかんばんが ${count} 件あります`,
+  unrouted: (count) => `行き先のないかんばんが ${count} 件あります`,
   throughput: (rate, waiting) => `毎秒 ${rate} 件、${waiting ? `${waiting} 件待ち` : "待ちなし"}`,
   idle: (waiting) => (waiting ? `${waiting} 件待ち` : "処理中のかんばんはありません"),
 
@@ -83,7 +84,7 @@ export const ja: Words = {
   endedAt: (time) => `${time} に終了`,
   failedAt: (time) => `${time} から停止`,
   remaining: (count) => `残り ${count} 件`,
-  trouble: { "cant-judge": "判定不能", crashing: "終了を繰り返し中", stuck: "処理が停止", outage: "接続先を待機中", removed: "削除済み" },
+  trouble: { "cant-judge": "判定不能", crashing: "異常終了が続く", stuck: "処理が停止", outage: "通信断", removed: "削除済み" },
   tryNow: "今すぐ再試行",
   restart: "再起動",
   restartRequested: "再起動しています。",
@@ -138,13 +139,13 @@ export const ja: Words = {
   lostRemedy: "RabbitMQ や次のサービスに何が起きたかをログで確認してください。かんばんはログに残っています。途中で止まったフローを開き、手動で送り直してください。",
   lostCountReset: "AION が再起動するまで数え続けます。",
   dead: "処理不能 (dead)",
-  deadLetters: (count) => (count === null ? "デッドレターあり" : `デッドレター ${count} 件`),
+  deadLetters: (count) => (count === null ? "処理不能あり" : `処理不能 ${count} 件`),
   deadLettersFrom: (service, others) => (others > 0 ? `${service} ほか ${others} 件を確認してください` : `${service} を確認してください`),
   showDeadLetters: "すべて表示",
   stackTrace: "スタックトレース",
   noStackTrace: "このかんばんのスタックトレースはログにありません。拒否されたかんばんには記録されず、古いログは削除されます。",
   showInLog: "ログで表示",
-  deadHelp: "サービスが処理をあきらめたかんばんです。",
+  deadHelp: "サービスが処理に失敗したかんばんです。",
   unroutedTitle: "行き先なし (unrouted)",
   unroutedHelp: "次のサービスが見つからなかったかんばんです。",
   andMore: (count) => `ほか ${count} 件`,
@@ -236,12 +237,12 @@ export const ja: Words = {
   bottleneck: (time, service, isWait) => (isWait ? `うち ${service} の順番待ち ${time}` : `うち ${service} の処理 ${time}`),
   inTransit: (service, more) => (service ? `${nameAndMore(service, more)}へ向かっています` : "処理中です"),
   sentAgo: (time) => `送信から ${time}`,
-  flowGivenUp: (service) => `${service} が処理をあきらめました`,
-  flowDropped: "手動で破棄されました",
+  flowGivenUp: (service) => `${service} が処理に失敗しました`,
+  flowDropped: "手動で削除されました",
   flowMeantFor: (service) => `宛先は ${service} でした`,
-  flowResent: (service) => (service ? `${service} が処理をあきらめた後、手動で再送されました` : "行き先がなく、手動で再送されました"),
-  stepResent: (service) => (service ? `${service} があきらめた後に再送` : "再送"),
-  stepDropped: (service) => (service ? `${service} の完了前に破棄` : "破棄"),
+  flowResent: (service) => (service ? `${service} が処理に失敗した後、手動で再送されました` : "行き先がなく、手動で再送されました"),
+  stepResent: (service) => (service ? `${service} の失敗後に再送` : "再送"),
+  stepDropped: (service) => (service ? `${service} の完了前に削除` : "削除"),
   notStoredYet: "新しいかんばんは、まだ保存されていません",
   flowUnrouted: (service) => (service ? `${service} の次のサービスがありません` : "次のサービスがありません"),
   afterDuration: (time) => `開始から ${time}`,

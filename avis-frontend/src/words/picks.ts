@@ -1,11 +1,13 @@
 import type { PickReason } from "../api/records";
 import { cycleInEnglish, cycleInJapanese } from "./cycle";
+import { japaneseAlert } from "./healthAlerts";
 
 /**
  * The context needed to explain a pick, which is a group of log lines that AION considers important. It supplements the values in the
  * `PickReason`.
  */
 export interface ReasonContext {
+  service: string;
   count: number;
   isError: boolean;
   /** Formats a timestamp in the form that suits its distance from now. */
@@ -58,7 +60,7 @@ function reasonInEnglish({ code, values }: PickReason, { count, isError, formatT
   }
 }
 
-function reasonInJapanese({ code, values }: PickReason, { count, isError, formatTime, formatNumber }: ReasonContext): string {
+function reasonInJapanese({ code, values }: PickReason, { service, count, isError, formatTime, formatNumber }: ReasonContext): string {
   const withSeverity = (text: string) => (isError ? `エラー。${text}` : text);
   const since = values.since ? formatTime(values.since) : "";
   const times = values.times ?? 1;
@@ -69,7 +71,8 @@ function reasonInJapanese({ code, values }: PickReason, { count, isError, format
       return times === 1 ? `${prefix}。` : times >= count ? `毎回、${prefix}。` : `${prefix} (${formatNumber(times)} 回)。`;
     }
     case "error":
-      return values.text ?? "エラーです。";
+      // A pick from an older release has no subject.
+      return values.trouble ? `${japaneseAlert(values.trouble, values.subject ?? service, values as Record<string, number>)}。` : (values.text ?? "エラーです。");
     case "new":
       return withSeverity("これまでになかった行です。");
     case "often":
@@ -81,11 +84,11 @@ function reasonInJapanese({ code, values }: PickReason, { count, isError, format
     case "cycle":
       return missedCyclesText(values, cycleInJapanese);
     case "outage":
-      return `接続先を待機しました: ${values.text ?? ""}`;
+      return `接続先と通信できませんでした。詳細: ${values.text ?? ""}`;
     case "stuck":
       return "稼働していましたが、待機中のかんばんを処理しませんでした。";
     case "rollout":
-      return `ロールアウトを停止しました。${values.text ?? ""}`;
+      return `${japaneseAlert(code)}。詳細: ${values.text ?? ""}`;
     case "rule":
       return `${values.text === values.rule ? "" : `${values.text} `}ルール「${values.rule}」`;
     default:
@@ -214,7 +217,7 @@ export const picksInJapanese: typeof picksInEnglish = {
   rulesHelp: "AION が自動で見つける行のほかに、どの行が重要かを決めます。",
   example: "例から始める",
   fault: (line, message) => `${line} 行目: ${message}`,
-  faults: (count) => `誤りが ${count} 件あります。`,
+  faults: (count) => `エラーが ${count} 件あります。`,
   tryRules: "昨日の行で試す",
   trying: "昨日の行を読み込み中",
   wouldPick: (count, countText, lines) => (count === 0 ? `${lines} 行のうち、該当する行はありません。` : `${lines} 行のうち、${countText} 件が該当します。`),

@@ -9,6 +9,7 @@ import io.aion.spring.SpillFile.DroppedKanban;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,7 @@ final class DiskSpaceTroubles {
             if (spill.ended() instanceof Instant ended && spill.dropped() instanceof DroppedKanban dropped) {
                 alerts.add(PipelineTrouble.DROPPED
                         .createAlert(spill.receiver(), dropped.describe())
+                        .withFigures(figuresOf(dropped))
                         .withStart(ended.toString()));
             }
         }
@@ -79,6 +81,8 @@ final class DiskSpaceTroubles {
                 .map(SpillStatus::since)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
+        Map<String, Double> figures = new HashMap<>(Map.of("count", (double) kanbanCount));
+        hoursLeft.ifPresent(hours -> figures.put("hours", hours));
         List<DeviceTrouble> alerts = new ArrayList<>();
         alerts.add(PipelineTrouble.SPILL
                 .createAlert(
@@ -87,14 +91,20 @@ final class DiskSpaceTroubles {
                                 + hoursLeft
                                         .map(hours -> "; " + describeTimeLeft(hours))
                                         .orElse(""))
-                .withFigures(hoursLeft.map(hours -> Map.of("hours", hours)).orElse(Map.of()))
+                .withFigures(figures)
                 .withStart(since.toString()));
         spills.stream()
                 .map(SpillStatus::dropped)
                 .filter(Objects::nonNull)
                 .reduce(DroppedKanban::plus)
-                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS.createAlert(receiver, dropped.describe())));
+                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS
+                        .createAlert(receiver, dropped.describe())
+                        .withFigures(figuresOf(dropped))));
         return alerts;
+    }
+
+    private static Map<String, Double> figuresOf(DroppedKanban dropped) {
+        return Map.of("count", (double) dropped.kanban());
     }
 
     private static String describeTimeLeft(double hours) {

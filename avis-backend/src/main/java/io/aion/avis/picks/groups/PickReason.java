@@ -15,7 +15,7 @@ public record PickReason(ReasonCode code, Map<String, Object> values) {
 
     /**
      * The kinds of reasons, in order of precedence. "Values" lists the main keys of each kind's details. A reason that
-     * comes from a health alert also has the keys trouble (the alert's code), text, since and cause.
+     * comes from a health alert also has the keys trouble (the alert's code), subject, text, since and cause.
      */
     public enum ReasonCode {
         /** A microservice logged the entry just before it crashed. Values: times, code. */

@@ -91,6 +91,7 @@ final class PickReasons {
         Map<String, Object> values = new HashMap<>(trouble.figures());
         values.putAll(
                 Map.of("trouble", trouble.code(), "text", text, SINCE_KEY, trouble.since(), "cause", trouble.cause()));
+        values.put("subject", trouble.subject());
         boolean isSevere =
                 code == ReasonCode.ROLLOUT || trouble.kind().severity().equals("bad");
         return new RatedReason(new PickReason(code, values), isSevere ? PickSeverity.ERROR : PickSeverity.WARNING);
