@@ -58,7 +58,7 @@ public final class EntryAssembler {
         if (shape == LineShape.BLANK) {
             return;
         }
-        StoredLine truncated = truncate(line, text);
+        StoredLine truncated = truncate(line, EmbeddedTrace.summarize(line, text));
         LineLevel level = line.line().level();
         if (interruptedTrace != null) {
             tryResume(interruptedTrace, truncated, shape, rule);
@@ -203,15 +203,6 @@ public final class EntryAssembler {
         LogLine line = stored.line();
         return text.length() <= MAX_LINE_CHARS && text.equals(line.text())
                 ? stored
-                : new StoredLine(
-                        stored.sequence(),
-                        stored.blockId(),
-                        new LogLine(
-                                line.service(),
-                                line.instanceNumber(),
-                                line.stream(),
-                                line.level(),
-                                line.timestamp(),
-                                LineMessage.truncate(text, MAX_LINE_CHARS)));
+                : EmbeddedTrace.withText(stored, line.level(), LineMessage.truncate(text, MAX_LINE_CHARS));
     }
 }

@@ -8,8 +8,10 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.logs.lines.StoredLine;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests why a log line becomes a pick (an important line): it is an error, new, unusually frequent, or the last before
@@ -34,6 +36,41 @@ class PickReasonsTest extends PicksFixture {
             // The three lines of "reader".
             assertThat(view.context()).hasSize(3);
         });
+    }
+
+    @Test
+    void eachExceptionInAJsonLineIsItsOwnPick() {
+        String header = "the handler failed on kanban 019a0b1c-2d3e of flow 019a0b1c-2d3e";
+        // The exception comes long after the characters that a pick keeps of a line.
+        String traceback = header + ":\nTraceback (most recent call last):\n"
+                + "  File \"checker.py\", line 5, in ratio\n    return good / all\n".repeat(40);
+        sayJson(Map.of("message", traceback + "ZeroDivisionError: division by zero"));
+        sayJson(Map.of("message", traceback + "KeyError: 'lot'"));
+        sayJson(Map.of("message", traceback + "KeyError: 'line'"));
+        sayJson(Map.of("message", header + ":\nTypeError: lot is undefined\n    at handle (/app/main.js:3:9)"));
+        sayJson(Map.of("message", header + ":\nthe scale is not tared"));
+        sayJson(Map.of(
+                "message",
+                header,
+                "stack_trace",
+                "a.Outer: failed\n\tat a.B.c(B.java:1)\nCaused by: java.io.IOException: locked\n\tat a.D.e(D.java:2)"));
+        sayJson(Map.of("message", "no label\nsee the camera"));
+        assertThat(all())
+                .extracting(view -> view.count() + " " + view.text())
+                .containsExactlyInAnyOrder(
+                        "1 ZeroDivisionError: division by zero",
+                        "2 KeyError: 'line'",
+                        "1 TypeError: lot is undefined",
+                        "1 the scale is not tared",
+                        "1 java.io.IOException: locked",
+                        "1 no label");
+    }
+
+    private void sayJson(Map<String, String> fields) {
+        say(
+                "checker",
+                "{\"level\":\"ERROR\","
+                        + JsonMapper.shared().writeValueAsString(fields).substring(1));
     }
 
     @Test
