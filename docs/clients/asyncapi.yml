@@ -180,6 +180,7 @@ components:
           required: [aion-dead-reason, aion-dead-queue]
           properties:
             aion-dead-reason: {type: string, maxLength: 4000, description: 'Why, for a person'}
+            aion-dead-cause: {type: string, description: 'A code for the kind of failure, which only some rules and connectors add'}
             aion-dead-queue: {type: string, description: 'The queue it was taken from, to which it can be sent again'}
             aion-dead-service: {type: string, description: The microservice that gave it up}
             aion-dead-number: {type: integer, description: Its instance}

@@ -10,7 +10,7 @@ from aion.store import Seldom
 from options import LinesSettings
 from port import Port
 from readymade import incoming, tcp, template
-from readymade.commands import CommandLog
+from readymade.commands import CommandError, CommandLog
 from readymade.machine_connection import RESPONSE_TIMEOUT_SECONDS, failure_message, reason_of
 from readymade.retry import Backoff, TryLater
 from readymade.service import Service
@@ -58,12 +58,13 @@ class LineDevice:
             if self._service.stopping.wait(QUIET_SECONDS):
                 raise TryLater(f"{self._subject} is not open")
         if not port or time.monotonic() > deadline:
-            raise aion.GiveUp(f"nothing was sent to {self._subject}: the flow started more than {self._settings['maxAge']} s ago ('maxAge')")
+            message = f"nothing was sent to {self._subject}: the flow started more than {self._settings['maxAge']} s ago ('maxAge')"
+            raise CommandError("expired", message)
         try:
             with self._command_log.writing(work, self._subject):
                 port.deliver(command, max(deadline, time.monotonic() + tcp.MIN_DELIVERY_SECONDS))
         except OSError as error:
-            raise aion.GiveUp(f"{self._subject} may have received all, part or none of the command: {reason_of(error)}") from None
+            raise CommandError("unconfirmed", f"{self._subject} may have received all, part or none of the command: {reason_of(error)}") from None
 
     def _read(self, port: Port) -> None:
         """Reads lines until the process stops or the port fails. Polls the device if the setting `ask` holds a command for that."""

@@ -7,6 +7,7 @@ from typing import Any
 import aion
 from options import LinesSettings
 from readymade import incoming, numerals, template
+from readymade.commands import CommandError
 from readymade.encoding import codec_of
 
 FRAME_FORMATS = {"crlf": "{}\r\n", "cr": "{}\r", "lf": "{}\n", "none": "{}", "stx-etx": "\2{}\3"}
@@ -50,11 +51,12 @@ class LineCodec:
     def command(self, work: aion.Work) -> bytes:
         """Builds the framed command for a kanban. Raises aion.GiveUp if a value can't be sent safely."""
         if name := template.unreadable_field(self._settings["send"], work):
-            raise aion.GiveUp(f"nothing was sent: '{name}' has no valid value; check its sensor")
+            raise CommandError("invalid-value", f"nothing was sent: '{name}' has no valid value; check its sensor")
         try:
             return self._frame(template.fill(self._settings["send"], work, self._require_safe))
         except UnicodeEncodeError as error:
-            raise aion.GiveUp(f"nothing was sent: {self._settings['encoding']} can't encode {error.object[error.start]!r}") from None
+            message = f"nothing was sent: {self._settings['encoding']} can't encode {error.object[error.start]!r}"
+            raise CommandError("invalid-value", message) from None
 
     def _frame(self, text: str) -> bytes:
         return FRAME_FORMATS[self._settings["framing"]].format(text).encode(self._encoding)
@@ -64,7 +66,7 @@ class LineCodec:
         for char in value:
             if not char.isprintable() or not (char.isalnum() or char in f" {self._settings['signs']}"):
                 hint = "; if this character is safe for the device, add it to 'signs'" if char.isprintable() else ""
-                raise aion.GiveUp(f"nothing was sent: a value contains {char!r}, which could start another command{hint}")
+                raise CommandError("invalid-value", f"nothing was sent: a value contains {char!r}, which could start another command{hint}")
         return value
 
 

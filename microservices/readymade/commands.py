@@ -11,12 +11,24 @@ import os
 from collections import deque
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Literal
 
 import aion
 from aion import ids
 from aion.window import REMEMBERED
 
 from readymade.incoming import sync
+
+
+Cause = Literal["expired", "superseded", "no-target", "invalid-value", "rejected", "unconfirmed", "busy", "not-recorded"]
+
+
+class CommandError(aion.GiveUp):
+    """A command has failed. Its dead letter records `cause`, from which screens and the web page build their own sentence."""
+
+    def __init__(self, cause: Cause, reason: str) -> None:
+        super().__init__(reason)
+        self.aion_dead_cause = cause
 
 
 class CommandLog:
@@ -88,7 +100,7 @@ class CommandLog:
 
 
 def _in_doubt_error(subject: str) -> aion.GiveUp:
-    return aion.GiveUp(f"this command was redelivered and may already have been executed; check {subject} before you resend it")
+    return CommandError("unconfirmed", f"this command was redelivered and may already have been executed; check {subject} before you resend it")
 
 
 @contextlib.contextmanager
@@ -96,4 +108,5 @@ def _give_up_on_disk_error(subject: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        raise aion.GiveUp(f"the command was not sent to {subject}, because recording it failed: {error}; fix the disk, and resend it") from None
+        reason = f"the command was not sent to {subject}, because recording it failed: {error}; fix the disk, and resend it"
+        raise CommandError("not-recorded", reason) from None

@@ -15,7 +15,7 @@ from typing import NamedTuple
 import aion
 
 from readymade import tcp, template
-from readymade.commands import CommandLog
+from readymade.commands import CommandError, CommandLog
 from readymade.identity import MachineId
 from readymade.machine_connection import MachineConnection, NoResponseError, SharedConnection, Unit, reason_of
 from readymade.retry import TryLater, one_line
@@ -53,7 +53,8 @@ class MachineWriter:
         values = {name: metadata[name] for name in unit.write if name in metadata}
         start = template.flow_start(work)
         if superseded := [name for name, value in values.items() if (newer := self._newer_write(unit, name, start)) and newer.value != value]:
-            raise aion.GiveUp(f"nothing was written to {unit.subject}: a newer flow has already written '{superseded[0]}'; send a new command")
+            message = f"nothing was written to {unit.subject}: a newer flow has already written '{superseded[0]}'; send a new command"
+            raise CommandError("superseded", message)
         if unit.name and (outage := unit.outage):
             # A named unit may share its connection, so waiting for it here would delay others. Ask the polling loop to retry it soon.
             unit.retry_soon()
@@ -74,17 +75,18 @@ class MachineWriter:
         for name, write in writes.items():
             progress = f"already written: {', '.join(written) or 'nothing'}"
             if time.monotonic() > deadline:
-                raise aion.GiveUp(f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {progress}")
+                raise CommandError("expired", f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {progress}")
             try:
                 with connection.expiring(deadline):
                     write()
             except ValueRefusedError as refusal:
-                raise aion.GiveUp(f"{unit.subject} refuses '{name}': {refusal}; {progress}") from None
+                raise CommandError("rejected", f"{unit.subject} refuses '{name}': {refusal}; {progress}") from None
             except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
                 if not isinstance(error, NoResponseError):
                     self._connection.disconnect()
                 reason = f"it {error}" if isinstance(error, TryLater) else reason_of(error)
-                raise aion.GiveUp(f"{unit.subject} has not confirmed '{name}', which may have been written: {reason}; {progress}") from None
+                message = f"{unit.subject} has not confirmed '{name}', which may have been written: {reason}; {progress}"
+                raise CommandError("unconfirmed", message) from None
             written.append(name)
             yield name
 
@@ -98,7 +100,8 @@ class MachineWriter:
         if work is not self._current_work:
             self._current_work, self._deadline = work, template.deadline(work, self._max_age)
         if time.monotonic() > self._deadline:
-            raise aion.GiveUp(f"nothing was written to {unit.subject}: the flow started over {self._max_age} s ago ('maxAge'); send a new command")
+            message = f"nothing was written to {unit.subject}: the flow started over {self._max_age} s ago ('maxAge'); send a new command"
+            raise CommandError("expired", message)
 
 
 def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: str = "") -> Unit:
@@ -109,7 +112,7 @@ def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: 
     candidates = [unit for unit in units if not metadata.keys().isdisjoint(unit.write)]
     if not candidates:
         allowed = dict.fromkeys(name for unit in units for name in unit.write)
-        raise aion.GiveUp(f"the kanban's metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
+        raise CommandError("no-target", f"the kanban's metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
     machine, field = metadata.get("machine"), candidates[0].name_field
     target_name = machine.get(field) if isinstance(machine, Mapping) and candidates[0].name else None
     if target_name is None and isinstance(machine, Mapping):  # screens and alarms put a unit's full id, "service/unit", into `machine.name`
@@ -118,7 +121,8 @@ def target_unit(units: Sequence[Unit], metadata: Mapping[str, object], service: 
     # With `machines`, always require a name, even for a single machine, because the list may grow.
     if len(matches) != 1 or (target_name is None and field == "name"):
         names = one_line(", ".join(unit.name for unit in candidates))
-        raise aion.GiveUp(f"nothing was written: 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}")
+        message = f"nothing was written: 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}"
+        raise CommandError("no-target", message)
     return matches[0]
 
 
@@ -130,5 +134,5 @@ def _prepare(connection: MachineConnection, unit: Unit, values: Mapping[str, obj
         except ValueRefusedError as refusal:
             errors.append(f"'{name}': {refusal}")
     if errors:
-        raise aion.GiveUp(f"nothing was written to {unit.subject}: {'; '.join(errors)}")
+        raise CommandError("invalid-value", f"nothing was written to {unit.subject}: {'; '.join(errors)}")
     return writes

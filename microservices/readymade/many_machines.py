@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 import aion
 from aion.handling import Thread
 
-from readymade.commands import CommandLog
+from readymade.commands import CommandError, CommandLog
 from readymade.machine_connection import Unit
 from readymade.machine_writer import MachineWriter, target_unit
 from readymade.retry import Backoff, TryLater, log
@@ -56,7 +56,8 @@ class ParallelWriter:
         except TryLater as failure:
             # Stop retrying, so that kanban for unreachable machines do not fill the prefetch and block all others.
             if self._in_flight > MAX_CONCURRENT_WRITES // 2:
-                raise aion.GiveUp(f"nothing was written, with no retry because too many kanban are waiting for machines: {failure}") from None
+                message = f"nothing was written, with no retry because too many kanban are waiting for machines: {failure}"
+                raise CommandError("busy", message) from None
             raise
 
 

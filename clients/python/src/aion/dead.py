@@ -27,6 +27,8 @@ class DeadMessage:
     def __init__(self, environment: Environment, now_micros: int, original: BasicProperties, body: bytes, id: str, reason: str) -> None:
         """``now_micros`` is the time since the epoch, and ``id`` is the kanban's id."""
         self.body = body
+        self.cause = ""
+        """The code of the failure, if it has one."""
         self._environment = environment
         self._now_micros = now_micros
         self._id = id
@@ -54,6 +56,7 @@ class DeadMessage:
             "aion-dead-service": self._environment.service,
             "aion-dead-number": self._environment.number,
             "aion-dead-time": Long(self._now_micros),
+            **({"aion-dead-cause": self.cause} if self.cause else {}),
         }
         return BasicProperties(**{**self._original, "headers": {**self._original["headers"], **dead_headers}})
 

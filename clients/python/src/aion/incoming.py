@@ -38,6 +38,8 @@ class Delivery:
     batched: bool = False
     suspect: bool = False
     """Whether it may have crashed an earlier process."""
+    dead_cause: str = ""
+    """The code of its failure, if a built-in connector has given it up."""
 
 
 def unpack(here: Environment, now: int, redelivered: bool, channel: int, properties: BasicProperties, body: bytes) -> Delivery:

@@ -31,6 +31,7 @@ class Parking:
         Returns False if the client stops first. RabbitMQ then redelivers the kanban.
         """
         dead_message = DeadMessage(self._environment, self._now(), delivery.properties, delivery.body, delivery.trail.id, reason)
+        dead_message.cause = delivery.dead_cause
         backoff = Pauses()
         while True:
             try:

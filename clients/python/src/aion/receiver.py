@@ -305,6 +305,7 @@ class Receiver:
                 failures += 1
                 if reason := failure.given_up(failures, ATTEMPTS):
                     failure.log_stack_trace(work)
+                    delivery.dead_cause = getattr(failure.cause, "aion_dead_cause", "")
                     self._give_up(delivery, reason)
                     return
                 pause = pauses.next()

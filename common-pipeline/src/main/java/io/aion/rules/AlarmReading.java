@@ -153,7 +153,7 @@ final class AlarmReading {
         boolean isSamePath = !input.rerouted() && !alarm.latestSenderDiffersFrom(input.sender());
         if (isOvertaken && isSamePath && settings.context.arrivalOrder() == ArrivalOrder.BY_TIME) {
             isLate = true;
-            throw new RuleRefusalException(
+            throw RuleRefusalException.late(
                     "the kanban is late: its time is " + RuleTimeFormat.format(eventTime)
                             + ", but the alarm has already processed readings up to "
                             + RuleTimeFormat.format(alarm.latestEventTime),

@@ -146,7 +146,7 @@ final class WindowRule implements Rule {
                 && !entryName.startsWith(EARLIER_PREFIX.repeat(MAX_EARLIER_SERIES))) {
             return addToSeries(state, EARLIER_PREFIX + entryName, input, now);
         } else if (isLate) {
-            throw new RuleRefusalException(
+            throw RuleRefusalException.late(
                     "the kanban is late: its time is " + RuleTimeFormat.format(time) + ", but the time windows up to "
                             + RuleTimeFormat.format(windows.closedUntil)
                             + " are closed. To allow a longer delay, increase the rule's 'wait' setting",

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,8 @@ public final class DeadHeaders {
 
     /** The reason for the failure, for display. */
     public static final String REASON = "aion-dead-reason";
+    /** A code for the kind of failure, which only some rules and connectors record. */
+    public static final String CAUSE = "aion-dead-cause";
     /** The original queue, to which the kanban can be resent. */
     public static final String QUEUE = "aion-dead-queue";
     /** The microservice that failed. */
@@ -68,6 +71,16 @@ public final class DeadHeaders {
                 .userId(null)
                 .expiration(null)
                 .build();
+    }
+
+    /** Returns the properties with the header {@link #CAUSE}, unless the cause is empty. */
+    public static AMQP.BasicProperties withCause(AMQP.BasicProperties properties, String cause) {
+        Map<String, Object> headers =
+                new LinkedHashMap<>(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
+        headers.put(CAUSE, cause);
+        return cause.isEmpty()
+                ? properties
+                : properties.builder().headers(headers).build();
     }
 
     /** Joins a reason and a note. If they are too long, it shortens the reason. */

@@ -2,6 +2,7 @@ package io.aion.status.rules.group;
 
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.status.rules.journal.Rejection;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -45,13 +46,13 @@ final class ConfirmTracker {
     }
 
     /** Sends a kanban to the dead-letter queue, and then acknowledges it. */
-    void deadLetter(GroupMember member, QueueDelivery delivery, String reason) {
+    void deadLetter(GroupMember member, QueueDelivery delivery, Rejection rejection) {
         // If RabbitMQ refuses the message, fall back to the delivery's own dead-lettering, which can handle an
         // oversized body.
         track(
-                member.outbox.deadLetter(delivery.properties(), delivery.body(), reason),
+                member.outbox.deadLetter(delivery.properties(), delivery.body(), rejection),
                 delivery::acknowledge,
-                _ -> delivery.deadLetter(reason));
+                _ -> delivery.deadLetter(rejection.reason()));
     }
 
     /** Runs the group's queued tasks until all confirms have arrived, for at most 2 s. Called when the group stops. */

@@ -5,6 +5,7 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.status.rules.journal.Rejection;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.journal.UnsentOutput;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -307,7 +308,7 @@ final class GroupRun implements AutoCloseable {
             }
             poisonDetector.endAttempt(instance, delivery);
         } else {
-            confirms.deadLetter(member, delivery, PoisonKanbanDetector.DEAD_LETTER_REASON);
+            confirms.deadLetter(member, delivery, new Rejection(PoisonKanbanDetector.DEAD_LETTER_REASON));
         }
     }
 
@@ -317,11 +318,11 @@ final class GroupRun implements AutoCloseable {
         try {
             kanban = delivery.kanban();
         } catch (BadKanban e) {
-            confirms.deadLetter(member, delivery, e.reason());
+            confirms.deadLetter(member, delivery, new Rejection(e.reason()));
             return;
         }
         // The batch index is -1 unless the kanban arrived in a batch of readings.
-        Optional<String> refusal = member.rule.receive(
+        Optional<Rejection> refusal = member.rule.receive(
                 kanban, trail, trail.time(context.clock()).toEpochMilli(), delivery.batchIndex() >= 0);
         if (refusal.isPresent()) {
             confirms.deadLetter(member, delivery, refusal.get());

@@ -12,6 +12,7 @@ import io.aion.messaging.message.PublishTarget;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
+import io.aion.status.rules.journal.Rejection;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.journal.UnsentOutput;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -82,7 +83,7 @@ final class RuleOutbox implements AutoCloseable {
         String reasonPrefix = switch (output.destination()) {
             case NEXT -> "this output of the rule was refused: ";
             case OWN_QUEUE -> "the rule's queue refused this kanban: ";
-            case DEAD -> output.reason() + "; ";
+            case DEAD -> output.rejection().reason() + "; ";
         };
         return send(output, body)
                 .exceptionallyCompose(failure -> failure.getCause() instanceof KanbanRefused refused
@@ -115,12 +116,13 @@ final class RuleOutbox implements AutoCloseable {
                                 .sender()
                                 .send(PublishTarget.forInstance(instance.service(), instance.number()), body, trail));
             case DEAD ->
-                deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.reason());
+                deadLetter(TrailHeaders.toProperties(trail, KanbanCodec.JSON_CONTENT_TYPE), body, output.rejection());
         };
     }
 
     /** Sends a message to the dead-letter queue, from where an operator can resend it to this instance's queue. */
-    CompletableFuture<Void> deadLetter(AMQP.BasicProperties properties, byte[] body, String reason) {
+    CompletableFuture<Void> deadLetter(AMQP.BasicProperties properties, byte[] body, Rejection rejection) {
+        String reason = rejection.reason();
         KanbanLogLine.withIds(LOG.atWarn(), properties)
                 .log(
                         "moved kanban {} of flow {} from {} to the dead-letter queue: {}",
@@ -136,7 +138,8 @@ final class RuleOutbox implements AutoCloseable {
                         .sender()
                         .forward(
                                 PublishTarget.forDeadLetters(queue),
-                                DeadHeaders.toDeadLetterProperties(properties, failureInfo),
+                                DeadHeaders.toDeadLetterProperties(
+                                        DeadHeaders.withCause(properties, rejection.cause()), failureInfo),
                                 body));
     }
 

@@ -46,27 +46,18 @@ public final class JournalCodec {
     static String encodeOutput(UnsentOutput output) {
         Trail trail = output.trail();
         return toJson(output.kanban()
-                .withMetadata(Map.of(
-                        "metadata",
-                        output.kanban().metadata(),
-                        "way",
-                        output.destination().name(),
-                        "reason",
-                        output.reason(),
-                        "service",
-                        trail.service(),
-                        "number",
-                        trail.number(),
-                        "id",
-                        trail.id(),
-                        "flow",
-                        trail.flow(),
-                        "parents",
-                        trail.parents(),
-                        "entered",
-                        trail.entered(),
-                        "traceparent",
-                        trail.traceparent())));
+                .withMetadata(Map.ofEntries(
+                        Map.entry("metadata", output.kanban().metadata()),
+                        Map.entry("way", output.destination().name()),
+                        Map.entry("reason", output.rejection().reason()),
+                        Map.entry("cause", output.rejection().cause()),
+                        Map.entry("service", trail.service()),
+                        Map.entry("number", trail.number()),
+                        Map.entry("id", trail.id()),
+                        Map.entry("flow", trail.flow()),
+                        Map.entry("parents", trail.parents()),
+                        Map.entry("entered", trail.entered()),
+                        Map.entry("traceparent", trail.traceparent()))));
     }
 
     /** Deserializes an output. {@code instance} is the rule that stored it, which may since have been renamed. */
@@ -101,7 +92,7 @@ public final class JournalCodec {
                 kanban.withMetadata(objectField(fields, "metadata")).withProcessNumber(sender.number()),
                 trail,
                 destination,
-                Objects.toString(fields.get("reason"), ""));
+                new Rejection(Objects.toString(fields.get("reason"), ""), Objects.toString(fields.get("cause"), "")));
     }
 
     private static String toJson(Kanban kanban) {

@@ -179,11 +179,11 @@ public final class LinkedRule {
      * @param isBatched whether it came in a batch of readings
      * @return the reason for rejecting the kanban, if it must be sent to the dead-letter queue
      */
-    public Optional<String> receive(Kanban kanban, Trail trail, long flowStart, boolean isBatched) {
+    public Optional<Rejection> receive(Kanban kanban, Trail trail, long flowStart, boolean isBatched) {
         if (journal.wasHandled(trail.id())) {
             return Optional.empty();
         }
-        Optional<String> rejection = handle(kanban, trail, flowStart);
+        Optional<Rejection> rejection = handle(kanban, trail, flowStart);
         if (rejection.isEmpty()) {
             journal.markHandled(trail.id(), isBatched);
         }
@@ -199,14 +199,14 @@ public final class LinkedRule {
         }
         if (runtime.tryAcceptDirect()) {
             handle(output.kanban(), trail, output.eventTime())
-                    .ifPresent(reason -> addToJournal(output, trail, UnsentOutput.OutputDestination.DEAD, reason));
+                    .ifPresent(why -> addToJournal(output, trail, UnsentOutput.OutputDestination.DEAD, why));
         } else {
-            addToJournal(output, trail, UnsentOutput.OutputDestination.OWN_QUEUE, "");
+            addToJournal(output, trail, UnsentOutput.OutputDestination.OWN_QUEUE, Rejection.NONE);
         }
     }
 
     /** Fires earlier timers, runs the rule and forwards its outputs. Returns the reason if the kanban is rejected. */
-    private Optional<String> handle(Kanban kanban, Trail trail, long flowStart) {
+    private Optional<Rejection> handle(Kanban kanban, Trail trail, long flowStart) {
         if (runtime.wasReceivedByFormerRoute(trail)) {
             runtime.logReceipt(childTrail(trail, 0, runtime.nowMicros()));
             return Optional.empty();
@@ -250,12 +250,12 @@ public final class LinkedRule {
             }
         } catch (RuleRefusalException e) {
             journal.apply(e.stateChange());
-            return reject(e.reason());
+            return reject(e.reason(), e.code());
         } catch (BadKanban | KanbanRefused e) {
-            return reject("the rule's output can't be sent: " + e.getMessage());
+            return reject("the rule's output can't be sent: " + e.getMessage(), "");
         } catch (RuntimeException | StackOverflowError e) {
             // Otherwise the kanban would be redelivered forever and block the whole group.
-            return reject("the rule failed with " + e);
+            return reject("the rule failed with " + e, "");
         }
         journal.setNow(now);
         journal.apply(step);
@@ -293,9 +293,9 @@ public final class LinkedRule {
         }
     }
 
-    private Optional<String> reject(String reason) {
+    private Optional<Rejection> reject(String reason, String cause) {
         runtime.onRejected(reason);
-        return Optional.of(reason);
+        return Optional.of(new Rejection(reason, cause));
     }
 
     private void applyAndForward(Step step) {
@@ -317,17 +317,18 @@ public final class LinkedRule {
                     SmallFields.of(output.metadata()),
                     trail,
                     UnsentOutput.OutputDestination.DEAD,
-                    "this output of the rule can't be sent (the copy in the dead-letter queue omits large fields): "
-                            + e.getMessage(),
+                    new Rejection(
+                            "this output of the rule can't be sent (the copy in the dead-letter queue omits large fields): "
+                                    + e.getMessage()),
                     SmallFields.LIMITS.maxBytes());
             return Optional.empty();
         }
     }
 
     private void addToJournal(
-            EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, String reason) {
+            EncodedOutput output, Trail trail, UnsentOutput.OutputDestination destination, Rejection rejection) {
         journal.addOutput(
-                output.kanban(), trail, destination, reason, output.copy().body().length);
+                output.kanban(), trail, destination, rejection, output.copy().body().length);
     }
 
     /**
@@ -352,7 +353,8 @@ public final class LinkedRule {
                 definition.targetsInGroup(output.kanban().routingConnectionKey());
         if (targets.isEmpty()) {
             // The send time is filled in when the output is published.
-            addToJournal(output, output.copy().trail().withSent(0), UnsentOutput.OutputDestination.NEXT, "");
+            addToJournal(
+                    output, output.copy().trail().withSent(0), UnsentOutput.OutputDestination.NEXT, Rejection.NONE);
             return;
         }
         runtime.logCopy(output.copy(), targets.get().isEmpty());

@@ -245,9 +245,10 @@ public final class RuleJournal {
     }
 
     /** Adds an output, which the next commit stores and {@link #takeOutputs} returns. */
-    void addOutput(Kanban kanban, Trail trail, UnsentOutput.OutputDestination destination, String reason, int bytes) {
+    void addOutput(
+            Kanban kanban, Trail trail, UnsentOutput.OutputDestination destination, Rejection rejection, int bytes) {
         outputBytes += bytes;
-        UnsentOutput unsent = new UnsentOutput(++lastOutputSequence, kanban, trail, destination, reason);
+        UnsentOutput unsent = new UnsentOutput(++lastOutputSequence, kanban, trail, destination, rejection);
         waitingOutputs.add(unsent);
         pendingWrites.put(OUTPUT_PREFIX + lastOutputSequence, () -> JournalCodec.encodeOutput(unsent));
         pendingWrites.put(OUTPUT_COUNT_FIELD, () -> Long.toString(lastOutputSequence));
@@ -290,11 +291,11 @@ public final class RuleJournal {
         long sequence = output.sequence();
         Trail trail = output.trail();
         UnsentOutput.OutputDestination destination = output.destination();
-        String reason = output.reason();
+        Rejection rejection = output.rejection();
         pendingWrites.put(
                 OUTPUT_PREFIX + sequence,
                 () -> JournalCodec.encodeOutput(
-                        new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, reason)));
+                        new UnsentOutput(sequence, JournalCodec.fromJson(body), trail, destination, rejection)));
     }
 
     /** Records that RabbitMQ has confirmed an output, so that the next commit removes it. */

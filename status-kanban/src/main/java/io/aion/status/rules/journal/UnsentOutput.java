@@ -11,9 +11,10 @@ import io.aion.kanban.Trail;
  * memory, so an input that the instance can't process must be published to a queue.
  *
  * @param sequence its position among the kanban that the instance publishes
- * @param reason why it goes to the dead-letter queue, or empty for other destinations
+ * @param rejection why it goes to the dead-letter queue; empty for other destinations
  */
-public record UnsentOutput(long sequence, Kanban kanban, Trail trail, OutputDestination destination, String reason) {
+public record UnsentOutput(
+        long sequence, Kanban kanban, Trail trail, OutputDestination destination, Rejection rejection) {
 
     /** The destination of the kanban. The names of the constants are persisted. */
     public enum OutputDestination {
