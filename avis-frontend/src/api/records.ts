@@ -171,6 +171,8 @@ export type ParkedQueue = "dead" | "unrouted";
 
 /** A dead letter: a kanban that failed or matched no route. */
 export type Parked = View<Api.Parked, "id" | "queue" | "reason" | "from" | "service" | "number" | "at" | "bytes" | "text", {
+  /** The code that a rule or connector has recorded, or empty. Older workers omit this field. */
+  cause?: string;
   trail: { id: string; flow: string; service: string };
   kanban: { metadata: Record<string, unknown>; fileList: string[] } | null;
 }> & {

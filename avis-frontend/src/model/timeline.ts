@@ -113,6 +113,13 @@ function targetsOf({ service, key, toDevice }: Hop, services: readonly Service[]
   return (routes[key] ?? routes.default ?? []).filter((name) => !name.includes("@"));
 }
 
+/** Returns one receipt of each service that handled a kanban, and sent no output for it in this flow. */
+export function endsOf({ steps }: Timeline): Hop[] {
+  const hops = steps.map(({ hop }) => hop);
+  const receipts = hops.filter(({ key, service, parents }) => !key && parents.length > 0 && !hops.some((other) => other.key && other.service === service && other.parents[0] === parents[0]));
+  return [...new Map(receipts.map((receipt) => [receipt.service, receipt])).values()];
+}
+
 /** The sender's name in the log for manual actions. */
 export const MANUAL_SENDER = "(by hand)";
 

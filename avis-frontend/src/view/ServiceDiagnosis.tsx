@@ -6,6 +6,7 @@ import { toPlainText } from "../model/safeText";
 import { useWords } from "../words";
 import { JAPANESE_CAUSES } from "../words/causes";
 import { CallButton } from "./CallButton";
+import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
 
 const POLL_INTERVAL_MS = 4_000;
@@ -53,8 +54,8 @@ export function restartableInstances({ instances }: Explanation): { numbers: num
   return { numbers: [...new Set(candidates.map(({ number }) => number))], areAllRunning: candidates.every(({ state }) => state === "running") };
 }
 
-/** Shows why a service is not running properly and how to fix it. Renders nothing if all instances are healthy. */
-export function ServiceDiagnosis({ service, instanceCount }: { service: string; instanceCount: number }) {
+/** Shows why a service is not running properly and how to fix it. Offers a restart also for a healthy service if it `hasProcess`. */
+export function ServiceDiagnosis({ service, instanceCount, hasProcess = false }: { service: string; instanceCount: number; hasProcess?: boolean }) {
   const words = useWords();
   const session = useSyncExternalStore(onSessionChange, signInState);
   const { value, failure, receivedAt } = usePolled(`why ${service}`, () => api.fetchExplanation(service), POLL_INTERVAL_MS);
@@ -62,8 +63,11 @@ export function ServiceDiagnosis({ service, instanceCount }: { service: string; 
   const [restartedDiagnosisAt, setRestartedDiagnosisAt] = useState<number>();
   if (!value) return failure ? <p className="quiet">{failure}</p> : null;
   const diagnoses = diagnosesOf(value);
-  if (diagnoses.length === 0) return null;
   const restartable = restartableInstances(value);
+  const mayRestart = session === "in" && (hasProcess || restartable.numbers.length > 0);
+  if (diagnoses.length === 0 && !mayRestart) return null;
+  const restart = (numbers: number[]) => Promise.all([...new Set(numbers)].map((number) => api.restartInstance(service, number)));
+  const onRestarted = () => setRestartedDiagnosisAt(receivedAt);
   return (
     <section className="reasons">
       {diagnoses.map(({ code, description, remedy, instanceNumbers }) => (
@@ -76,11 +80,17 @@ export function ServiceDiagnosis({ service, instanceCount }: { service: string; 
             </p>}
         </div>
       ))}
-      {session === "in" && restartable.numbers.length > 0 && (
+      {mayRestart && (
         <p className="act">
-          <CallButton primary call={() => Promise.all(restartable.numbers.map((number) => api.restartInstance(service, number)))} onDone={() => setRestartedDiagnosisAt(receivedAt)}>
-            {restartable.areAllRunning ? words.restart : words.tryNow}
-          </CallButton>
+          {restartable.numbers.length > 0 ? (
+            <CallButton primary call={() => restart(restartable.numbers)} onDone={onRestarted}>
+              {restartable.areAllRunning ? words.restart : words.tryNow}
+            </CallButton>
+          ) : (
+            <ConfirmButton call={() => restart(value.instances.filter(({ state }) => state !== "draining").map(({ number }) => number))} onDone={onRestarted} question={words.confirmRestart(service)} cancelLabel={words.file.cancel} danger={false}>
+              {words.restart}
+            </ConfirmButton>
+          )}
           <span className="quiet" aria-live="polite">
             {restartedDiagnosisAt === receivedAt && words.restartRequested}
           </span>

@@ -30,6 +30,9 @@ import { TrackPictures } from "./TrackPictures";
 import { usePolled } from "./usePolled";
 import { ServiceDiagnosis } from "./ServiceDiagnosis";
 
+/** Rules run inside AION, and have no process to restart. */
+const RULES = new Set(["alarm", "compute", "schedule", "track", "window"]);
+
 interface ServicePanelProps {
   id: string;
   services: readonly Service[];
@@ -71,6 +74,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   // A service's cycle is the period within which it must send or handle each kanban. Show the least punctual instance.
   const cycle = worstCycleOf(node.cycles);
   const stuckFlow = service.instances.find(({ stuck }) => stuck?.flow)?.stuck?.flow;
+  const hasProcess = !service.removed && !RULES.has(service.readyMade ?? "") && service.instances.some(({ state }) => state === "running");
   // The graph has no edges for kanban from other devices, so assume that a service receives kanban unless it has only outgoing edges.
   const receivesKanban = graph.edges.some(({ to }) => to === id) || !graph.edges.some(({ from }) => from === id);
   return (
@@ -79,7 +83,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
         <Icon icon={state.kind} />
         {nodeText(node, live.at, words)}
       </p>
-      <ServiceDiagnosis service={id} instanceCount={state.instanceCount} />
+      <ServiceDiagnosis key={`why ${id}`} service={id} instanceCount={state.instanceCount} hasProcess={hasProcess} />
       <ServiceDeadLetters service={id} facts={live.facts} />
       {alarms.length > 0 && (
         <PanelSection title={words.alarms.title} aside={<a className="link" href={ALARMS_URL}>{words.alarms.alarmCount(alarms.length)}</a>}>

@@ -107,13 +107,13 @@ function PlanLines({ lines, emptyText }: { lines: readonly PlanLine[]; emptyText
   if (lines.length === 0) return <p>{emptyText}</p>;
   return (
     <ul className="amounts">
-      {lines.map(({ rule, reason, files, bytes: size, example }) => (
+      {lines.map(({ rule, verdict, reason, files, bytes: size, example }) => (
         <li key={`${rule} ${reason}`}>
           <b>{bytes(size)}</b>
           <span className="quiet">{words.disk.files(count(files))}</span>
           <div>
-            <p>{reason.charAt(0).toUpperCase() + reason.slice(1)}</p>
-            {rule && <p className="quiet">{rule}</p>}
+            <p>{words.disk.verdict(verdict, reason)}</p>
+            {rule && <p className="quiet">{words.disk.ruleName(rule)}</p>}
             {example && (
               <p className="quiet">
                 {words.disk.examplePrefix} <code>{escapeHidden(example)}</code>

@@ -1,3 +1,30 @@
+import { japaneseAlert } from "./healthAlerts";
+
+/** Why a sweep deletes or keeps files, for each constant of `FileVerdict`. */
+export const JAPANESE_VERDICTS: Readonly<Record<string, string>> = {
+  OLD: "保存期間を過ぎています",
+  UNUSED: "使われないまま保存期間を過ぎています",
+  OVER: "ファイル数または容量の上限を超えています",
+  FULL: "ディスクが満杯です",
+  WITHIN: "ルールの範囲内です",
+  RECENT: "最近使われた可能性があります",
+  ROOM: "ディスクが満杯になるまで残します",
+  YOUNG: "作成されたばかりです",
+  LAST: "keepLast で保護されています",
+  LATER: "ルールの実行時刻になっていません",
+  KEPT: "手動で保護されています",
+  USED: "かんばん、プロセス、データベースのいずれかが使用中か、使用中の可能性があります",
+  NEEDED: "AION の動作に必要です",
+  UNNAMED: "該当するルールがありません",
+  LINK: "リンクのため対象外です",
+  BEHIND_LINK: "リンク先またはマウント先にあるため、そのフォルダーかサービスを指定したルールでのみ削除できます",
+  OTHER: "通常のファイルではありません",
+  NO_MATCH: "該当するファイルがないか、すべて先のルールに該当します",
+};
+
+/** The names of the built-in rules. A user's rule is named after its line, as in `line 3: camera`. */
+const JAPANESE_RULES: Readonly<Record<string, string>> = { "payload files": "ペイロードのファイル", "old output": "古いログ", "received files": "受信したファイル" };
+
 /** UI text for the disk page, which shows the work of the data-sweeper, the service that deletes old files. */
 export const diskInEnglish = {
   title: "Disk",
@@ -29,6 +56,9 @@ export const diskInEnglish = {
   toKeepTitle: "What stays, and why",
   nothingToKeep: "There are no files.",
   scanning: "Scanning all files.",
+  /** An older data-sweeper sends no `verdict`. */
+  verdict: (_verdict: string, reason: string) => reason.charAt(0).toUpperCase() + reason.slice(1),
+  ruleName: (name: string) => name,
   examplePrefix: "such as",
   files: (count: string) => (count === "1" ? "1 file" : `${count} files`),
   deleteNow: "Delete now",
@@ -60,10 +90,10 @@ export const diskInJapanese: typeof diskInEnglish = {
   sweeperTooOld: "data-sweeper がこのページより古い版です",
   noDisk: "AION のデータはまだありません",
   usage: (percent) => `ディスクの使用率は ${percent} % です`,
-  timeUntilFull: (duration) => `このまま増えると、あと ${duration} で満杯になります`,
+  timeUntilFull: (duration) => `このまま増えると、あと約 ${duration}で満杯になります`,
   cleanupThreshold: (limit) => `${limit} % を超えると、AION が削除してよいファイルを削除します`,
-  fullIn: (duration) => `ディスクはあと ${duration} で満杯になります`,
-  staysFull: (percent) => `ディスクの使用率が ${percent} % から下がりません`,
+  fullIn: (duration) => `ディスクがあと約 ${duration}で満杯になります`,
+  staysFull: (percent) => japaneseAlert("disk", "", { percent }),
   tooFewDeletable: (limit) => `削除してよいファイルが少なく、${limit} % 以下にできません`,
 
   spaceTitle: "空き",
@@ -80,6 +110,8 @@ export const diskInJapanese: typeof diskInEnglish = {
   toKeepTitle: "残るものと、その理由",
   nothingToKeep: "ファイルはありません。",
   scanning: "すべてのファイルを確認しています。",
+  verdict: (verdict, reason) => (JAPANESE_VERDICTS[verdict] ?? reason) + (verdict === "USED" ? ` (詳細: ${reason})` : ""),
+  ruleName: (name) => JAPANESE_RULES[name] ?? name.replace(/^line (\d+):/, "$1 行目:"),
   examplePrefix: "例:",
   files: (count) => `${count} ファイル`,
   deleteNow: "今すぐ削除",

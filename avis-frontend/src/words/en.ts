@@ -97,6 +97,7 @@ export const en = {
   trouble: { "cant-judge": "can't evaluate", crashing: "keeps exiting", stuck: "handles nothing", outage: "remote system down", removed: "removed" } satisfies Record<InstanceTrouble, string>,
   tryNow: "Try now",
   restart: "Restart",
+  confirmRestart: (service: string) => `Restart all instances of ${service}? Unfinished kanban return to the queue.`,
   restartRequested: "AION is restarting the service.",
   showStuckKanban: "Show the kanban being handled",
   onDevice: (device: string) => `on ${device}`,
@@ -162,6 +163,8 @@ export const en = {
   unroutedHelp: "Kanban that found no next service.",
   andMore: (count: string) => `And ${count} more.`,
   noneParked: "None.",
+  /** `cause` is the code that a rule or connector has recorded with a dead letter. */
+  causeAdvice: (cause: string, isFutile: boolean): string => (isFutile ? `Sending this kanban again can't succeed. ${cause === "late" ? "The rule has already passed its time." : "Send a new command instead."}` : ""),
   resend: "Send again",
   drop: "Drop",
   confirmDrop: "Delete this kanban permanently?",
@@ -268,6 +271,9 @@ export const en = {
   notInLog: "The log has no such flow.",
   notInLogYet: "A new flow takes a moment to appear.",
   retentionHint: "The log keeps kanban for a limited time.",
+  /** `kind` is the built-in rule or connector that the service runs. */
+  flowEnd: (service: string, kind: string) => `${service} handled the kanban, and sent no output.${{ alarm: " An alarm sends one only when its state changes.", compute: " Its 'where' may have filtered the kanban out.", window: " The reading counts in a window, whose result starts a flow of its own." }[kind] ?? ""}`,
+  showWindowResults: "Show the results since this reading",
   flowTruncated: "This flow has more kanban than are shown.",
   workTime: (time: string) => `works ${time}`,
   waitTime: (time: string) => `waits ${time}`,

@@ -7,14 +7,10 @@ const HEADLINES: Partial<Record<string, (subject: string) => string>> = {
   "refused-file": () => "services.yml was refused.",
   "backup-failed": () => "The last backup has failed.",
   wear: () => "The flash storage is wearing out fast.",
-  restarted: (subject) => `${subject} was restarted.`,
-  repaired: (subject) => `${subject} was repaired.`,
-  rerouted: (subject) => `${subject} was rerouted while kanban were in transit.`,
-  "no-replica": (subject) => `${subject} has no replica.`,
-  "maybe-lost": (subject) => `${subject} may have lost kanban.`,
-  "state-lost": (subject) => `${subject} has lost part of its state.`,
   restored: () => "This device was restored from a backup.",
 };
+/** The alerts whose own text lacks only the full stop. */
+const SENTENCES = new Set(["restarted", "repaired", "rerouted", "no-replica", "maybe-lost", "state-lost"]);
 
 /** UI text for health alerts, and for the device health page. */
 export const healthInEnglish = {
@@ -24,7 +20,7 @@ export const healthInEnglish = {
   /** An alert as a short phrase, for a list. */
   summary: ({ text }: HealthAlert) => text,
   /** An alert as a heading. */
-  heading: ({ code, subject, text }: HealthAlert) => HEADLINES[code]?.(subject) ?? text,
+  heading: ({ code, subject, text }: HealthAlert) => HEADLINES[code]?.(subject) ?? (SENTENCES.has(code) ? `${text}.` : text),
   detail: ({ reason = "" }: HealthAlert) => reason,
   advice: ({ cure = "" }: HealthAlert) => cure,
   cantJudge: (rule: string) => `${rule} can't evaluate its input.`,

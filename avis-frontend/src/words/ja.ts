@@ -11,6 +11,7 @@ import { historyInJapanese } from "./history";
 import { trialInJapanese } from "./trial";
 import { picksInJapanese } from "./picks";
 import { queueInJapanese } from "./queue";
+import { JAPANESE_REFUSALS } from "./refusals";
 import { rolloutInJapanese } from "./rollout";
 import { screenInJapanese } from "./screen";
 import { trendInJapanese } from "./trend";
@@ -87,6 +88,7 @@ export const ja: Words = {
   trouble: { "cant-judge": "判定不能", crashing: "異常終了が続く", stuck: "処理が停止", outage: "通信断", removed: "削除済み" },
   tryNow: "今すぐ再試行",
   restart: "再起動",
+  confirmRestart: (service) => `${service} のすべてのインスタンスを再起動しますか? 処理中のかんばんはキューに戻ります。`,
   restartRequested: "再起動しています。",
   showStuckKanban: "処理中のかんばんを表示",
   onDevice: (device) => `${device} へ`,
@@ -150,6 +152,7 @@ export const ja: Words = {
   unroutedHelp: "次のサービスが見つからなかったかんばんです。",
   andMore: (count) => `ほか ${count} 件`,
   noneParked: "ありません。",
+  causeAdvice: (cause, isFutile) => (isFutile ? "再送しても成功しません。" : "") + (JAPANESE_REFUSALS[cause] ?? ""),
   resend: "再送する",
   drop: "削除",
   confirmDrop: "完全に削除しますか?",
@@ -249,6 +252,8 @@ export const ja: Words = {
   notInLog: "このフローはログにありません",
   notInLogYet: "新しいフローは少し後に表示されます。",
   retentionHint: "ログの保存期間には限りがあります。",
+  flowEnd: (service, kind) => `${service} はかんばんを処理し、何も出力しませんでした。${{ alarm: "アラームは、状態が変わったときだけ出力します。", compute: "where の条件で除外された可能性があります。", window: "このデータは集計に算入され、集計結果は別のフローになります。" }[kind] ?? ""}`,
+  showWindowResults: "これ以降の集計結果を表示",
   flowTruncated: "このフローには表示しきれないかんばんがあります。",
   workTime: (time) => `処理 ${time}`,
   waitTime: (time) => `待ち ${time}`,

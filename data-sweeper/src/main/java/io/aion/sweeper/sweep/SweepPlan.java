@@ -30,10 +30,12 @@ public record SweepPlan(
      *
      * @param rule the matching rule; empty if none matches
      * @param goes whether the verdict is to delete the files; also true for a dry-run rule, which deletes nothing
+     * @param verdict the verdict as a code, such as {@code OLD}; {@code NO_MATCH} for a rule that matches no file
      * @param reason the reason for the verdict
      * @param files number of files
      * @param bytes total size of the files
      * @param example path of one of the files
      */
-    public record Line(String rule, boolean goes, String reason, long files, long bytes, String example) {}
+    public record Line(
+            String rule, boolean goes, String verdict, String reason, long files, long bytes, String example) {}
 }

@@ -141,7 +141,7 @@ final class SweepTally {
                                 .limit(userRuleCount)
                                 .filter(rule -> !matchedNames.contains(rule))
                                 .distinct()
-                                .map(rule -> new SweepPlan.Line(rule, false, NO_MATCH_REASON, 0, 0, "")))
+                                .map(rule -> new SweepPlan.Line(rule, false, "NO_MATCH", NO_MATCH_REASON, 0, 0, "")))
                 .toList();
     }
 
@@ -156,6 +156,7 @@ final class SweepTally {
                                 ? ""
                                 : ruleNames.get(entry.getKey().rule()),
                         entry.getKey().verdict().isDeletion(),
+                        entry.getKey().verdict().name(),
                         entry.getKey().reason(),
                         entry.getValue().files,
                         entry.getValue().bytes,
