@@ -7,6 +7,7 @@ import type { Headline } from "../model/headline";
 import { mergeFleetServices } from "../model/fleet";
 import { MANUAL_SENDER, manualActionOf, bottleneckOf, timelineOf, type Timeline as FlowTimeline } from "../model/timeline";
 import { useWords, type Words } from "../words";
+import { FlowEnds } from "./FlowEnds";
 import { KanbanPanel } from "./KanbanPanel";
 import { logLagHeadline, senderLabel } from "./KanbanPage";
 import { StaleDataNotice } from "./StaleDataNotice";
@@ -67,6 +68,7 @@ export function FlowPage({ flow, selectedId, services, acrossDevices, now, logLa
           </a>
         </p>
         {timeline && <Timeline timeline={timeline} selectedId={shownHop?.id} />}
+        {timeline && <FlowEnds timeline={timeline} services={services} devices={value?.devices} />}
         {trace?.complete === false && <p className="quiet">{words.flowTruncated}</p>}
         {value?.missingDevices && <p className="quiet">{words.fleet.devicesMissing(value.missingDevices)}</p>}
         <StaleDataNotice failure={failure} receivedAt={receivedAt} />

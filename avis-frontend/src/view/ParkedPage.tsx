@@ -11,6 +11,7 @@ import { ErrorMessage } from "./ErrorMessage";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { StackTrace } from "./StackTrace";
 import { ParkedReasons } from "./ParkedReasons";
+import { isFutile, RefusalAdvice } from "./RefusalAdvice";
 import { flowUrl, KANBAN_URL, PICKS_URL } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
@@ -177,6 +178,7 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
     <li>
       <div className="facts">
         <CauseText text={reason} isSecondary={false} />
+        <RefusalAdvice parked={parked} />
         <p className="quiet">
           {[at && words.format.dateTime(Date.parse(at)), service ? `${service} ${number || ""}`.trim() : escapeHidden(from), words.format.bytes(bytes)]
             .filter(Boolean)
@@ -206,7 +208,7 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
             </>
           ) : (
             <>
-              <button disabled={busy} onClick={() => void runAction(api.resendParked, words.resent)}>
+              <button disabled={busy || isFutile(parked)} onClick={() => void runAction(api.resendParked, words.resent)}>
                 {words.resend}
               </button>
               <button className="plain" disabled={busy} onClick={() => setIsConfirming(true)}>

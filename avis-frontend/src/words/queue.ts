@@ -58,7 +58,7 @@ export const queueInJapanese: typeof queueInEnglish = {
 
   bulkActionsTitle: (count) => `${count} 件すべてを`,
   setAside: "退避",
-  setAsideHelp: "dead に移します。そこから再送できます。",
+  setAsideHelp: "処理不能として保管します。そこから再送できます。",
   confirmSetAside: (count) => `${count} 件を退避しますか?`,
   wereSetAside: (count) => `${count} 件を退避しました。`,
   dropHelp: "完全に削除します。",

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param virtualHost the virtual host in which it is parked
  * @param queue {@code dead} or {@code unrouted}
  * @param reason why it was parked
+ * @param cause the code that a rule or connector has recorded for the failure, such as {@code late}; usually empty
  * @param from the queue that it came from, or the exchange and routing key that had no route
  * @param service the microservice that failed on it; empty if none did
  * @param number the instance that failed on it; 0 if none did
@@ -27,6 +28,7 @@ public record ParkedKanban(
         String virtualHost,
         String queue,
         String reason,
+        String cause,
         String from,
         String service,
         int number,

@@ -56,6 +56,7 @@ final class ParkedReader {
                 virtualHost,
                 queue,
                 masker.apply(reason.isEmpty() ? decodeError : reason),
+                TrailHeaders.stringValue(properties, DeadHeaders.CAUSE),
                 isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : failure.queue(),
                 failure.service(),
                 failure.number(),
