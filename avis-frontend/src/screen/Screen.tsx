@@ -128,7 +128,7 @@ export function Screen({ page }: { page: Page }) {
             {!showsHistory && backLinks}
             {!showsHistory && (thing || hasAlarms || !isOnline) && <b>{thing ? escapeHidden(thing.name) : title}</b>}{" "}
             {isOnline && !trend && <span className="quiet">{words.screen.live(words.format.timeOfDay(now))}</span>}
-            {isOnline && Boolean(show?.troubles?.length) && <span className="quiet troubles">{escapeHidden(`AION: ${show?.troubles?.join("; ")}`)}</span>}
+            {isOnline && Boolean(show?.troubles?.length) && <span className="quiet troubles">{escapeHidden(`AION: ${show?.health?.map(words.health.summary).join("; ")}`)}</span>}
           </p>
           {idsToAcknowledge.length > 1 && (
             <CallButton call={() => page.show.seen(idsToAcknowledge)} onDone={() => undefined}>

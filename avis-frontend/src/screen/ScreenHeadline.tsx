@@ -90,10 +90,10 @@ export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], un
   if (others.length + blind.length === 0) return null;
   return (
     <ul className={isOnline ? "alarms" : "alarms quiet"}>
-      {blind.map(({ service, reason }) => (
+      {blind.map(({ service, reason, cause }) => (
         <li key={service} className="alarm-line">
           <Icon icon="warning" />
-          <p>{words.alarms.cannotEvaluate(service, escapeHidden(reason))}</p>
+          <p>{words.alarms.cannotEvaluate(service, escapeHidden(reason), cause)}</p>
         </li>
       ))}
       {others.map((alarm) => (

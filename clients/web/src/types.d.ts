@@ -204,13 +204,15 @@ export interface Show {
   /** The number of alarms that are omitted from `alarms`, `inactive` and the things' own lists. */
   unlisted?: number;
   /** The rules that currently can't be evaluated. While there are any, an empty `alarms` does not mean that all is well. */
-  blind?: { service: string; reason: string }[];
+  blind?: { service: string; reason: string; cause: string }[];
   /** The coverage of each rule with `limits`. An empty `alarms` says nothing about a limit that is not being checked. */
   coverage?: ShowCoverage[];
   /** The microservices behind the shown values and alarms that are down, or can't reach a source. Undefined while AION does not know. */
   unreachable?: string[];
   /** The health alerts that concern the page's microservices or the whole device, as short English texts, most severe first. */
   troubles?: string[];
+  /** The same alerts with their codes and figures, for a page that words them itself. */
+  health?: { code: string; subject: string; text: string; figures: Record<string, number> }[];
   /** Whether the user is signed in as an operator, who may call `shelve` and `forget`. */
   operator?: boolean;
   /** Whether the user is signed in with the role screen or operator, and so may shelve alarms. */

@@ -51,7 +51,7 @@ public final class PlantWatch implements AutoCloseable {
     private volatile List<DeviceTrouble> troubles = List.of();
     private volatile Map<String, Long> runningSince = Map.of();
     /** Why each "blind" alarm rule is blind, by rule name. A rule is blind while it can't evaluate its readings. */
-    private volatile Map<String, String> blindReasons = Map.of();
+    private volatile Map<String, JsonNode> blindReasons = Map.of();
 
     private volatile List<JsonNode> coverage = List.of();
 
@@ -110,7 +110,15 @@ public final class PlantWatch implements AutoCloseable {
      */
     public Optional<String> blindReason(String rule) {
         return Optional.ofNullable(blindReasons.get(rule))
+                .map(blind -> blind.path("text").asString())
                 .or(() -> firstReason(trouble -> trouble.kind() == PipelineTrouble.BLOCKED));
+    }
+
+    /** Returns the code for {@link #blindReason}. A blocked RabbitMQ counts as a rule without its queue. */
+    public String blindCause(String rule) {
+        return blindReasons.get(rule) instanceof JsonNode blind
+                ? blind.path("cause").asString()
+                : "NO_QUEUE";
     }
 
     /** Returns which limits each rule is checking, as {@code GET /api/board/coverage} does. */
@@ -176,9 +184,7 @@ public final class PlantWatch implements AutoCloseable {
             blindReasons = calls.blindRules()
                     .valueStream()
                     .collect(Collectors.toMap(
-                            rule -> rule.required("service").asString(),
-                            rule -> rule.required("text").asString(),
-                            (first, _) -> first));
+                            rule -> rule.required("service").asString(), rule -> rule, (first, _) -> first));
             coverage = calls.coverage().valueStream().toList();
             alarms = Optional.of(calls.alarms()
                     .valueStream()

@@ -145,7 +145,10 @@ public final class ShowAlarms {
         for (String rule : rules) {
             pipeline.plant()
                     .blindReason(rule)
-                    .ifPresent(reason -> blind.addObject().put("service", rule).put("reason", reason));
+                    .ifPresent(reason -> blind.addObject()
+                            .put("service", rule)
+                            .put("reason", reason)
+                            .put("cause", pipeline.plant().blindCause(rule)));
         }
     }
 

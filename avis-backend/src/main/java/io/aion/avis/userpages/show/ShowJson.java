@@ -81,9 +81,17 @@ final class ShowJson {
         }
         // Send only each alert's short text. Its detailed reason may quote the output of microservices.
         ArrayNode troubles = dashboard.putArray("troubles");
+        ArrayNode health = dashboard.putArray("health");
         sources.troubles().stream()
                 .filter(trouble -> sources.concerns(trouble, feeding) || sources.concerns(trouble, page.receivers()))
-                .forEach(trouble -> troubles.add(trouble.text()));
+                .forEach(trouble -> {
+                    troubles.add(trouble.text());
+                    health.addObject()
+                            .put("code", trouble.code())
+                            .put("subject", trouble.subject())
+                            .put("text", trouble.text())
+                            .putPOJO("figures", trouble.figures());
+                });
         return dashboard;
     }
 
