@@ -87,5 +87,5 @@ export function Control({ item, isOnline, now, send }: ControlProps) {
 function describeWrite(write: ShowWrite | undefined, now: number, { screen, format }: Words) {
   if (!write) return "";
   const at = format.eventTime(write.at, now);
-  return { sent: screen.sending, written: screen.written(at), refused: screen.refused(at, escapeHidden(write.reason)), unknown: screen.unconfirmed }[write.state];
+  return { sent: screen.sending, written: screen.written(at), refused: screen.refused(at, escapeHidden(write.reason), write.cause), unknown: screen.unconfirmed }[write.state];
 }

@@ -1,4 +1,5 @@
 import type { Code } from "@aion/page";
+import { japaneseRefusal } from "./refusals";
 
 /**
  * UI text for screens (the dashboards that AION generates) and charts. Also contains the headlines about alarms, and about web pages that
@@ -41,7 +42,7 @@ export const screenInEnglish = {
   enterNumber: (range: string) => `Type a number${range && ` from ${range}`}, without separators.`,
   sending: "Sending…",
   written: (time: string) => `Written at ${time}`,
-  refused: (time: string, reason: string) => `Refused at ${time}: ${reason}`,
+  refused: (time: string, reason: string, _cause: string) => `Refused at ${time}: ${reason}`,
   unconfirmed: "Not confirmed. Check whether the value was written.",
   unreachable: (service: string) => `${service} is unreachable.`,
 
@@ -104,7 +105,7 @@ export const screenInJapanese: typeof screenInEnglish = {
   enterNumber: (range) => `${range && `${range} の`}数値を、桁区切りなしで入力してください。`,
   sending: "送信中…",
   written: (time) => `${time} に書き込み済み`,
-  refused: (time, reason) => `${time} に拒否されました: ${reason}`,
+  refused: (time, reason, cause) => `${time}: ${japaneseRefusal(cause, reason)}`,
   unconfirmed: "確認が取れません。届いたかどうか確かめてください。",
   unreachable: (service) => `${service} は応答していません。`,
 

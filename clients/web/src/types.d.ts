@@ -338,6 +338,8 @@ export interface ShowWrite {
   at: number;
   /** Why it was refused. */
   reason: string;
+  /** The `aion-dead-cause` of the refusal, such as `expired`, or empty. */
+  cause: string;
 }
 
 export interface ShowAlarm {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -52,8 +53,9 @@ final class ShowControls {
      * @param state {@code sent}, and then {@code written}, {@code refused} or {@code unknown}
      * @param at the time of the last state change, in epoch milliseconds
      * @param reason the reason for a refusal
+     * @param cause the code of a refusal, if its dead letter has one
      */
-    record Write(String flow, String state, long at, String reason) {}
+    record Write(String flow, String state, long at, String reason, String cause) {}
 
     /**
      * Identifies a control.
@@ -169,7 +171,7 @@ final class ShowControls {
         if (lastWrites.size() >= MAX_STORED_WRITES) {
             lastWrites.values().remove(Collections.min(lastWrites.values(), Comparator.comparingLong(Write::at)));
         }
-        lastWrites.put(control, new Write(flowId, "sent", clock.millis(), ""));
+        lastWrites.put(control, new Write(flowId, "sent", clock.millis(), "", ""));
         Thread.ofVirtual().name("page write " + page.name()).start(() -> awaitOutcome(control, flowId));
         return flowId;
     }
@@ -206,14 +208,14 @@ final class ShowControls {
                 signalCount = pipeline.changes().await(signalCount, INITIAL_POLL_DELAY);
                 long elapsedNanos = System.nanoTime() - startNanos;
                 if (pipeline.feed().flowResult(page, flowId).isPresent()) {
-                    setOutcome(control, flowId, "written", "");
+                    setOutcome(control, flowId, "written", MissingNode.getInstance());
                     return;
                 }
                 if (elapsedNanos >= nextPollNanos) {
                     nextPollNanos = Math.min(2 * nextPollNanos, OUTCOME_TIMEOUT.toNanos());
-                    Optional<String> reason = deadLetterReason(flowId);
-                    if (reason.isPresent() || elapsedNanos >= OUTCOME_TIMEOUT.toNanos()) {
-                        setOutcome(control, flowId, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
+                    JsonNode deadLetter = deadLetterOf(flowId);
+                    if (deadLetter.isObject() || elapsedNanos >= OUTCOME_TIMEOUT.toNanos()) {
+                        setOutcome(control, flowId, deadLetter.isObject() ? "refused" : "unknown", deadLetter);
                         return;
                     }
                 }
@@ -225,23 +227,20 @@ final class ShowControls {
         }
     }
 
-    private Optional<String> deadLetterReason(String flowId) throws InterruptedException {
+    /** Returns the flow's first dead letter, or a missing node. */
+    private JsonNode deadLetterOf(String flowId) throws InterruptedException {
         try {
-            return pipeline.calls()
-                    .deadLetters(flowId)
-                    .valueStream()
-                    .findFirst()
-                    .map(deadLetter -> deadLetter.path("reason").asString(""));
+            return pipeline.calls().deadLetters(flowId).path(0);
         } catch (ErrorResponseException e) {
-            return Optional.empty();
+            return MissingNode.getInstance();
         }
     }
 
-    private void setOutcome(Control control, String flowId, String state, String reason) {
-        lastWrites.computeIfPresent(
-                control,
-                (_, current) ->
-                        current.flow().equals(flowId) ? new Write(flowId, state, clock.millis(), reason) : current);
+    private void setOutcome(Control control, String flowId, String state, JsonNode deadLetter) {
+        String reason = deadLetter.path("reason").asString("");
+        Write outcome = new Write(
+                flowId, state, clock.millis(), reason, deadLetter.path("cause").asString(""));
+        lastWrites.computeIfPresent(control, (_, current) -> current.flow().equals(flowId) ? outcome : current);
         pipeline.changes().raise();
     }
 }
