@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test, type APIRequestContext, type Page } from "@playwright/test";
+import { parseRoute } from "../src/view/route";
 import { en } from "../src/words/en";
 import { ja } from "../src/words/ja";
 import { signIn, token } from "./aion";
@@ -11,12 +12,16 @@ const NAME = "surface-inspection-of-the-second-press-line";
 const REASON = `its handler failed 5 times; last error: ${"com.example.inspection.".repeat(4)}SurfaceException: division by zero at ratio (checker.py:5), from handle (checker.py:15)`;
 const TRACE = `${REASON}\n\tat ${"com.example.inspection.".repeat(6)}Checker.handle(Checker.java:15)`;
 const FLOW = "019a0b1c-2d3e-7f40-8a51-b62c73d84e95";
+const ENDING_FLOW = "019a0b1c-2d3e-7f40-8a51-b62c73d84e96";
+const WINDOW = `${NAME}-sum`;
 const ORIGINAL = readFileSync("e2e/services.yml", "utf8");
 const WITH_LONG_NAMES = `${ORIGINAL}
   ${NAME}:
     startup: yes
     command: [sh, -c, 'echo ${"com.example.inspection.".repeat(8)}; exec sleep 600']
     nextService: {rejected-by-the-inspection: [{name: recorder}]}
+  ${WINDOW}:
+    readyMade: {window: {every: 1h, fields: {kn: [sum]}}}
 `;
 
 /** The views, each with an element that shows that it has loaded. */
@@ -44,7 +49,18 @@ const VIEWS = {
   "#fleet": "main",
   "#rollout": "main",
   "#file": ".cm-line",
+  [`#machine/${NAME}/${NAME}?machine`]: ".tags",
+  [`#trend?service=${NAME}&field=${NAME}&thing=${NAME}&by=machine`]: ".trend[aria-busy=false]",
+  [`#flow/${ENDING_FLOW}`]: ".flow-end a",
 };
+
+/** The views that have no fixed address: the page to start from, the elements to click, and an element of the view. */
+const OPENED_VIEWS = (words: typeof en): [string, string[], string][] => [
+  ["#logs", ["li.pick a.what"], "li.pick.open"],
+  ["#logs", ["li.pick a.what", ".pick.open .context a"], "main.logs .line"],
+  ["#file", [".revisions li:nth-child(2) a"], `text=${words.file.revisionHelp}`],
+  ["#service/recorder", [`.panel button:text-is("${words.restart}")`], ".panel .sure"],
+];
 
 async function put(request: APIRequestContext, data: string) {
   const answer = await request.put("./api/file", { headers: { Authorization: `Bearer ${token()}`, "Content-Type": "application/yaml" }, data });
@@ -59,7 +75,7 @@ async function stubFailures(page: Page) {
   const at = new Date().toISOString();
   // Nine of the dead letters belong to the flow.
   const dead = Array.from({ length: 1_000 }, (_, index) => ({
-    ...{ id: `${index}`, queue: "dead", reason: REASON, at, service: NAME, number: 1, from: "", bytes: 2, text: "" },
+    ...{ id: `${index}`, queue: "dead", reason: REASON, cause: "late", at, service: NAME, number: 1, from: "", bytes: 2, text: "" },
     trail: { id: `${index}`, flow: index < 9 ? FLOW : "other" },
   }));
   await page.route("**/api/dead?*", (route) => route.fulfill({ json: route.request().url().endsWith("queue=unrouted") ? [] : dead }));
@@ -68,6 +84,14 @@ async function stubFailures(page: Page) {
     const health = (await (await route.fetch()).json()) as { troubles: unknown[] };
     await route.fulfill({ json: { ...health, troubles: [...health.troubles, { code: "dead", worker: "", subject: NAME, text: REASON, reason: REASON, since: at, figures: { count: 1_000 } }] } });
   });
+  const hop = { flow: ENDING_FLOW, number: 1, toDevice: "", sent: at, entered: null, left: null, hopMs: null, workMs: null, metadata: {}, files: 0 };
+  const hops = [{ ...hop, id: "a", parents: [], service: "(by hand)", key: "default" }, { ...hop, id: "b", parents: ["a"], service: WINDOW, key: "" }];
+  await page.route(`**/api/trace/${ENDING_FLOW}`, (route) => route.fulfill({ json: { flow: ENDING_FLOW, complete: true, hops } }));
+  const difference = { subject: REASON, earlier: NAME, count: 1_000, first: at, example: TRACE };
+  const tried = { name: NAME, finished: 1_000, wouldFinish: 2_000, gaveUpBefore: 0, notCompared: 0, tookMicros: 0, wouldTakeMicros: 0, timeline: [] };
+  const ran = [{ ...tried, differences: [{ ...difference, type: "KEY", subject: NAME }], givenUp: [{ ...difference, type: "GIVEN_UP" }] }];
+  const result = { kanban: 1_000, leftOut: 0, from: at, to: at, tookMillis: 1, differs: true, ran, watched: [], untried: [{ name: NAME, reason: "SHORT_SPAN" }] };
+  await page.route("**/api/file/trial?*", (route) => route.fulfill({ body: `${JSON.stringify({ result })}\n` }));
   await page.route("**/api/picks", async (route) => route.fulfill({ body: (await (await route.fetch()).text()).replaceAll("label-reader", NAME).replaceAll("no such file", REASON) }));
   await page.route("**/api/board/alarms?*", (route) => route.fulfill({ json: [{ service: NAME, number: 1, state: "raised", text: REASON, since: at, by: { machine: NAME } }] }));
 }
@@ -126,9 +150,38 @@ for (const locale of ["en", "ja"]) {
           expect.soft(await page.evaluate(layoutProblems), address).toEqual([]);
         }
       });
+
+      test("so does every view that opens from another", async ({ page }) => {
+        const words = locale === "ja" ? ja : en;
+        const check = async (loaded: string) => {
+          await expect(page.locator(loaded).first()).toBeVisible();
+          expect.soft(await page.evaluate(layoutProblems), loaded).toEqual([]);
+        };
+        await signIn(page);
+        await stubFailures(page);
+        for (const [address, clicks, loaded] of OPENED_VIEWS(words)) {
+          await page.goto(`./${address}`);
+          for (const target of clicks) await page.locator(target).first().click();
+          await check(loaded);
+        }
+        await page.goto("./#file");
+        await page.getByRole("textbox", { name: "services.yml" }).press("Control+End");
+        await page.keyboard.insertText("\n    scale: 2");
+        await page.getByRole("button", { name: words.trial.tryIt, exact: true }).click();
+        await check("table.tried");
+        await page.route("**/api/session", (route) => route.fulfill({ json: { here: false, name: "", role: "", csrf: "", obstacle: "", providers: [] } }));
+        await page.reload();
+        await check("main.sign-in");
+      });
     });
   }
 }
+
+test("every page has a view here", () => {
+  const routes = /type Route =[^]*?\n\n/.exec(readFileSync("src/view/route.ts", "utf8"))?.[0] ?? "";
+  const pages = [...routes.matchAll(/page: "([a-z-]+)"/g)].map(([, name]) => name);
+  expect(new Set(Object.keys(VIEWS).map((address) => parseRoute(address).page))).toEqual(new Set(pages));
+});
 
 test("a count stays on one line, and the zoom buttons stay below the graph", async ({ page }) => {
   await stubFailures(page);

@@ -45,7 +45,9 @@ class WindowRuleTest {
         RuleBench bench = new RuleBench(SUM).live(10_500, "{v: 1}").old(9_900, "{v: 2}");
 
         assertThat(bench.live(11_000, "{v: 4}").take("v.sum")).containsExactly(2L);
-        assertThatThrownBy(() -> bench.old(9_950, "{v: 8}")).hasMessageContaining("the kanban is late");
+        assertThatThrownBy(() -> bench.old(9_950, "{v: 8}"))
+                .hasMessageContaining("the kanban is late")
+                .hasFieldOrPropertyWithValue("code", "late");
         assertThat(bench.until(30_000).take("v.sum")).containsExactly(5L);
     }
 
