@@ -292,6 +292,10 @@ class Device:
         properties = self._next("dead")[1]
         return properties.message_id, properties.headers["aion-dead-reason"]
 
+    def take_dead_cause(self):
+        """Returns the code that the next dead-lettered kanban records as its cause."""
+        return self._next("dead")[1].headers.get("aion-dead-cause")
+
     def await_handled(self, id):
         """Waits until the microservice has delivered this kanban, and therefore all earlier ones."""
         body = b""

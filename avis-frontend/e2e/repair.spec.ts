@@ -24,7 +24,7 @@ microservices:
   too-hard:
     readyMade: {alarm: {when: kn > 100}}
 pages:
-  wall: {port: ${screenPort}, access: open, show: [{alarms: [too-hard]}, {button: Test, to: too-hard, metadata: {kn: ERR}}]}
+  wall: {port: ${screenPort}, access: open, show: [{alarms: [too-hard]}, {button: Test, send: {too-hard: {kn: ERR}}}]}
 `;
 
 test.beforeAll(async () => {

@@ -179,6 +179,9 @@ def test_connector_writes_only_what_the_settings_allow(device, plc, proxy):
     for _ in refused:
         id, reason = device.take_dead()
         assert reasons[id] in reason
+    for cause, metadata in {"invalid-value": {"speed": 1501}, "no-target": {"kept": 1}, "rejected": {"absent": 1}}.items():
+        device.put(metadata)
+        assert device.take_dead_cause() == cause
     assert registers(plc, 10, 10) == [0] * 10
     device.await_handled(device.put({"speed": -10, "heat": 21.3, "gain": 1, "name": "ABC", "on": True, "kept": 1}))
     # -10, 21.3 / 0.1, the float 1.0 and "ABC". `kept` is read-only, and stays 0.
