@@ -98,7 +98,7 @@ export interface PagesMachine { by: string; service: string; thing: string }
 export interface PagesPageLink { host: string; port: number; scheme: string; title: string }
 export interface PagesPlant { machines: PagesMachine[]; pages: PagesPageLink[]; timeZone: string }
 export interface PagesSilentThing { at: string; field: string; name: string }
-export interface Parked { at: string | null; bytes: number; from: string; id: string; kanban: Kanban | null; number: number; queue: string; reason: string; service: string; text: string; trail: Trail; virtualHost: string }
+export interface Parked { at: string | null; bytes: number; cause: string; from: string; id: string; kanban: Kanban | null; number: number; queue: string; reason: string; service: string; text: string; trail: Trail; virtualHost: string }
 export interface Person { fields: string[]; hash: string; key: string; length: number }
 export interface PickMerge { groups?: string[] | null }
 export interface PickRulesContent { faults: PickRulesLine[]; text: string }
@@ -135,7 +135,7 @@ export interface StuckQueue { flow: string; held: number; idleMs: number; kanban
 export interface SweepKept { path: string }
 export interface SweepPlan { disks: SweepPlanFullness[]; faults: string[]; files: SweepPlanLine[]; note: string; troubles: string[] }
 export interface SweepPlanFullness { folders: string[]; freeBytes: number; usedInodesPercent: number; usedPercent: number }
-export interface SweepPlanLine { bytes: number; example: string; files: number; goes: boolean; reason: string; rule: string }
+export interface SweepPlanLine { bytes: number; example: string; files: number; goes: boolean; reason: string; rule: string; verdict: string }
 export interface Swept { at: string; bytes: number; cause: "full" | "rule" | "asked"; failed: number; files: number; millis: number; troubles: string[] }
 export interface TagScanMachineTags { machine: string; now: number; tags: TagScanTagValue[] }
 export interface TagScanTagValue { at: number; field: string; quality: string; value: unknown | null }
