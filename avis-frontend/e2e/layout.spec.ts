@@ -166,7 +166,7 @@ for (const locale of ["en", "ja"]) {
         }
         await page.goto("./#file");
         await page.getByRole("textbox", { name: "services.yml" }).press("Control+End");
-        await page.keyboard.insertText("\n    scale: 2");
+        await page.keyboard.insertText("\n  another: {command: [sleep, '1']}");
         await page.getByRole("button", { name: words.trial.tryIt, exact: true }).click();
         await check("table.tried");
         await page.route("**/api/session", (route) => route.fulfill({ json: { here: false, name: "", role: "", csrf: "", obstacle: "", providers: [] } }));

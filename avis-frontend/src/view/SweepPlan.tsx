@@ -83,7 +83,7 @@ export function SweepPlan({ reloadCount, canEdit, reload }: SweepPlanProps) {
             {fault}
           </p>
         ))}
-        {plan?.note && <p className="note">{plan.note}</p>}
+        {plan?.note && <p className="note">{words.disk.note(plan.note)}</p>}
         {plan ? <PlanLines lines={toDelete} emptyText={words.disk.nothingToDelete} /> : placeholder}
       </section>
       {plan && (

@@ -59,6 +59,7 @@ export const diskInEnglish = {
   /** An older data-sweeper sends no `verdict`. */
   verdict: (_verdict: string, reason: string) => reason.charAt(0).toUpperCase() + reason.slice(1),
   ruleName: (name: string) => name,
+  note: (text: string) => text,
   examplePrefix: "such as",
   files: (count: string) => (count === "1" ? "1 file" : `${count} files`),
   deleteNow: "Delete now",
@@ -112,6 +113,7 @@ export const diskInJapanese: typeof diskInEnglish = {
   scanning: "すべてのファイルを確認しています。",
   verdict: (verdict, reason) => (JAPANESE_VERDICTS[verdict] ?? reason) + (verdict === "USED" ? ` (詳細: ${reason})` : ""),
   ruleName: (name) => JAPANESE_RULES[name] ?? name.replace(/^line (\d+):/, "$1 行目:"),
+  note: (text) => `使用中かどうか確認できないファイルは、削除せずに残します。詳細: ${text}`,
   examplePrefix: "例:",
   files: (count) => `${count} ファイル`,
   deleteNow: "今すぐ削除",
