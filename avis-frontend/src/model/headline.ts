@@ -134,7 +134,7 @@ function describeAlert(trouble: DeviceTrouble, similarAlerts: readonly DeviceTro
     case "down":
       return serviceHeadline("bad", affectsOnlySome ? words.partlyDown(subject, affected, instances, waiting) : words.down(subject, otherCount, waiting));
     case "cant-judge":
-      return serviceHeadline("bad", words.health.cantJudge(subject));
+      return serviceHeadline("bad", fallback);
     case "crashing":
       return serviceHeadline("warn", words.keepsCrashing(subject, otherCount, waiting));
     case "stuck":

@@ -114,8 +114,7 @@ function targetsOf({ service, key, toDevice }: Hop, services: readonly Service[]
 }
 
 /** Returns one receipt of each service that handled a kanban, and sent no output for it in this flow. */
-export function endsOf({ steps }: Timeline): Hop[] {
-  const hops = steps.map(({ hop }) => hop);
+export function endsOf(hops: readonly Hop[]): Hop[] {
   const receipts = hops.filter(({ key, service, parents }) => !key && parents.length > 0 && !hops.some((other) => other.key && other.service === service && other.parents[0] === parents[0]));
   return [...new Map(receipts.map((receipt) => [receipt.service, receipt])).values()];
 }

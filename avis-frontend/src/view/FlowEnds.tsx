@@ -11,7 +11,7 @@ import { kanbanSearchUrl, workerUrl } from "./route";
  */
 export function FlowEnds({ timeline, services, devices }: { timeline: Timeline; services: readonly Service[]; devices: readonly DeviceServices[] | undefined }) {
   const words = useWords();
-  return endsOf(timeline).map(({ id, service, sent, device = "" }) => {
+  return endsOf(timeline.steps.map(({ hop }) => hop)).map(({ id, service, sent, device = "" }) => {
     const kind = (devices ? mergeFleetServices(devices) : services).find(({ name }) => name === service)?.readyMade;
     const results = kanbanSearchUrl({ service, from: sent ?? "", text: "", key: "", to: "" });
     return (

@@ -113,7 +113,7 @@ export const diskInJapanese: typeof diskInEnglish = {
   scanning: "すべてのファイルを確認しています。",
   verdict: (verdict, reason) => (JAPANESE_VERDICTS[verdict] ?? reason) + (verdict === "USED" ? ` (詳細: ${reason})` : ""),
   ruleName: (name) => JAPANESE_RULES[name] ?? name.replace(/^line (\d+):/, "$1 行目:"),
-  note: (text) => `使用中かどうか確認できないファイルは、削除せずに残します。詳細: ${text}`,
+  note: (text) => `安全のため、一部のファイルの削除を見合わせています。詳細: ${text}`,
   examplePrefix: "例:",
   files: (count) => `${count} ファイル`,
   deleteNow: "今すぐ削除",

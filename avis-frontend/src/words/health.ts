@@ -2,6 +2,7 @@ import { japaneseAdvice, japaneseAlert, japaneseDetail, type HealthAlert } from 
 
 /** Headlines for the health alerts whose text contains no counts, keyed by alert code. */
 const HEADLINES: Partial<Record<string, (subject: string) => string>> = {
+  "cant-judge": (subject) => `${subject} can't evaluate its input.`,
   "read-only": () => "The disk is read-only.",
   unknown: (subject) => (subject ? `${subject} is not responding.` : "AION's health is not known."),
   "refused-file": () => "services.yml was refused.",
@@ -23,7 +24,6 @@ export const healthInEnglish = {
   heading: ({ code, subject, text }: HealthAlert) => HEADLINES[code]?.(subject) ?? (SENTENCES.has(code) ? `${text}.` : text),
   detail: ({ reason = "" }: HealthAlert) => reason,
   advice: ({ cure = "" }: HealthAlert) => cure,
-  cantJudge: (rule: string) => `${rule} can't evaluate its input.`,
   writes: "Disk writes",
   writesPerDay: (gigabytes: string, disk: string, isFlashCard: boolean) => `${gigabytes} GB a day to ${disk}${isFlashCard ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
   writesNotYetKnown: "Disk write figures are available one minute after AION starts.",
@@ -42,7 +42,6 @@ export const healthInJapanese: typeof healthInEnglish = {
   heading: ({ code, subject, figures }) => japaneseAlert(code, subject, figures),
   detail: japaneseDetail,
   advice: japaneseAdvice,
-  cantJudge: (rule) => japaneseAlert("cant-judge", rule),
   writes: "ディスクへの書き込み",
   writesPerDay: (gigabytes, disk, isFlashCard) => `${disk}${isFlashCard ? " (SD カードまたは eMMC)" : ""} に 1 日あたり ${gigabytes} GB (直近 1 時間から換算)。`,
   writesNotYetKnown: "起動の 1 分後に表示されます。",

@@ -22,9 +22,6 @@ const timeLeft = (hours: number) => (hours >= 2 ? `${whole(hours)} 時間` : `${
 const about = (figure: number | undefined, phrase: (value: number) => string) => (figure === undefined ? "" : phrase(figure));
 const kanbanCount = (count: number | undefined) => about(count, (value) => ` ${whole(value)} 件`);
 
-/** Stands for the subject of an alert that has none. */
-const WHOLE_DEVICE = "AION";
-
 const SEE_SERVICE = "パイプラインでこのサービスを開き、原因を確認してください。";
 const SEE_DEAD_LETTERS = "「処理不能」のページで理由を確認し、再送するか削除してください。";
 const FREE_QUEUE = "このサービスを復旧するか、ディスクの空きを増やしてください。";
@@ -45,11 +42,11 @@ export const JAPANESE_ALERTS: Readonly<Record<string, readonly [title: Title, ad
   "no-routes": [(name) => `${name}が新しい経路を待っています`, "原因を取り除くか、aionctl rollback で services.yml を元に戻してください。"],
   disk: [(_, { percent }) => `ディスクの使用率が${about(percent, (value) => ` ${whole(value)} % から`)}下がりません`, SEE_DISK],
   behind: [(name) => `${name}の処理が遅れています`, "処理を軽くするか、送る件数を減らしてください。"],
-  unknown: [(name) => (name === `${WHOLE_DEVICE} ` ? `${name}の状態は不明です` : `${name}が応答しません`), "動作しているかを確認し、ログを調べてください。"],
+  unknown: [(name) => (name === "AION " ? `${name}の状態は不明です` : `${name}が応答しません`), "動作しているかを確認し、ログを調べてください。"],
   drops: [(name, { count }) => `${name}のバッファーが満杯のため、古いかんばんを${kanbanCount(count)}削除しました`, FREE_QUEUE],
   "no-replica": [(name) => `${name}にレプリカがありません`, "フェイルオーバーすると、積算値やアラームの最新の状態が失われます。レプリカを起動してください。意図して外した場合は、AION を再起動してください。"],
   "disk-low": [() => "ディスクの空きがわずかです", "すぐに空きを増やしてください。"],
-  spill: [(name, { count, hours = Infinity }) => `${name}宛てのかんばんが${kanbanCount(count)}ディスクにたまっています${hours > 0 && hours < 72 ? ` (満杯まで約 ${timeLeft(hours)})` : ""}`, "バッファーが満杯になる前に、宛先を復旧してください。"],
+  spill: [(name, { hours = Infinity }) => `${name}宛てのかんばんがディスクにたまっています${hours > 0 && hours < 72 ? ` (満杯まで約 ${timeLeft(hours)})` : ""}`, "バッファーが満杯になる前に、宛先を復旧してください。"],
   away: [() => "ワーカーと通信できません", "電源とネットワークを確認してください。"],
   "no-part": [() => "ワーカーにマスターの設定が適用されていません", "「ワーカー」のページで理由を確認してください。"],
   "refused-file": [() => "services.yml にエラーがあり、適用されませんでした", "services.yml を修正してください。それまでは、最後の正しいファイルで動作します。"],
@@ -82,7 +79,7 @@ const entryOf = (code: string) => JAPANESE_ALERTS[code] ?? JAPANESE_ALERTS.other
 
 /** Returns the Japanese sentence for an alert, without a full stop. `more` counts further subjects with the same alert. */
 export function japaneseAlert(code: string, subject = "", figures: HealthAlert["figures"] = {}, more = 0): string {
-  const name = subject.replace(/^\w+(?= )/, (kind) => SUBJECT_KINDS[kind] ?? kind) || WHOLE_DEVICE;
+  const name = subject.replace(/^\w+(?= )/, (kind) => SUBJECT_KINDS[kind] ?? kind) || "AION";
   return entryOf(code)?.[0](more > 0 ? `${name} ほか ${more} 件` : `${name} `, figures) ?? "";
 }
 

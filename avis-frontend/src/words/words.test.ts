@@ -49,7 +49,7 @@ describe("a health alert in Japanese", () => {
 
   it("is built from its code and figures", () => {
     expect(heading("down", "press", { affected: 1, instances: 3 })).toBe("press の 3 個中 1 個が停止しています");
-    expect(heading("spill", "device hall-2", { count: 12_000, hours: 5.2 })).toBe("デバイス hall-2 宛てのかんばんが 12,000 件ディスクにたまっています (満杯まで約 5 時間)");
+    expect(heading("spill", "device hall-2", { hours: 5.2 })).toBe("デバイス hall-2 宛てのかんばんがディスクにたまっています (満杯まで約 5 時間)");
     expect(heading("disk", "", { percent: 93 })).toBe("ディスクの使用率が 93 % から下がりません");
   });
 

@@ -21,7 +21,7 @@ import java.util.Objects;
  *     worst one, the count of {@code affected} ones, and the total of {@code instances}. One about a cycle has
  *     {@code onTime} and {@code goal}, in percent. One about a disk has {@code percent} or {@code hours}, and one about
  *     the log has {@code seconds}. One about a node counts the {@code affected} services that wait for its fencing.
- *     One about dead letters, a disk buffer or dropped kanban has their {@code count}
+ *     One about dead letters or dropped kanban has their {@code count}
  */
 public record DeviceTrouble(
         String code,

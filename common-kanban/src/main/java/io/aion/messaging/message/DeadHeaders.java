@@ -75,8 +75,7 @@ public final class DeadHeaders {
 
     /** Returns the properties with the header {@link #CAUSE}, unless the cause is empty. */
     public static AMQP.BasicProperties withCause(AMQP.BasicProperties properties, String cause) {
-        Map<String, Object> headers =
-                new LinkedHashMap<>(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
+        var headers = new LinkedHashMap<>(Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
         headers.put(CAUSE, cause);
         return cause.isEmpty()
                 ? properties

@@ -9,7 +9,6 @@ import io.aion.spring.SpillFile.DroppedKanban;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +49,7 @@ final class DiskSpaceTroubles {
             if (spill.ended() instanceof Instant ended && spill.dropped() instanceof DroppedKanban dropped) {
                 alerts.add(PipelineTrouble.DROPPED
                         .createAlert(spill.receiver(), dropped.describe())
-                        .withFigures(figuresOf(dropped))
+                        .withFigures(Map.of("count", (double) dropped.kanban()))
                         .withStart(ended.toString()));
             }
         }
@@ -81,8 +80,6 @@ final class DiskSpaceTroubles {
                 .map(SpillStatus::since)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-        Map<String, Double> figures = new HashMap<>(Map.of("count", (double) kanbanCount));
-        hoursLeft.ifPresent(hours -> figures.put("hours", hours));
         List<DeviceTrouble> alerts = new ArrayList<>();
         alerts.add(PipelineTrouble.SPILL
                 .createAlert(
@@ -91,7 +88,7 @@ final class DiskSpaceTroubles {
                                 + hoursLeft
                                         .map(hours -> "; " + describeTimeLeft(hours))
                                         .orElse(""))
-                .withFigures(figures)
+                .withFigures(hoursLeft.map(hours -> Map.of("hours", hours)).orElse(Map.of()))
                 .withStart(since.toString()));
         spills.stream()
                 .map(SpillStatus::dropped)
@@ -99,12 +96,8 @@ final class DiskSpaceTroubles {
                 .reduce(DroppedKanban::plus)
                 .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS
                         .createAlert(receiver, dropped.describe())
-                        .withFigures(figuresOf(dropped))));
+                        .withFigures(Map.of("count", (double) dropped.kanban()))));
         return alerts;
-    }
-
-    private static Map<String, Double> figuresOf(DroppedKanban dropped) {
-        return Map.of("count", (double) dropped.kanban());
     }
 
     private static String describeTimeLeft(double hours) {
