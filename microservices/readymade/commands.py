@@ -19,7 +19,6 @@ from aion.window import REMEMBERED
 
 from readymade.incoming import sync
 
-
 Cause = Literal["expired", "superseded", "no-target", "invalid-value", "rejected", "unconfirmed", "busy", "not-recorded"]
 
 
