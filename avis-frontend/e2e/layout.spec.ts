@@ -165,8 +165,8 @@ for (const locale of ["en", "ja"]) {
           await check(loaded);
         }
         await page.goto("./#file");
-        await page.getByRole("textbox", { name: "services.yml" }).press("Control+End");
-        await page.keyboard.insertText("\n  another: {command: [sleep, '1']}");
+        await page.getByRole("textbox", { name: "services.yml" }).press("ControlOrMeta+a");
+        await page.keyboard.insertText("microservices: {recorder: {always: yes, command: [sleep, '600']}}");
         await page.getByRole("button", { name: words.trial.tryIt, exact: true }).click();
         await check("table.tried");
         await page.route("**/api/session", (route) => route.fulfill({ json: { here: false, name: "", role: "", csrf: "", obstacle: "", providers: [] } }));
