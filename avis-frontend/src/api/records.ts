@@ -135,7 +135,7 @@ export type LogPick = View<Api.PickView, "id" | "group" | "service" | "number" |
 
 /** The reason why AION picked a group of log lines. */
 export type PickReason = View<Api.PickViewWhy, "code", {
-  values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string };
+  values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string; trouble?: string; subject?: string };
 }>;
 
 /** The picks of a time range. `lines` is the total number of log lines, and `other` is the number that belong to no pick. */
@@ -171,6 +171,8 @@ export type ParkedQueue = "dead" | "unrouted";
 
 /** A dead letter: a kanban that failed or matched no route. */
 export type Parked = View<Api.Parked, "id" | "queue" | "reason" | "from" | "service" | "number" | "at" | "bytes" | "text", {
+  /** The code that a rule or connector has recorded, or empty. Older workers omit this field. */
+  cause?: string;
   trail: { id: string; flow: string; service: string };
   kanban: { metadata: Record<string, unknown>; fileList: string[] } | null;
 }> & {

@@ -11,6 +11,7 @@ import { CallButton } from "./CallButton";
 import { StaleDataNotice } from "./StaleDataNotice";
 import { StackTrace } from "./StackTrace";
 import { ParkedReasons } from "./ParkedReasons";
+import { isFutile, RefusalAdvice } from "./RefusalAdvice";
 import { flowUrl, KANBAN_URL, PICKS_URL } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
@@ -159,6 +160,7 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
     <li>
       <div className="facts">
         <CauseText text={reason} isSecondary={false} />
+        <RefusalAdvice parked={parked} />
         <p className="quiet">
           {[at && words.format.dateTime(Date.parse(at)), service ? `${service} ${number || ""}`.trim() : escapeHidden(from), words.format.bytes(bytes)]
             .filter(Boolean)
@@ -175,7 +177,7 @@ function ParkedEntry({ parked, canEdit, onRemoved }: { parked: Parked; canEdit: 
       </div>
       {canEdit && (
         <p className="act">
-          <CallButton primary call={runAction(api.resendParked, words.resent)} onDone={() => {}}>
+          <CallButton primary disabled={isFutile(parked)} call={runAction(api.resendParked, words.resent)} onDone={() => {}}>
             {words.resend}
           </CallButton>
           <ConfirmButton call={runAction(api.dropParked, "")} onDone={() => {}} question={words.confirmDrop} cancelLabel={words.keep}>

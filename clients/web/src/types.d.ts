@@ -206,13 +206,15 @@ export interface Show {
   /** Set only for a `brief` listener in a flood: the number of unacknowledged, unshelved alarms that the things' lists omit. */
   omittedUnseen?: number;
   /** The rules that currently can't be evaluated. While there are any, an empty `alarms` does not mean that all is well. */
-  blind?: { service: string; reason: string }[];
+  blind?: { service: string; reason: string; cause: string }[];
   /** The coverage of each rule with `limits`. An empty `alarms` says nothing about a limit that is not being checked. */
   coverage?: ShowCoverage[];
   /** The microservices behind the shown values and alarms that are down, or can't reach a source. Undefined while AION does not know. */
   unreachable?: string[];
   /** The health alerts that concern the page's microservices or the whole device, as short English texts, most severe first. */
   troubles?: string[];
+  /** The same alerts with their codes and figures, for a page that words them itself. */
+  health?: { code: string; subject: string; text: string; figures: Record<string, number> }[];
   /** Whether the user is signed in as an operator, who may call `shelve` and `forget`. */
   operator?: boolean;
   /** Whether the user is signed in with the role screen or operator, and so may shelve alarms. */
@@ -340,6 +342,8 @@ export interface ShowWrite {
   at: number;
   /** Why it was refused. */
   reason: string;
+  /** The `aion-dead-cause` of the refusal, such as `expired`, or empty. */
+  cause: string;
 }
 
 export interface ShowAlarm {

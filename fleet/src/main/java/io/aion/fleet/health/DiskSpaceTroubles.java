@@ -49,6 +49,7 @@ final class DiskSpaceTroubles {
             if (spill.ended() instanceof Instant ended && spill.dropped() instanceof DroppedKanban dropped) {
                 alerts.add(PipelineTrouble.DROPPED
                         .createAlert(spill.receiver(), dropped.describe())
+                        .withFigures(Map.of("count", (double) dropped.kanban()))
                         .withStart(ended.toString()));
             }
         }
@@ -93,7 +94,9 @@ final class DiskSpaceTroubles {
                 .map(SpillStatus::dropped)
                 .filter(Objects::nonNull)
                 .reduce(DroppedKanban::plus)
-                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS.createAlert(receiver, dropped.describe())));
+                .ifPresent(dropped -> alerts.add(PipelineTrouble.DROPS
+                        .createAlert(receiver, dropped.describe())
+                        .withFigures(Map.of("count", (double) dropped.kanban()))));
         return alerts;
     }
 

@@ -51,6 +51,7 @@ record ParkedReader(UnaryOperator<String> masker, Supplier<ServicesFile> service
                 queue.virtualHost(),
                 queue.name(),
                 masker.apply(reason.isEmpty() ? decodeError : reason),
+                TrailHeaders.stringValue(properties, DeadHeaders.CAUSE),
                 isUnrouted ? envelope.getExchange() + " " + envelope.getRoutingKey() : failure.queue(),
                 failure.service(),
                 failure.number(),
