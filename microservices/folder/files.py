@@ -2,16 +2,18 @@
 
 import contextlib
 import fnmatch
+import functools
 import hashlib
 import os
 import re
 import stat
-import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from typing import IO, NamedTuple
 
 TEMPORARY_NAMES = (".*", "~$*", "*.tmp", "*.part", "*.crdownload", "*.filepart")  # patterns of files that are still being written
+MAX_NAME_BYTES = 255  # Linux's limit for a file name
+_HIDDEN_PREFIX = re.compile(rb"(?<![^/])\.aion-sent-[0-9a-f]{12}-(?=[^/]+$)")
 CHUNK_SIZE = 1 << 20  # bytes that are read at a time
 
 
@@ -28,36 +30,56 @@ class Version(NamedTuple):
 
     @property
     def display_name(self) -> str:
-        """The name with \\xNN for each byte that is not UTF-8."""
-        return self.name.decode(errors="backslashreplace")
+        """The name that the writer gave the file, with \\xNN for each byte that is not UTF-8."""
+        return original_name(self.name).decode(errors="backslashreplace")
+
+    @property
+    def hidden_name(self) -> bytes:
+        """The name under which this version waits for its deletion. It is unique, because a writer may use the same name again."""
+        folder, name = os.path.split(self.name)
+        prefix = f".aion-sent-{hashlib.sha256(repr(self).encode()).hexdigest()[:12]}-"
+        return os.path.join(folder, (prefix.encode() + name)[:MAX_NAME_BYTES])
 
 
-def scan_versions(root: Path, pattern: str, subfolders: bool, excluded: Path, errors: list[OSError]) -> Iterator[Version]:
-    """Yields the versions of the files that match `pattern`. Appends access failures to `errors`.
+def original_name(name: bytes) -> bytes:
+    """Reverses `Version.hidden_name`. Returns any other name unchanged."""
+    return _HIDDEN_PREFIX.sub(b"", name)
 
-    Skips temporary files, hidden files and folders, and the subfolder `excluded`.
-    """
-    for folder, children, names in os.walk(root, onerror=errors.append):
-        children[:] = [name for name in children if subfolders and not name.startswith(".") and Path(folder, name) != excluded]
-        for name in names:
-            if fnmatch.fnmatchcase(name.lower(), pattern.lower()) and not any(
-                fnmatch.fnmatchcase(name.lower(), temporary) for temporary in TEMPORARY_NAMES
-            ):
+
+def matches(name: bytes, pattern: str) -> bool:
+    """Returns whether the file's name matches the pattern, and is neither hidden nor temporary."""
+    text = os.fsdecode(os.path.basename(name)).lower()
+    return fnmatch.fnmatchcase(text, pattern.lower()) and not any(fnmatch.fnmatchcase(text, temporary) for temporary in TEMPORARY_NAMES)
+
+
+class Folder(NamedTuple):
+    """The watched folder. Hidden subfolders and the subfolder `excluded` are skipped."""
+
+    root: Path
+    subfolders: bool
+    excluded: Path
+
+    def scan(self, is_wanted: Callable[[bytes], bool], errors: list[OSError]) -> Iterator[Version]:
+        """Yields the versions of the files whose names are wanted. Appends access failures to `errors`."""
+        for folder, children, names in os.walk(self.root, onerror=errors.append):
+            children[:] = [name for name in children if self.subfolders and not name.startswith(".") and Path(folder, name) != self.excluded]
+            prefix = os.path.join(folder, "").removeprefix(os.path.join(self.root, ""))
+            for name in filter(is_wanted, (os.fsencode(prefix + name) for name in names)):
                 try:
-                    if current := version_of(root, Path(folder, name)):
+                    if current := self.version_of(name):
                         yield current
                 except OSError as error:
                     errors.append(error)
 
+    def path(self, name: bytes) -> Path:
+        return self.root / os.fsdecode(name)
 
-def version_of(root: Path, file: Path) -> Version | None:
-    """Returns the file's current version, or None if it is missing or not a regular file."""
-    try:
-        status = file.lstat()
-    except FileNotFoundError:
+    def version_of(self, name: bytes) -> Version | None:
+        """Returns the file's current version, or None if it is missing or not a regular file."""
+        with contextlib.suppress(FileNotFoundError):
+            if stat.S_ISREG((status := self.path(name).lstat()).st_mode):
+                return Version(_clamp(status.st_mtime_ns), name, status.st_size, _clamp(status.st_ctime_ns))
         return None
-    name = os.fsencode(file.relative_to(root))
-    return Version(_clamp(status.st_mtime_ns), name, status.st_size, _clamp(status.st_ctime_ns)) if stat.S_ISREG(status.st_mode) else None
 
 
 def _clamp(nanoseconds: int) -> int:
@@ -70,12 +92,20 @@ def open_safely(file: Path) -> IO[bytes]:
     return open(os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb")
 
 
-def digest(file: Path, size: int = sys.maxsize) -> bytes:
+def digest(file: Path, size: int) -> bytes:
     """Returns the SHA-256 digest of the file's first `size` bytes."""
-    sha = hashlib.sha256()
-    for chunk in chunks(file, 0, size):
-        sha.update(chunk)
-    return sha.digest()
+    return digests(file, [size])[size]
+
+
+def digests(file: Path, sizes: Iterable[int]) -> dict[int, bytes]:
+    """Returns the `digest` for each size. Opens the file only once, so that a rotation can't mix two files."""
+    sha, found = hashlib.sha256(), {}
+    with open_safely(file) as content:
+        for size in sorted(sizes):
+            while chunk := content.read(min(size - content.tell(), CHUNK_SIZE)):
+                sha.update(chunk)
+            found[size] = sha.digest()
+    return found
 
 
 def chunks(file: Path, start: int, end: int) -> Iterator[bytes]:
@@ -88,17 +118,14 @@ def chunks(file: Path, start: int, end: int) -> Iterator[bytes]:
 
 def has_line_break_at(file: Path, position: int) -> bool:
     """Returns whether there is a line break directly before or at this byte position."""
-    with open_safely(file) as content:
-        content.seek(max(position - 2, 0))
-        before, after = content.read(min(position, 2)), content.read(2)
+    before, after = b"".join(chunks(file, max(position - 2, 0), position)), b"".join(chunks(file, position, position + 2))
     # In UTF-16, a line break has a zero byte next to it.
     return before.rstrip(b"\0").endswith((b"\r", b"\n")) or after.lstrip(b"\0").startswith((b"\r", b"\n"))
 
 
 def wide_encoding(file: Path) -> str:
     """Detects UTF-16 or UTF-32 and the byte order from the file's first bytes. Returns an empty string for other encodings."""
-    with open_safely(file) as content:
-        start = content.read(4)
+    start = b"".join(chunks(file, 0, 4))
     names = ("utf-32-le", "utf-32-be", "utf-16-le", "utf-16-be")
     # In the right encoding, the first character is a byte order mark or ASCII text.
     return next((name for name in names if re.match("[\ufeff\t-~]", start.decode(name, errors="replace"))), "")
@@ -107,9 +134,7 @@ def wide_encoding(file: Path) -> str:
 def unterminated_line(file: Path, size: int) -> bytes:
     """Returns the bytes after the last line break within the file's first `size` bytes. Empty if they exceed CHUNK_SIZE."""
     encoding, start = wide_encoding(file) or "ascii", max(size - CHUNK_SIZE, 0)
-    with open_safely(file) as content:
-        content.seek(start)
-        tail = content.read(size - start)
+    tail = b"".join(chunks(file, start, size))
     # Search for LF first, because splitting between CR and LF would count a line twice.
     for line_break in ("\n".encode(encoding), "\r".encode(encoding)):
         index = len(tail)
@@ -120,8 +145,11 @@ def unterminated_line(file: Path, size: int) -> bytes:
     return b"" if start else tail
 
 
-def files_being_written() -> set[Path]:
+@functools.lru_cache(maxsize=1)
+def files_being_written(_period: int) -> set[Path]:
     """Returns the files that this user's local processes have open for writing. As root, covers all users.
+
+    Scanning all processes is too slow to do for each file, so calls with the same `_period` share one result.
 
     A lease (F_SETLEASE) would reveal the same, but a network share may refuse a lease even if nobody is writing.
     """

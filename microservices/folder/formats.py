@@ -4,11 +4,12 @@ import contextlib
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import tzinfo
+from datetime import datetime, tzinfo
 from pathlib import Path
 
 import aion
 import files
+import repeated_hour
 from aion.codec import encode
 from aion.payloads import MEMBER
 from readymade import csv_values, local_time, numerals
@@ -50,20 +51,23 @@ class DetectedFormat:
 class FileRows:
     """Iterates over the line number and fields of each row. `file_format` is up to date once the iteration has finished."""
 
-    def __init__(self, file: Path, file_format: DetectedFormat, zone: tzinfo | None) -> None:
+    def __init__(self, file: Path, file_format: DetectedFormat, zone: tzinfo | None, modified: float, previous_times: Mapping[str, float]) -> None:
         """Validates `file`. Raises UnreadableFileError or OSError.
 
         If `file_format.lines` is 0, `file` holds the watched file from its start. Otherwise it holds only the lines that follow the first
-        `file_format.lines` lines.
+        `file_format.lines` lines. `modified` is the watched file's modification time, and `previous_times` has the `times` of the file that
+        was read before it.
         """
         self.file_format = file_format
         self.errors_by_line: dict[int, str] = {}
         """The error of each skipped line, keyed by line number."""
         self._file = file
-        self._zone = zone
+        self._zone, self._modified, self._previous_times = zone, modified, previous_times
+        self._folds: dict[str, Iterator[int | None]] = {}  # for each column, the folds of its times in the repeated hour
         self._lines_before = file_format.lines
         self._encoding = self._find_encoding()
-        self._rows = self._csv() if file_format.settings["format"] == "csv" else self._json_lines()
+        self._parse = self._csv if file_format.settings["format"] == "csv" else self._json_lines
+        self._rows = self._parse()
         for text in lines(file, self._encoding, MAX_LINE_CHARS):
             file_format.lines += 1
             # Appended lines may not match the encoding of the earlier ones. U+FFFD marks bytes that could not be decoded.
@@ -71,11 +75,7 @@ class FileRows:
                 self._skip_line(file_format.lines, f"line {file_format.lines} has bytes that are not valid {self._encoding}")
             elif not file_format.encoding and (not text.isascii() or self._encoding != "utf-8"):
                 file_format.encoding = files.wide_encoding(file) or self._encoding
-        if (
-            self.errors_by_line
-            and not self._lines_before
-            and file_format.lines - len(self.errors_by_line) < MIN_VALID_RATIO * len(self.errors_by_line)
-        ):
+        if not self._lines_before and file_format.lines - len(self.errors_by_line) < MIN_VALID_RATIO * len(self.errors_by_line):
             raise UnreadableFileError(self.errors_by_line[min(self.errors_by_line)])
 
     def __iter__(self) -> Iterator[Row]:
@@ -118,9 +118,8 @@ class FileRows:
 
     def _json_lines(self) -> Iterator[Row]:
         def non_empty() -> Iterator[tuple[int, str]]:
-            return (
-                numbered for numbered in enumerate(lines(self._file, self._encoding, MAX_LINE_CHARS), self._lines_before + 1) if numbered[1].strip()
-            )
+            numbered = enumerate(lines(self._file, self._encoding, MAX_LINE_CHARS), self._lines_before + 1)
+            return ((line, text) for line, text in numbered if text.strip())
 
         for line, text in non_empty():
             try:
@@ -130,13 +129,21 @@ class FileRows:
         return ((line, _parse_line(line, text)) for line, text in non_empty() if line not in self.errors_by_line)
 
     def _with_offset(self, name: str, value: object) -> object:
-        """Adds the plant's UTC offset to a local timestamp. Returns other values unchanged."""
-        if not self._zone or not isinstance(value, str) or name in self.file_format.settings.get("texts", ()):
+        """Adds the plant's UTC offset to a local timestamp. Returns other values unchanged, and also a time whose offset is unclear."""
+        if name in self.file_format.settings.get("texts", ()) or not (timestamp := self._local_time(value)):
             return value
-        if not (timestamp := local_time.parse_local(value, self._zone, self.file_format.times.get(name, 0))):
+        if (fold := next(self._folds.setdefault(name, self._read_folds(name))) if repeated_hour.shift_of(timestamp) else 0) is None:
             return value
-        self.file_format.times[name] = timestamp.timestamp()
-        return timestamp.isoformat()
+        self.file_format.times[name] = timestamp.replace(fold=fold).timestamp()
+        return timestamp.replace(fold=fold).isoformat()
+
+    def _local_time(self, value: object) -> datetime | None:
+        return local_time.parse_local(value, self._zone) if self._zone and isinstance(value, str) else None
+
+    def _read_folds(self, name: str) -> Iterator[int | None]:
+        """Reads the column a second time, ahead of the rows, because later rows may decide an offset."""
+        column = filter(None, (self._local_time(fields.get(name)) for line, fields in self._parse() if line not in self.errors_by_line))
+        yield from repeated_hour.folds(column, self.file_format.times.get(name, 0), self._modified, self._previous_times.get(name, 0))
 
 
 def is_whole_json(line: bytes) -> bool:

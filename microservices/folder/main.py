@@ -1,31 +1,33 @@
 """Starts a flow for each new file in a folder, or for each of its rows.
 
 The folder is polled, because network shares deliver no file system events. A file counts as complete once it has not changed for the
-time in the setting `settle`. With the setting `remove`, it is deleted after sending.
+time in the setting `settle`. With the setting `remove`, a sent file is moved to a hidden name and deleted later. A writer that AION
+can't see may still have it open, so the hidden file is watched like any other until then.
 
 Starting a flow means sending a first kanban (message). A `Version` is a file's name, size and timestamps at one scan. A last line without a
 line break may be half written, so `FlowStarter` can hold it back until `_release_last_lines` sends it.
 """
 
 import logging
-import os
 import time
-from collections.abc import Collection
 from pathlib import Path
 
 import files
-from files import Version
+from files import Folder, Version
 from flows import FlowStarter
 from readymade import incoming
 from readymade.encoding import UnreadableFileError, codec_of
 from readymade.retry import Backoff, TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
-from sent import SentFileStore
+from rotation import RotationTracker
+from sent import DAY_SECONDS, SentFileRecord, SentFileStore
 from settings import FolderSettings
 
 MAX_SCAN_INTERVAL = 1.0  # seconds
 INCOMPLETE_AFTER_SETTLES = 30  # how long a file may stay incomplete before it is reported, in multiples of `settle`; one minute by default
+DELETE_AFTER_SETTLES = 300  # how long a hidden file must stay unchanged before it is deleted; ten minutes by default
+OPEN_FILE_SECONDS = 60.0  # without `remove`, a whole file that stays open is sent once it has been unchanged for this time
 
 log = logging.getLogger("readymade")
 
@@ -36,28 +38,28 @@ class FolderWatcher:
     def __init__(self, service: Service, settings: FolderSettings) -> None:
         self._service = service
         self._settings = settings
-        self._root = service.here.data_path / settings["path"]
+        self._folder = Folder(service.here.data_path / settings["path"], settings["subfolders"], incoming.received_folder(service.here))
         self._settle_seconds = settings["settle"] / 1000
+        self._scan_interval = min(self._settle_seconds / 2, MAX_SCAN_INTERVAL)
         self._unchanged_since: dict[Version, float] = {}
-        self._waiting_since: dict[bytes, tuple[float, int]] = {}  # for each file: when it was first seen unsent, and its size then
+        self._waiting_since: dict[bytes, tuple[float, int]] = {}  # for each file: the start of its wait, and its size then
         # `_io_errors` holds I/O errors, which are retried. `_refusals` holds invalid files, which are skipped until they change.
         self._io_errors: dict[Version, str] = {}
         self._refusals: dict[Version, str] = {}
         # The last refusal that was logged for each file name.
         self._logged_refusals: dict[bytes, str] = {}
-        # The files that processes had open for writing at the time `_writers_scanned_at`.
-        self._files_being_written: set[Path] = set()
-        self._writers_scanned_at = 0.0
         self._store = SentFileStore(service.here.data_path / ".sent.db")
         self._flows = FlowStarter(service, settings, self._store)
+        self._follows_logs = settings["format"] != "file" and not settings["remove"]
+        self._rotation = RotationTracker(self._folder, settings, self._store)
         if not Path(settings["path"]).is_absolute():
-            self._root.mkdir(parents=True, exist_ok=True)
+            self._folder.root.mkdir(parents=True, exist_ok=True)
 
     def watch(self) -> None:
         """Polls until the process stops. A failing file is retried with backoff and does not block the others."""
         stopping = self._service.stopping
-        backoff, retry_at = Backoff(f"taking files from {self._root}", stopping), 0.0
-        while not stopping.wait(min(self._settle_seconds / 2, MAX_SCAN_INTERVAL)):
+        backoff, retry_at = Backoff(f"taking files from {self._folder.root}", stopping), 0.0
+        while not stopping.wait(self._scan_interval):
             is_retry_due = time.monotonic() >= retry_at
             if is_retry_due:
                 self._io_errors.clear()
@@ -75,8 +77,7 @@ class FolderWatcher:
             self._flows.resume()
         except OSError as error:
             errors.append(error)
-        copies = incoming.received_folder(self._service.here)
-        present = set(files.scan_versions(self._root, self._settings["pattern"], self._settings["subfolders"], copies, errors))
+        present = set(self._folder.scan(self._is_watched, errors))
         now = time.monotonic()
         # Ignore an empty listing, because an unreachable share looks like an empty folder.
         if present and not errors:
@@ -84,13 +85,16 @@ class FolderWatcher:
         self._refusals = {version: reason for version, reason in self._refusals.items() if version in present}
         waiting = {version for version in present - self._refusals.keys() if not self._is_sent(version) or self._should_remove(version)}
         self._unchanged_since = {version: self._unchanged_since.get(version, now) for version in waiting}
-        self._waiting_since = {version.name: self._waiting_since.get(version.name, (now, version.size)) for version in waiting}
-        self._logged_refusals = {
-            pending.name: self._logged_refusals[pending.name] for pending in waiting | self._refusals.keys() if pending.name in self._logged_refusals
-        }
+        self._waiting_since = {version.name: self._start_of_wait(version, now) for version in waiting}
+        pending = {version.name for version in waiting | self._refusals.keys()}
+        self._logged_refusals = {name: reason for name, reason in self._logged_refusals.items() if name in pending}
         try:
+            if self._follows_logs and (present or not errors) and not self._flows.unfinished:
+                waiting = self._follow_rotation(present, waiting, now)
+                if self._rotation.retries:
+                    return self._scan()
             if not errors:
-                self._release_last_lines({version.name for version in waiting | self._refusals.keys()}, now)
+                self._release_last_lines(pending, now)
         except OSError as error:
             errors.append(error)
         problems = [f"the folder can't be read: {one_line(error)}" for error in errors]
@@ -98,13 +102,13 @@ class FolderWatcher:
             if self._service.stopping.is_set():
                 break
             try:
-                incomplete_reason = self._incomplete_reason(version, now)
-                if not incomplete_reason:
-                    self._process_file(version)
+                if not (incomplete_reason := self._incomplete_reason(version, now)):
+                    self._process_file(version, now)
                 elif now - self._waiting_since[version.name][0] >= INCOMPLETE_AFTER_SETTLES * self._settle_seconds:
                     problems.append(f"the file {version.display_name!r} is not read yet, because {incomplete_reason}")
             except OSError as error:
-                self._io_errors[version] = f"the file {version.display_name!r} can't be copied or removed: {error.strerror}"
+                if not isinstance(error, FileNotFoundError) or self._is_unchanged(version):  # a rotation since the scan is no error
+                    self._io_errors[version] = f"the file {version.display_name!r} can't be copied or removed: {error.strerror}"
             except UnreadableFileError as cause:
                 self._refusals[version] = f"the file {version.display_name!r} was rejected: {cause}"
                 self._waiting_since[version.name] = now, version.size
@@ -113,6 +117,24 @@ class FolderWatcher:
                 self._logged_refusals[version.name] = self._refusals[version]
         return [*problems, *self._io_errors.values(), *self._logged_refusals.values()]
 
+    def _is_watched(self, name: bytes) -> bool:
+        return files.matches(name, self._settings["pattern"]) or (self._follows_logs and name in self._rotation.names) or self._is_hidden(name)
+
+    def _is_hidden(self, name: bytes) -> bool:
+        """Returns whether this connector has hidden the file. Another connector may use the same folder."""
+        return files.original_name(name) != name and self._store.get(name) is not None
+
+    def _start_of_wait(self, version: Version, now: float) -> tuple[float, int]:
+        """Restarts the wait if a log has started again, or if a file that is sent as a whole has grown, which is no trouble."""
+        since, size = self._waiting_since.get(version.name, (now, version.size))
+        return (now, version.size) if (version.size < size if self._follows_logs else version.size > size) else (since, size)
+
+    def _follow_rotation(self, present: set[Version], waiting: set[Version], now: float) -> set[Version]:
+        """Moves the records of rotated logs. Returns the files that are still waiting."""
+        is_due = any(not self._incomplete_reason(version, now) for version in waiting - self._io_errors.keys())
+        self._flows.held_since |= {record.version.name: now for record in self._rotation.follow(present, waiting, is_due) if record.rest}
+        return {version for version in waiting if self._is_watched(version.name)}
+
     def _is_sent(self, version: Version) -> bool:
         record = self._store.get(version.name)
         # `flow` is set as long as some of the file's rows are unsent.
@@ -120,54 +142,68 @@ class FolderWatcher:
 
     def _should_remove(self, version: Version) -> bool:
         # Keep empty files: a scanner creates its file before it has scanned the page.
-        return self._settings["remove"] and version.size > 0
+        return (self._settings["remove"] and version.size > 0) or self._is_hidden(version.name)
 
     def _incomplete_reason(self, version: Version, now: float) -> str:
         """Returns why the file may be incomplete, or an empty string."""
         since, size = self._waiting_since[version.name]
         # A file that keeps gaining rows never stays unchanged for the `settle` time, so count from when its change was first seen.
-        is_growing = self._settings["format"] != "file" and not self._settings["remove"] and version.size > size
-        if now - (since if is_growing else self._unchanged_since[version]) < self._settle_seconds:
+        if now - (since if self._follows_logs and version.size > size else self._unchanged_since[version]) < self._settle_seconds:
             return "it keeps changing; it must be unchanged for the 'settle' time"
-        # Without `remove`, an open file is safe to read, because the rest is picked up later as a change.
-        return "a program has it open for writing" if self._settings["remove"] and self._has_writer(self._root / os.fsdecode(version.name)) else ""
+        is_open = self._settings["remove"] and not self._is_sent(version) and self._has_writer(version.name)
+        return "a program has it open for writing" if is_open else ""
 
-    def _release_last_lines(self, changed: Collection[bytes], now: float) -> None:
+    def _release_last_lines(self, changed: set[bytes], now: float) -> None:
         """Sends held-back last lines that have waited so long that no line break is expected any more."""
         for name, since in list(self._flows.held_since.items()):
-            if (
-                now - since >= INCOMPLETE_AFTER_SETTLES * self._settle_seconds
-                and name not in changed
-                and not self._has_writer(self._root / os.fsdecode(name))
-            ):
+            if now - since >= INCOMPLETE_AFTER_SETTLES * self._settle_seconds and name not in changed and not self._has_writer(name):
                 self._flows.send_held_line(name)
 
-    def _has_writer(self, file: Path) -> bool:
-        """Returns whether a process is writing the file. Caches the scan of all processes, which is too slow to do per file."""
-        if time.monotonic() - self._writers_scanned_at > min(self._settle_seconds / 2, MAX_SCAN_INTERVAL):
-            self._files_being_written, self._writers_scanned_at = files.files_being_written(), time.monotonic()
-        return file.resolve() in self._files_being_written
+    def _has_writer(self, name: bytes) -> bool:
+        return self._folder.path(name).resolve() in files.files_being_written(int(time.monotonic() / self._scan_interval))
 
-    def _process_file(self, version: Version) -> None:
-        file, record = self._root / os.fsdecode(version.name), self._store.get(version.name)
+    def _is_unchanged(self, version: Version) -> bool:
+        return self._folder.version_of(version.name) == version
 
-        def is_unchanged() -> bool:
-            return files.version_of(self._root, file) == version
-
+    def _process_file(self, version: Version, now: float) -> None:
+        file, record, quiet_seconds = self._folder.path(version.name), self._store.get(version.name), now - self._unchanged_since[version]
         # If only the ctime differs, compare the content to distinguish a new file from one that was moved or remounted.
-        if record and record.version != version and record.version._replace(ctime_ns=version.ctime_ns) == version:
-            digest = files.digest(file)
-            # A record has no digest if an earlier release wrote it.
-            if record.digest in (digest, b""):
-                self._store.add(record._replace(version=version, digest=digest))
+        has_new_ctime = record and record.version != version and record.version._replace(ctime_ns=version.ctime_ns) == version
+        # A record has no digest if an earlier release wrote it.
+        if record and has_new_ctime and record.digest in (digest := files.digest(file, version.size), b""):
+            self._store.add(record._replace(version=version, digest=digest))
         if not self._is_sent(version):
-            self._flows.begin(file, version, is_unchanged)
+            self._send(file, version, quiet_seconds)
         if self._is_sent(version):
             del self._waiting_since[version.name]
             self._logged_refusals.pop(version.name, None)
-            if self._should_remove(version) and not self._has_writer(file) and is_unchanged():
-                file.unlink()
-                self._store.forget(version.name)
+            if self._should_remove(version) and (record := self._store.get(version.name)):
+                self._remove(file, record, quiet_seconds)
+
+    def _send(self, file: Path, version: Version, quiet_seconds: float) -> None:
+        may_be_copy = quiet_seconds < INCOMPLETE_AFTER_SETTLES * self._settle_seconds and self._rotation.is_copy_in_progress(version)
+        if self._settings["format"] == "file":
+            if quiet_seconds >= OPEN_FILE_SECONDS or not self._has_writer(version.name):
+                self._flows.begin_file(file, version, lambda: self._is_unchanged(version))
+        # A file that had settled and has changed since the scan may be another file now.
+        elif (quiet_seconds < self._settle_seconds or self._is_unchanged(version)) and not may_be_copy:
+            self._flows.begin_rows(file, version, self._rotation.digests.get(version, {}))
+
+    def _remove(self, file: Path, record: SentFileRecord, quiet_seconds: float) -> None:
+        """Hides a sent file, or deletes a hidden file that has stayed unchanged."""
+        version = record.version
+        if (original := self._store.get(files.original_name(version.name))) and original.version.hidden_name == version.name:
+            self._store.forget(original.version.name)  # the previous process ended directly after the rename
+        is_hidden, keep_seconds = self._is_hidden(version.name), min(DELETE_AFTER_SETTLES * self._settle_seconds, DAY_SECONDS)
+        if (is_hidden and quiet_seconds < keep_seconds) or self._has_writer(version.name) or not self._is_unchanged(version):
+            return
+        if is_hidden:
+            file.unlink()
+        else:
+            # The record comes first, because a hidden file without a record would be neither watched nor deleted.
+            self._store.add(record._replace(version=version._replace(name=version.hidden_name)))
+            file.rename(self._folder.path(version.hidden_name))
+        self._store.forget(version.name)
 
 
 def main() -> None:

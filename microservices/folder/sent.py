@@ -2,7 +2,7 @@
 
 import sqlite3
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
@@ -55,16 +55,22 @@ class SentFileStore:
 
     def get(self, name: bytes) -> SentFileRecord | None:
         if name not in self._cache:
-            self._cache[name] = self._find("name = ?", name)
+            row = self._database.execute(f"SELECT {COLUMNS} FROM sent WHERE name = ?", (name,)).fetchone()
+            self._cache[name] = SentFileRecord(Version(*row[:4]), *row[4:]) if row else None
         return self._cache[name]
 
-    def unfinished(self) -> SentFileRecord | None:
-        """Returns the record of the file whose rows were being sent when the previous process ended."""
-        return self._find("flow != ?", "")
+    def names(self, condition: str, *values: str) -> set[bytes]:
+        """Returns the names of the files whose records meet an SQL condition."""
+        return {row[0] for row in self._database.execute(f"SELECT name FROM sent WHERE {condition}", values)}
 
-    def names_with_held_line(self) -> list[bytes]:
-        """Returns the names of the files that have a held-back `rest`."""
-        return [row[0] for row in self._database.execute("SELECT name FROM sent WHERE length(rest)")]
+    def move(self, moves: Mapping[SentFileRecord, SentFileRecord]) -> None:
+        """Replaces each key by its value, which has another name. Uses one transaction, because a rotation shifts a chain of names."""
+        with self._database:
+            self._database.execute("BEGIN")
+            for old in moves:
+                self.forget(old.version.name)
+            for new in moves.values():
+                self.add(new)
 
     def add(self, record: SentFileRecord) -> None:
         values = (*record.version, *record[1:], _today())
@@ -85,10 +91,6 @@ class SentFileStore:
                 self._database.execute("UPDATE sent SET day = ? WHERE day IS NULL", (today,))
                 self._database.execute("DELETE FROM sent WHERE day < ?", (today - REMEMBERED_DAYS,))
             self._day = today
-
-    def _find(self, condition: str, value: bytes | str) -> SentFileRecord | None:
-        row = self._database.execute(f"SELECT {COLUMNS} FROM sent WHERE {condition}", (value,)).fetchone()
-        return SentFileRecord(Version(*row[:4]), *row[4:]) if row else None
 
 
 def _today() -> int:

@@ -7,6 +7,7 @@ once it is unchanged for `settle` milliseconds. Each file or row starts a flow: 
 import json
 import os
 import sqlite3
+import time
 from pathlib import Path
 
 import pytest
@@ -22,6 +23,10 @@ def write(file, content=b"x", modified=None):
     if modified:
         os.utime(unfinished, (modified, modified))
     unfinished.rename(file)
+
+
+def visible(folder):
+    return [name for name in os.listdir(folder) if not name.startswith(".")]
 
 
 class TestSourceContract(SourceContract):
@@ -85,7 +90,7 @@ def test_growing_file_does_not_block_others_and_is_sent_complete(device):
         until(lambda: growing.write(b"x") and not (inbox / "whole").exists())
         size = growing.tell()
     assert [device.take()["metadata"]["size"] for _ in range(2)] == [1, size]
-    until(lambda: not list(inbox.iterdir()))
+    until(lambda: not visible(inbox))
 
 
 def test_a_file_stays_while_it_cannot_be_copied(device):
@@ -111,7 +116,67 @@ def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
     with open(inbox / "scan.pdf", "r+b") as scanner:
         scanner.write(b"page")
     assert device.take()["metadata"]["size"] == 4
-    until(lambda: not list(inbox.iterdir()))
+    until(lambda: not visible(inbox))
+
+
+def test_file_is_sent_whole_although_its_writer_pauses_and_after_a_minute_if_it_stays_open(device):
+    inbox = device.data / "inbox"
+    inbox.mkdir(parents=True)
+    with open(inbox / "kept open", "wb", buffering=0) as kept_open:
+        kept_open.write(b"x")
+        with open(inbox / "call.wav", "wb", buffering=0) as recorder:
+            recorder.write(b"half")
+            write(inbox / "later")
+            device.start("folder", {"path": "inbox", "settle": 100})
+            assert device.take()["metadata"]["name"] == "later"
+            recorder.write(b" and the rest")
+        assert device.take()["metadata"]["size"] == 17
+        assert device.take()["metadata"]["name"] == "kept open"
+    assert "not read yet" not in device.log
+
+
+@pytest.mark.parametrize("remove", [False, True])
+def test_steadily_growing_file_is_no_outage(device, remove):
+    write(device.data / "inbox" / "first")
+    device.start("folder", {"path": "inbox", "settle": 100, "remove": remove})
+    device.take()
+    with open(device.data / "inbox" / "video", "wb", buffering=0) as recorder:
+        end = time.monotonic() + 5  # longer than 30 times `settle`
+        until(lambda: recorder.write(b"x") and time.monotonic() > end)
+        size = recorder.tell()
+    assert device.take()["metadata"]["size"] == size and "not read yet" not in device.log
+
+
+def test_removed_file_is_sent_again_if_an_unseen_writer_continues_and_is_deleted_later(device):
+    inbox, name, settings = device.data / "inbox", "s" * 100 + ".pdf", {"path": "inbox", "settle": 100, "remove": True}
+    write(inbox / name, b"page 1")
+    write(inbox / ".aion-sent-0123456789ab-of another connector")
+    # The second link stands for the open file of a scanner behind a share.
+    os.link(inbox / name, scanner := device.home / "scanner")
+    device.start("folder", settings)
+    assert device.take()["metadata"]["size"] == 6
+    until(lambda: not visible(inbox))
+    device.stop()
+    append(scanner, b", page 2")
+    write(inbox / name, b"next")
+    device.start("folder", settings)
+    sent = [device.take() for _ in range(2)]
+    assert {(one["metadata"]["name"], Path(one["fileList"][0]).read_bytes()) for one in sent} == {(name, b"page 1, page 2"), (name, b"next")}
+    until(lambda: os.listdir(inbox) == [".aion-sent-0123456789ab-of another connector"])
+    assert device.count("out") == 0
+
+
+def test_removed_file_gives_only_its_new_rows_if_an_unseen_writer_continues(device):
+    inbox = device.data / "inbox"
+    write(inbox / "lot.csv", b"n,mm\n1,5\n")
+    os.link(inbox / "lot.csv", gauge := device.home / "gauge")
+    device.start("folder", {"path": "inbox", "pattern": "*.csv", "settle": 100, "format": "csv", "remove": True})
+    assert device.take()["metadata"]["n"] == 1
+    until(lambda: not visible(inbox))
+    append(gauge, b"2,6\n")
+    assert device.take()["metadata"] == {"n": 2, "mm": 6, "folder": {"name": "lot.csv", "line": 3}}
+    write(inbox / "lot.csv", b"n,mm\n1,5\n3,7\n")  # a new file, which starts like the first one
+    assert [device.take()["metadata"]["n"] for _ in range(2)] == [1, 3]
 
 
 def test_old_database_format_is_read_and_new_content_is_detected_despite_equal_time_and_size(device):
@@ -154,7 +219,7 @@ def test_json_lines_keep_their_values(device):
     assert device.take()["metadata"] == {"a": 340123450000000017, "b": None, "c": "0.12345678901234567891", "folder": {"name": "good", "line": 1}}
     assert device.take()["metadata"] == {"body": [1], "folder": {"name": "good", "line": 3}}
     device.await_log("the file 'bad' was rejected: line 2 is not a single JSON value")
-    until(lambda: os.listdir(device.data / "inbox") == ["bad"])
+    until(lambda: visible(device.data / "inbox") == ["bad"])
 
 
 def test_kill_in_mid_file_loses_no_row_and_repeated_rows_keep_their_ids(device):
@@ -231,3 +296,15 @@ def test_local_times_get_the_plants_utc_offset_even_in_the_repeated_dst_hour(dev
     # On this day, 02:00 to 03:00 occurs twice. The step back to 02:15 shows that the offset has changed. The ambiguous date stays text.
     times = ["2026-10-25T02:45:00+02:00", "2026-10-25T02:15:00+01:00", "2026-10-25T02:50:00+01:00", "03/04/2026 10:00"]
     assert [device.take()["metadata"]["at"] for _ in times] == times
+
+
+def test_repeated_hour_gets_its_offsets_in_hourly_reversed_and_short_files(device, monkeypatch):
+    monkeypatch.setenv("AION_TIME_ZONE", "Europe/Berlin")
+    hourly = ["01:00:00+02:00", "02:00:00+02:00", "02:00:00+01:00", "03:00:00+01:00"]
+    halves = ["01:30:00+02:00", "02:00:00+02:00", "02:30:00+02:00", "02:00:00+01:00", "02:30:00+01:00", "03:00:00+01:00"]
+    # Nothing shows to which pass the row of the last file belongs.
+    contents = [hourly, hourly[::-1], halves, halves[::-1], *([at] for at in halves), ["02:15:00"]]
+    for number, times in enumerate(contents):
+        write(device.data / "inbox" / str(number), "".join(["at,kwh\n", *(f"2026-10-25T{at[:8]},5\n" for at in times)]).encode(), 10**9 + number)
+    device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
+    assert [[device.take()["metadata"]["at"][11:] for _ in times] for times in contents] == contents

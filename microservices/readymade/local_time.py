@@ -30,16 +30,15 @@ def format_local(text: str, zone: tzinfo | None) -> str:
     return text
 
 
-def parse_local(text: str, zone: tzinfo, previous: float) -> datetime | None:
+def parse_local(text: str, zone: tzinfo) -> datetime | None:
     """Parses a date and time without an offset. Returns None for any other text.
 
-    When daylight saving time ends, one hour occurs twice. `previous`, the preceding row's time in epoch seconds, resolves the ambiguity.
+    When daylight saving time ends, one hour occurs twice. The result is then in the first pass of that hour.
     """
     if not (match := _WITHOUT_OFFSET.fullmatch(text)):
         return None
     year, month, day = map(int, match.group(1, 2, 3) if match[1] else match.group(6, 5, 4))
     try:
-        moment = datetime(year, month, day, int(match[7]), int(match[8]), int(match[9] or 0), int((match[10] or "").ljust(6, "0")), zone)
+        return datetime(year, month, day, int(match[7]), int(match[8]), int(match[9] or 0), int((match[10] or "").ljust(6, "0")), zone)
     except ValueError:
         return None
-    return moment.replace(fold=1) if moment.timestamp() < previous else moment
