@@ -1,5 +1,6 @@
 """Publishes each kanban to an MQTT broker, and starts a flow for each message on the subscribed topics."""
 
+from concurrent.futures import Future
 from typing import Any, Literal
 
 import aion
@@ -10,16 +11,7 @@ from paho.mqtt.reasoncodes import ReasonCode
 from readymade import template, tls
 from readymade.batches import Batch
 from readymade.mqtt_bridge import MqttBridge
-from readymade.mqtt_connection import (
-    MAX_INBOUND_IN_FLIGHT,
-    MAX_WINDOW,
-    BrokerRefusalError,
-    Connection,
-    Message,
-    MqttUnreachableError,
-    Will,
-    describe_reason,
-)
+from readymade.mqtt_connection import MAX_INBOUND_IN_FLIGHT, MAX_WINDOW, BrokerRefusalError, Connection, Message, Will, describe_reason
 from readymade.repeats import Deduplicator
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
@@ -32,6 +24,9 @@ BATCH_SIZE = 2 * MAX_WINDOW  # the most kanban in a batch; above MAX_WINDOW, bec
 # MQTT reason codes.
 NOT_AUTHORIZED = 135
 PERMANENT_ERRORS = (144, 149, 153)  # topic name invalid, packet too large, payload format invalid
+# Stands for the flow of a skipped message, which must be acknowledged in its turn.
+NO_FLOW: Future[str] = Future()
+NO_FLOW.set_result("")
 
 
 def message_id(message: MQTTMessage) -> tuple[str, bool]:
@@ -54,7 +49,7 @@ class MqttConnector(MqttBridge):
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
         if self._tls and "alpn" in settings:
             self._tls.set_alpn_protocols([settings["alpn"]])
-        self._subscriptions = Subscriptions(here.data_path / ".subscriptions", settings, self._client_id)
+        self._subscriptions = Subscriptions(here.data_path, settings)
         self._deduplicator = Deduplicator()
 
     def publish(self, batch: Batch) -> None:
@@ -96,14 +91,8 @@ class MqttConnector(MqttBridge):
     def connect(self) -> Connection:
         settings = {**self._settings, "clientId": self._client_id}
         will = Will(state["topic"], state["offline"].encode(), state["retain"]) if (state := self._settings.get("will")) else None
-        try:
-            # A subscriber uses a persistent session, so that the broker queues messages while it is disconnected.
-            connection = Connection(settings, self._tls, self.on_message, clean=not settings.get("subscribe"), will=will)
-        except TryLater as failure:
-            # An unanswered CONNECT may have created an empty session that later looks resumed. Subscribe again in that case.
-            if not isinstance(failure, MqttUnreachableError | BrokerRefusalError):
-                self._subscriptions.mark_unconfirmed()
-            raise
+        # A subscriber uses a persistent session, so that the broker queues messages while it is disconnected.
+        connection = Connection(settings, self._tls, self.on_message, clean=not settings.get("subscribe"), will=will)
         if not connection.session_present:
             self._subscriptions.reset(connection.broker)
             self._deduplicator = Deduplicator()  # packet ids restart in a new session
@@ -121,7 +110,16 @@ class MqttConnector(MqttBridge):
     def subscribe(self, connection: Connection) -> None:
         self._subscriptions.synchronize(connection)
 
+    def run_deferred(self, connection: Connection) -> None:
+        self._subscriptions.save_last_messages()
+
+    def stay_connected(self) -> None:
+        super().stay_connected()
+        self._subscriptions.save_last_messages(is_last_chance=True)
+
     def handle_message(self, connection: Connection, message: MQTTMessage) -> None:
+        if self._subscriptions.is_repeated(message):
+            return self.acknowledge_after(connection, message, NO_FLOW)
         body = bytes(message.payload)
         details: dict[str, Any] = {"topic": message.topic, "retained": bool(message.retain)}
         if levels := topics.named_levels(self._settings.get("subscribe", []), message.topic):

@@ -9,6 +9,7 @@ import getpass
 import json
 import queue
 import select
+import signal
 import socket
 import subprocess
 import time
@@ -213,9 +214,60 @@ def test_connector_subscribes_even_if_it_missed_the_connack_of_a_new_session(dev
     start_subscribed(device, broker, version="3.1.1", clientId="press")
     device.stop()
     single("in/x", hostname="127.0.0.1", port=broker.proxy.port, client_id="press")  # ends the session
+    broker.publish("in/hello", "again", retain=True)
     broker.proxy.cut_after = lambda _data: not broker.proxy.cuts
     device.start("mqtt", {"url": broker.url, "subscribe": ["in/#"], "version": "3.1.1", "clientId": "press"})
-    assert device.take()["metadata"]["body"] == "hello"
+    assert device.take()["metadata"]["body"] == "again"
+
+
+@pytest.mark.parametrize("version", ["5", "3.1.1"])
+def test_filters_follow_the_settings_after_the_broker_restores_an_older_session(device, tmp_path, version):
+    port = free_port()
+    (tmp_path / "conf").write_text(
+        f"user {getpass.getuser()}\nlistener {port} 127.0.0.1\nallow_anonymous true\npersistence true\npersistence_location {tmp_path}/\n"
+    )
+    settings = {"url": f"mqtt://127.0.0.1:{port}", "version": version}
+
+    def running(stop):
+        return server([require_program("mosquitto", "mosquitto"), "-c", tmp_path / "conf"], lambda: is_listening(port), stop)
+
+    def publish(topic, text):
+        single(topic, text, qos=1, retain=True, hostname="127.0.0.1", port=port)
+
+    with running(signal.SIGTERM):  # saves the session at its end
+        device.start("mqtt", settings | {"subscribe": ["old"]})
+        publish("old", "a")
+        assert device.take()["metadata"]["body"] == "a"
+        device.stop()
+    with running(signal.SIGKILL):
+        device.start("mqtt", settings | {"subscribe": ["new"]})
+        publish("new", "b")
+        assert device.take()["metadata"]["body"] == "b"
+    with running(signal.SIGKILL):
+        publish("new", "c")
+        assert device.take()["metadata"]["body"] == "c"
+        publish("old", "d")
+        publish("new", "e")
+        assert device.take()["metadata"]["body"] == "e"
+
+
+def test_retained_message_is_skipped_only_if_it_equals_the_last_one_of_its_topic(device, broker):
+    settings = {"url": broker.url, "subscribe": ["in/#"], "version": "3.1.1", "qos": 0}
+    start_subscribed(device, broker, version="3.1.1", qos=0)
+    for topic in ("in/same", "in/same", "in/changed"):
+        broker.publish(topic, "on", retain=True)
+        assert device.take()["metadata"]["mqtt"]["topic"] == topic
+    device.stop()
+    # With QoS 0, the broker queues nothing, so these arrive only as retained messages.
+    broker.publish("in/changed", "off", retain=True)
+    broker.publish("in/new", "on", retain=True)
+    device.start("mqtt", settings)
+    assert {device.take()["metadata"]["mqtt"]["topic"] for _ in range(2)} == {"in/changed", "in/new"}
+    broker.proxy.cut()
+    broker.publish("in/last", "on", retain=True)
+    assert device.take()["metadata"]["mqtt"]["topic"] == "in/last"
+    device.stop()
+    assert device.count("out") == 0
 
 
 def test_named_levels_of_a_topic_become_fields(device, broker):
