@@ -82,9 +82,9 @@ class Mariadb(DatabaseServer):
     def limited_delete(self, path: Sequence[str], condition: str, rows: int) -> str:
         return f"{super().limited_delete(path, condition, rows)} LIMIT {rows}"
 
-    def _open(self) -> Any:
+    def _connect(self, context: Any) -> Any:
         limits = {"connect_timeout": TIMEOUT_SECONDS, "read_timeout": TIMEOUT_SECONDS, "write_timeout": TIMEOUT_SECONDS}
-        return pymysql.connect(**self._login, **limits, ssl=self._tls, ssl_disabled=not self._tls, autocommit=False, init_command=INIT_SESSION)
+        return pymysql.connect(**self._login, **limits, ssl=context, ssl_disabled=not context, autocommit=False, init_command=INIT_SESSION)
 
     def _begin(self) -> None:
         """Does nothing, because without autocommit the first statement starts a transaction."""

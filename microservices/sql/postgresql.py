@@ -108,10 +108,10 @@ class Postgresql(DatabaseServer):
     def parameter(self, number: int) -> str:
         return f"${number}"
 
-    def _open(self) -> _Connection:
+    def _connect(self, context: Any) -> _Connection:
         # With UTF-8, the server converts each text, and reports a character that its own encoding lacks as an error of that row.
         options = {"application_name": "AION", "startup_params": {"client_encoding": "UTF8"}}
-        return _Connection(**self._login, **options, ssl_context=self._tls or False, timeout=TIMEOUT_SECONDS)
+        return _Connection(**self._login, **options, ssl_context=context or False, timeout=TIMEOUT_SECONDS)
 
     def _begin(self) -> None:
         # Without statement_timeout, each attempt that waits for a lock would leave a process on the server. The settings are LOCAL,

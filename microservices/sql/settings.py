@@ -16,5 +16,5 @@ class SqlSettings(TypedDict):
     query: NotRequired[str]
     username: str
     password: NotRequired[str]
-    tls: bool
+    tls: NotRequired[bool]
     ca: NotRequired[str]

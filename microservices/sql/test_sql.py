@@ -28,6 +28,7 @@ import pytest
 from aion import ids
 from aion.testing import hand
 from conftest import Proxy, every_nth, free_port, is_listening, require_program, server, until
+from database import DatabaseError
 from query import Query
 from readymade.batches import Batch
 from readymade.retry import TryLater
@@ -129,11 +130,39 @@ def test_lost_commit_response_duplicates_no_row(device, database):
     # The proxy drops the response to every second COMMIT that follows an insert.
     commit, seen = every_nth(2, b"COMMIT"), []
     database.proxy.cut_after = lambda data: seen.append(data) or (b"marker" in b"".join(seen[-3:]) and commit(data))
-    device.start("sql", database.settings)
+    device.start("sql", database.settings | {"tls": False})
     for first in range(0, 20, 10):
         device.await_handled([device.put({"marker": n}) for n in range(first, first + 10)][-1])
     assert [json.loads(row[0])["marker"] for row in database.run("SELECT metadata FROM $TABLE ORDER BY place")] == list(range(20))
     assert database.proxy.cuts and device.count("dead") == 0
+
+
+def is_encrypted(database, folder, **more):
+    """Connects as the connector does, and asks the server about that connection."""
+    queries = {"postgresql": "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()", "mariadb": "SHOW SESSION STATUS LIKE 'Ssl_cipher'"}
+    with contextlib.closing(main.database_of({"username": "aion"} | database.settings | more, folder)) as client:
+        client.connect()
+        return bool(client.run(queries[database.kind]).rows[0][-1])
+
+
+def is_tls_handshake(data):
+    return b"\x16\x03\x01" in data
+
+
+@servers_only
+def test_without_tls_the_connection_is_encrypted_unless_only_plain_text_works(database, tmp_path, certificate, caplog):
+    caplog.set_level("INFO")
+    assert is_encrypted(database, tmp_path) and not is_encrypted(database, tmp_path, tls=False)
+    # A single failure does not turn encryption off.
+    database.proxy.drop_when = lambda data: is_tls_handshake(data) and not database.proxy.cuts
+    assert is_encrypted(database, tmp_path) and database.proxy.cuts == 1 and "TLS failed" not in caplog.text
+    database.proxy.drop_when = is_tls_handshake
+    assert not is_encrypted(database, tmp_path) and "TLS failed" in caplog.text
+    for required in ({"tls": True}, {"ca": certificate[0].read_text()}):
+        with pytest.raises(DatabaseError):
+            is_encrypted(database, tmp_path, **required)
+    with pytest.raises(DatabaseError, match="without TLS: .*for user"):
+        is_encrypted(database, tmp_path, password="x")
 
 
 @servers_only
