@@ -11,7 +11,7 @@ import ssl
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
@@ -22,6 +22,7 @@ from paho.mqtt.properties import Properties
 from paho.mqtt.reasoncodes import ReasonCode
 from paho.mqtt.subscribeoptions import SubscribeOptions
 
+from readymade import tcp
 from readymade.retry import TIMEOUT_SECONDS, TryLater, one_line
 
 DEFAULT_PORTS = {"mqtt": 1883, "mqtts": 8883, "ws": 80, "wss": 443}
@@ -212,6 +213,14 @@ class Connection:
                     for _, id in in_flight:
                         self._await_response(id)
                 raise
+
+    @contextlib.contextmanager
+    def expiring(self, deadline: float) -> Iterator[None]:
+        """Returns a context in which a message can't reach the broker after the deadline. See `tcp.expiring`."""
+        if (open_socket := self._client.socket()) is None:
+            raise self.loss_error()
+        with _raw_socket(open_socket) as raw, tcp.expiring(raw, deadline):
+            yield
 
     def _send(self, message: Message) -> int:
         if self._max_per_second:

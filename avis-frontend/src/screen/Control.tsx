@@ -48,8 +48,11 @@ export function Control({ item, isOnline, now, send }: ControlProps) {
     setIsSending(false);
   }
 
-  const status = isOnline && item.away ? words.screen.unreachable(item.service) : isSending ? words.screen.sending : failure || describeWrite(item.write, now, words);
-  const showsError = !isSending && !item.away && (failure || item.write?.state === "refused" || item.write?.state === "unknown");
+  const outcome = isSending ? words.screen.sending : failure || describeWrite(item.write, now, words);
+  // An outage must not hide whether a value still waits for the broker.
+  const isUndelivered = Boolean(item.write?.qos) && item.write?.state !== "written";
+  const status = isOnline && item.away ? `${words.screen.unreachable(item.service)} ${isUndelivered ? outcome : ""}`.trim() : outcome;
+  const showsError = !isSending && (!item.away || isUndelivered) && (failure || item.write?.state === "refused" || item.write?.state === "unknown");
   return (
     <form className={item.kind} onSubmit={(event) => void submit(event)}>
       {input && (
@@ -87,5 +90,7 @@ export function Control({ item, isOnline, now, send }: ControlProps) {
 function describeWrite(write: ShowWrite | undefined, now: number, { screen, format }: Words) {
   if (!write) return "";
   const at = format.eventTime(write.at, now);
-  return { sent: screen.sending, written: screen.written(at), refused: screen.refused(at, escapeHidden(write.reason)), unknown: screen.unconfirmed }[write.state];
+  // With QoS 0, the broker confirms nothing.
+  const written = write.qos === "1" ? screen.arrived(at) : screen.written(at);
+  return { sent: write.qos ? screen.waitsForBroker(at) : screen.sending, written, refused: screen.refused(at, escapeHidden(write.reason)), unknown: write.qos ? screen.expired : screen.unconfirmed }[write.state];
 }

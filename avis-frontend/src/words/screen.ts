@@ -42,6 +42,9 @@ export const screenInEnglish = {
   sending: "Sending…",
   written: (time: string) => `Written at ${time}`,
   refused: (time: string, reason: string) => `Refused at ${time}: ${reason}`,
+  waitsForBroker: (time: string) => `Waiting for the broker since ${time}.`,
+  arrived: (time: string) => `Arrived at the broker at ${time}`,
+  expired: "Expired. No confirmation came in time, and AION no longer sends it.",
   unconfirmed: "Not confirmed. Check whether the value was written.",
   unreachable: (service: string) => `${service} is unreachable.`,
 
@@ -105,6 +108,9 @@ export const screenInJapanese: typeof screenInEnglish = {
   sending: "送信中…",
   written: (time) => `${time} に書き込み済み`,
   refused: (time, reason) => `${time} に拒否されました: ${reason}`,
+  waitsForBroker: (time) => `${time} からブローカーへの送信待ちです。`,
+  arrived: (time) => `${time} にブローカーに届きました`,
+  expired: "期限切れです。時間内に受信確認がなかったため、今後は送信しません。",
   unconfirmed: "確認が取れません。届いたかどうか確かめてください。",
   unreachable: (service) => `${service} は応答していません。`,
 

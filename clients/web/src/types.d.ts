@@ -336,6 +336,8 @@ export interface ShowWrite {
   at: number;
   /** Why it was refused. */
   reason: string;
+  /** Not empty if the control sends to an `mqtt` connector. `sent` then means that it waits for the broker, and `unknown` that it has expired. */
+  qos?: "" | "0" | "1";
 }
 
 export interface ShowAlarm {

@@ -39,8 +39,9 @@ public sealed interface ShowItem {
      * Sends the operator's input as a single field.
      *
      * @param text whether the input is sent as a string even if it looks like a number
+     * @param expires whether an {@code mqtt} connector discards the value if it can't publish the value in time
      */
-    record Input(FieldPath field, String label, String unit, boolean text) implements ShowItem {}
+    record Input(FieldPath field, String label, String unit, boolean text, boolean expires) implements ShowItem {}
 
     /**
      * Sends a query to a microservice and shows the resulting rows in the requesting browser.
@@ -69,8 +70,9 @@ public sealed interface ShowItem {
      * Sends a fixed kanban.
      *
      * @param metadata its fields: strings, {@link BigDecimal}s and {@link Boolean}s
+     * @param expires as for an {@link Input}
      */
-    record Button(String label, String service, Map<String, Object> metadata) implements ShowItem {
+    record Button(String label, String service, Map<String, Object> metadata, boolean expires) implements ShowItem {
         public Button {
             metadata = OrderedMaps.copy(metadata);
         }

@@ -136,7 +136,7 @@ class UserPageTest {
                     show:
                       - {curve: line.press.bar, label: Pressure, unit: bar, limit: 180.5, decimals: 1}
                       - {input: line.press.speed}
-                      - {button: Call, send: {reception: {lamp: true, order: "4711", code: 007, id: 340123450000000017}}}
+                      - {button: Call, expires: no, send: {reception: {lamp: true, order: "4711", code: 007, id: 340123450000000017}}}
                 """).pages().get("wall");
         // A screen has no folder, and its entries add nothing to "sends" or "follows".
         assertThat(page)
@@ -152,8 +152,8 @@ class UserPageTest {
                                 "bar", // unit
                                 Optional.of(new BigDecimal("180.5")), // limit
                                 OptionalInt.of(1)), // decimals
-                        // Field, label, unit, and whether numbers are sent as text.
-                        new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", "", false),
+                        // Field, label, unit, whether numbers are sent as text, and whether the value expires.
+                        new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", "", false, true),
                         new ShowItem.Button(
                                 "Call",
                                 "reception",
@@ -165,7 +165,8 @@ class UserPageTest {
                                         "code",
                                         "007",
                                         "id",
-                                        new BigDecimal("340123450000000017")))));
+                                        new BigDecimal("340123450000000017")),
+                                false)));
     }
 
     @Test
@@ -181,6 +182,7 @@ class UserPageTest {
                       - {alarms: [reception]}
                       - {value: reception.a, curve: reception.a}
                       - {button: Call}
+                      - {input: line.press.speed, expires: no}
                       - {button: Call, send: {screen: {aionPage: x}}}
                 """);
         assertThat(parsed.file()).isEmpty();
@@ -195,6 +197,7 @@ class UserPageTest {
                         "'reception' is in 'alarms', but is not an alarm",
                         "needs exactly one of value, curve",
                         "the button has nothing to send",
+                        "a write to a machine always expires",
                         "the name 'aionPage'",
                         "'screen', which does not accept kanban");
     }

@@ -34,25 +34,15 @@ final class ShowChecks {
     private static final List<String> KINDS =
             List.of("value", "curve", "alarms", "input", "button", "lookup", "picture", "tiles", "rows", "tags");
     /** The additional keys that each kind of entry allows. */
-    private static final Map<String, List<String>> OPTIONS_BY_KIND = Map.of(
-            "value",
-            List.of("label", "unit", "limit", "decimals"),
-            "curve",
-            List.of("label", "unit", "limit", "decimals"),
-            "alarms",
-            List.of(),
-            "input",
-            List.of("label", "unit", "text"),
-            "lookup",
-            List.of("label", "fields"),
-            "picture",
-            List.of("label", "caption", "button", "send"),
-            "button",
-            List.of("send"),
-            "tiles",
-            List.of("show"),
-            "rows",
-            List.of("show", "label"));
+    private static final Map<String, List<String>> OPTIONS_BY_KIND = Map.ofEntries(
+            Map.entry("value", List.of("label", "unit", "limit", "decimals")),
+            Map.entry("curve", List.of("label", "unit", "limit", "decimals")),
+            Map.entry("input", List.of("label", "unit", "text", "expires")),
+            Map.entry("lookup", List.of("label", "fields")),
+            Map.entry("picture", List.of("label", "caption", "button", "send", "expires")),
+            Map.entry("button", List.of("send", "expires")),
+            Map.entry("tiles", List.of("show")),
+            Map.entry("rows", List.of("show", "label")));
 
     /** Matches the start of an SQL statement that modifies data. */
     private static final Pattern MODIFYING_STATEMENT =
@@ -153,11 +143,11 @@ final class ShowChecks {
             case ShowItem.Input input ->
                 requireService(input.field().service(), position)
                         .ifPresent(service ->
-                                checkWrite(service, Set.of(input.field().path()), position));
+                                checkWrite(service, Set.of(input.field().path()), input.expires(), position));
             case ShowItem.Button button ->
                 requireService(button.service(), position)
                         .ifPresent(
-                                service -> checkWrite(service, button.metadata().keySet(), position));
+                                service -> checkWrite(service, button.metadata().keySet(), button.expires(), position));
         }
     }
 
@@ -249,7 +239,13 @@ final class ShowChecks {
                 .ifPresent(names -> reportUnlisted(service, "read", path, names, position));
     }
 
-    private void checkWrite(Microservice service, Set<String> fields, FilePosition position) {
+    private void checkWrite(Microservice service, Set<String> fields, boolean expires, FilePosition position) {
+        if (!expires && service.has(Trait.REACHES_MACHINE)) {
+            faults.error(
+                    position,
+                    "a write to a machine always expires",
+                    "remove 'expires', and set the connector's 'maxAge'");
+        }
         if (!service.hasQueue()) {
             faults.error(
                     position,

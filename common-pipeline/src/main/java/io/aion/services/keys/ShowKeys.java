@@ -100,6 +100,7 @@ public final class ShowKeys {
                                     "press: {lamp: true}"),
                             "none",
                             "for a `button`: the receiving microservice, and the metadata to send"),
+                    Key.of("expires", new Bool(), "yes", "a control that sends to `mqtt` expires after 30 s"),
                     Key.of(
                             "label",
                             LABEL,
@@ -224,7 +225,7 @@ public final class ShowKeys {
         String label = FieldValues.text(entry, "label").orElse(field.path());
         String unit = FieldValues.text(entry, "unit").orElse("");
         if (FieldValues.has(entry, "input")) {
-            return new ShowItem.Input(field, label, unit, FieldValues.flag(entry, "text"));
+            return new ShowItem.Input(field, label, unit, FieldValues.flag(entry, "text"), expires(entry));
         }
         int decimals = (int) FieldValues.integer(entry, "decimals", -1);
         return new ShowItem.Reading(
@@ -257,7 +258,14 @@ public final class ShowKeys {
                             .fields()
                             .forEach((name, field) -> metadata.put(name, ((Leaf) field.value()).value()));
                     return new ShowItem.Button(
-                            FieldValues.text(entry, "button").orElseThrow(), receiver.getKey(), metadata);
+                            FieldValues.text(entry, "button").orElseThrow(),
+                            receiver.getKey(),
+                            metadata,
+                            expires(entry));
                 });
+    }
+
+    private static boolean expires(Fields entry) {
+        return FieldValues.flag(entry, "expires", true);
     }
 }

@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,9 @@ final class ShowControls {
      */
     private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(45);
 
+    /** The time within which an {@code mqtt} connector must publish a command, as for a write to a machine. */
+    private static final Duration MAX_COMMAND_AGE = Duration.ofSeconds(30);
+
     private static final Duration INITIAL_POLL_DELAY = Duration.ofSeconds(1);
     /** Bounds the stored outcomes, because tiles and rows with controls come and go. */
     private static final int MAX_STORED_WRITES = 1_000;
@@ -52,8 +56,10 @@ final class ShowControls {
      * @param state {@code sent}, and then {@code written}, {@code refused} or {@code unknown}
      * @param at the time of the last state change, in epoch milliseconds
      * @param reason the reason for a refusal
+     * @param qos the target's quality of service if it is an {@code mqtt} connector, and otherwise empty. With such a
+     *     target, {@code unknown} means that the command has expired
      */
-    record Write(String flow, String state, long at, String reason) {}
+    record Write(String flow, String state, long at, String reason, String qos) {}
 
     /**
      * Identifies a control.
@@ -64,6 +70,12 @@ final class ShowControls {
     record Control(ShowItem item, Map<String, Thing> thingByField) {
         static Control standalone(ShowItem item) {
             return new Control(item, Map.of());
+        }
+
+        boolean expires() {
+            ShowItem sender =
+                    item instanceof ShowItem.Picture picture ? picture.button().orElseThrow() : item;
+            return sender instanceof ShowItem.Input input ? input.expires() : ((ShowItem.Button) sender).expires();
         }
     }
 
@@ -107,8 +119,7 @@ final class ShowControls {
                         new ShowItem.FieldPath(service, by),
                         JsonMapper.shared().readTree(thing.json())));
         String subject = service + " " + SentPageKanban.formatForAudit(metadata);
-        PageMetadata.addSender(metadata, page, user);
-        return new SentPageKanban(sendAndTrack(control, service, PageMetadata.toKanban(metadata)), subject);
+        return new SentPageKanban(sendAndTrack(control, service, metadata, List.of(), user), subject);
     }
 
     /**
@@ -129,9 +140,10 @@ final class ShowControls {
         button.metadata().forEach(metadata::putPOJO);
         String subject =
                 button.service() + " " + SentPageKanban.formatForAudit(metadata) + ", picture of kanban " + kanbanId;
-        PageMetadata.addSender(metadata.set("shown", displayedKanban.metadata()), page, user);
-        Kanban kanban = PageMetadata.toKanban(metadata).withFiles("", displayedKanban.files(dataDir));
-        return new SentPageKanban(sendAndTrack(Control.standalone(picture), button.service(), kanban), subject);
+        metadata.set("shown", displayedKanban.metadata());
+        List<String> files = displayedKanban.files(dataDir);
+        String flowId = sendAndTrack(Control.standalone(picture), button.service(), metadata, files, user);
+        return new SentPageKanban(flowId, subject);
     }
 
     /** Sends a lookup request, and returns its flow id. Only a browser that knows this id receives the reply. */
@@ -163,14 +175,26 @@ final class ShowControls {
     }
 
     /** Sends a control's kanban, starts tracking its outcome in the background, and returns its flow id. */
-    private String sendAndTrack(Control control, String service, Kanban kanban) throws InterruptedException {
-        String flowId = deliver(service, kanban);
+    private String sendAndTrack(Control control, String service, ObjectNode metadata, List<String> files, String user)
+            throws InterruptedException {
+        String qos = pipeline.feed()
+                .servicesFile()
+                .microservice(service)
+                .flatMap(target -> target.readyMade().filter(kind -> kind.name().equals("mqtt")))
+                .map(mqtt -> mqtt.scalarValues().getOrDefault("qos", "1"))
+                .orElse("");
+        ObjectNode sender = PageMetadata.addSender(metadata, page, user);
+        if (!qos.isEmpty() && control.expires()) {
+            // The connector removes this limit before it publishes.
+            sender.put("maxAge", MAX_COMMAND_AGE.toSeconds());
+        }
+        String flowId = deliver(service, PageMetadata.toKanban(metadata).withFiles("", files));
         pipeline.feed().trackReply(page, ReplyTracker.forFirstStep(flowId, service));
         if (lastWrites.size() >= MAX_STORED_WRITES) {
             lastWrites.values().remove(Collections.min(lastWrites.values(), Comparator.comparingLong(Write::at)));
         }
-        lastWrites.put(control, new Write(flowId, "sent", clock.millis(), ""));
-        Thread.ofVirtual().name("page write " + page.name()).start(() -> awaitOutcome(control, flowId));
+        lastWrites.put(control, new Write(flowId, "sent", clock.millis(), "", qos));
+        Thread.ofVirtual().name("page write " + page.name()).start(() -> awaitOutcome(control, flowId, !qos.isEmpty()));
         return flowId;
     }
 
@@ -190,12 +214,17 @@ final class ShowControls {
 
     /**
      * Waits for a write's outcome. The kanban log shows only success, so this method also polls the dead-letter queue
-     * for a failure. Polling is expensive, so the delay between polls doubles each time.
+     * for a failure. Polling is expensive, so the delay between polls doubles each time. Data for an {@code
+     * mqtt} connector has no timeout, and does not speed up the log reader, because an outage may last for days.
      */
-    private void awaitOutcome(Control control, String flowId) {
+    private void awaitOutcome(Control control, String flowId, boolean isMqtt) {
+        boolean hasTimeout = !isMqtt || control.expires();
+        long timeoutNanos = hasTimeout ? OUTCOME_TIMEOUT.toNanos() : Long.MAX_VALUE;
         long startNanos = System.nanoTime();
         long nextPollNanos = INITIAL_POLL_DELAY.toNanos();
-        pipeline.feed().trackWaiter(true);
+        if (hasTimeout) {
+            pipeline.feed().trackWaiter(true);
+        }
         try {
             // Stop when a newer use of the control has replaced this write. With a signal count of -1, the first wait
             // returns at once.
@@ -210,10 +239,15 @@ final class ShowControls {
                     return;
                 }
                 if (elapsedNanos >= nextPollNanos) {
-                    nextPollNanos = Math.min(2 * nextPollNanos, OUTCOME_TIMEOUT.toNanos());
+                    nextPollNanos = Math.min(2 * nextPollNanos, timeoutNanos);
                     Optional<String> reason = deadLetterReason(flowId);
-                    if (reason.isPresent() || elapsedNanos >= OUTCOME_TIMEOUT.toNanos()) {
-                        setOutcome(control, flowId, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
+                    if (reason.isPresent() || elapsedNanos >= timeoutNanos) {
+                        boolean isExpired = isMqtt && hasTimeout && elapsedNanos > MAX_COMMAND_AGE.toNanos();
+                        setOutcome(
+                                control,
+                                flowId,
+                                reason.isPresent() && !isExpired ? "refused" : "unknown",
+                                reason.orElse(""));
                         return;
                     }
                 }
@@ -221,7 +255,9 @@ final class ShowControls {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            pipeline.feed().trackWaiter(false);
+            if (hasTimeout) {
+                pipeline.feed().trackWaiter(false);
+            }
         }
     }
 
@@ -240,8 +276,8 @@ final class ShowControls {
     private void setOutcome(Control control, String flowId, String state, String reason) {
         lastWrites.computeIfPresent(
                 control,
-                (_, current) ->
-                        current.flow().equals(flowId) ? new Write(flowId, state, clock.millis(), reason) : current);
+                (_, last) ->
+                        last.flow.equals(flowId) ? new Write(flowId, state, clock.millis(), reason, last.qos) : last);
         pipeline.changes().raise();
     }
 }
