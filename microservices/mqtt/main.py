@@ -3,6 +3,7 @@
 from typing import Any, Literal
 
 import aion
+import commands
 import topics
 from options import Options
 from paho.mqtt.client import MQTTMessage
@@ -59,8 +60,9 @@ class MqttConnector(MqttBridge):
 
     def publish(self, batch: Batch) -> None:
         """Publishes a batch. After a disconnect, publishing resumes at the first message that the broker has not acknowledged."""
+        batch.prepared(commands.deadline)  # commands expire during an outage too
         connection = self.ensure_connected()
-        messages = dict(batch.prepared(lambda work: self._to_message(work, connection)))
+        messages = dict(batch.prepared(lambda work: self._to_message(commands.without_limit(work), connection)))
 
         def on_ack(work: aion.Work, reason: ReasonCode) -> None:
             if not reason.is_failure:
@@ -73,7 +75,7 @@ class MqttConnector(MqttBridge):
             raise TryLater(refusal)
 
         try:
-            connection.publish_all(messages.items(), on_ack)
+            commands.publish_all(batch, messages, connection, on_ack)
         except BrokerRefusalError as error:
             if error.reason.value not in PERMANENT_ERRORS:
                 raise
