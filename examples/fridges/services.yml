@@ -81,4 +81,5 @@ pages:
           - {value: fridge.most, label: Limit, unit: °C}
           - {value: with-door.door, label: Door open}
           - {value: with-door.defrost, label: Defrost}
+          - {tags: fridge}             # trends, and each past alarm's value and limit
           - {alarms: [warm, silent, no-limit]}   # with a Seen for each, and one for all

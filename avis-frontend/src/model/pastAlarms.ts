@@ -19,21 +19,27 @@ export interface PastAlarm extends Pick<AlarmEvent, "id" | "service" | "text" | 
 }
 
 const idOf = ({ service, by, since }: AlarmEvent) => JSON.stringify([service, by, since]);
+const byTime = (events: readonly AlarmEvent[]) => [...events].sort((a, b) => a.at - b.at || Number(b.state === "raised") - Number(a.state === "raised"));
 
 /** Joins the logged events of each alarm with those of the alarms that are `raised` now. The newest alarm comes first. */
 export function toPastAlarms(events: readonly AlarmEvent[], raised: readonly AlarmEvent[] = []): PastAlarm[] {
   const alarms = new Map<string, Omit<PastAlarm, "status">>();
-  for (const event of [...events, ...raised].sort((a, b) => a.at - b.at || Number(b.state === "raised") - Number(a.state === "raised"))) {
-    const { service, by, since, text, trend, state, at, machine = "", priority = "normal", limit = "", unit = "" } = event;
+  for (const event of byTime([...events, ...raised])) {
+    const { service, by, since, text, trend, state, at, machine = "", priority = "normal", unit = "" } = event;
     const id = idOf(event);
     // Despite its name, `trend.raised` is the time of the reading that caused this event, even if the event is "cleared".
     //
     // If that time is missing, `measuredAt` falls back to the alarm's start. The start can't serve as the end, so `until` uses the event's
     // time instead.
     const measuredAt = trend?.raised ?? since;
-    // `value` is the value that raised the alarm. It stays empty if the first known event is "cleared", whose value ended the alarm.
-    const alarm = alarms.get(id) ?? { id, service, text, by, machine, priority, trend, limit: "", unit, since: measuredAt, until: Infinity, value: state === "cleared" ? "" : (trend?.value ?? "") };
-    alarms.set(id, { ...alarm, limit: alarm.limit || limit, [state]: event, ...(state === "cleared" && { until: measuredAt === since ? at : measuredAt }) });
+    const { seen, ...alarm }: Omit<PastAlarm, "status"> = alarms.get(id) ?? { id, service, text, by, machine, priority, trend, limit: "", unit, since: measuredAt, until: Infinity, value: "" };
+    // An alarm that rings again after its shelving needs a new acknowledgement.
+    const staysSeen = seen && !(state === "raised" && alarm.shelved);
+    alarms.set(id, { ...alarm, ...(staysSeen && { seen }), [state]: event, ...(state === "cleared" && { until: measuredAt === since ? at : measuredAt }) });
+  }
+  // The first logged event knows best what raised an alarm. The value of "cleared" is the one that ended it.
+  for (const event of [...byTime(events), ...raised].filter(({ state, trend }) => state !== "cleared" && trend).reverse()) {
+    Object.assign(alarms.get(idOf(event)) ?? {}, { trend: event.trend, value: event.trend?.value, limit: event.limit ?? "", unit: event.unit ?? "" });
   }
   const raisedIds = new Set(raised.map(idOf));
   const statusOf = ({ id, cleared, shelved, unshelved }: Omit<PastAlarm, "status">) => {
@@ -55,11 +61,12 @@ export const neededFrom = (alarms: readonly PastAlarm[], from: number) =>
 /** Returns how long an alarm has lasted in milliseconds, or null if its end is unknown. */
 export const durationOf = ({ since, until, status }: PastAlarm, now: number) => (status === "raised" ? Math.max(0, now - since) : until < Infinity ? until - since : null);
 
-export const ALARM_CSV_HEADER = "\uFEFFpriority,machine,text,alarm,rule,value,raised,cleared,state,seconds,seen,user";
+export const ALARM_CSV_HEADER = "\uFEFFpriority,machine,text,alarm,rule,value,raised,cleared,state,seconds,seen,user,limit,limitType";
 
 export function alarmCsvRow(alarm: PastAlarm, now: number) {
   const { priority, machine, text, by, service, value, since, until, status, seen } = alarm;
+  const [limitType = "", limit = ""] = alarm.limit.split(" ");
   const duration = durationOf(alarm, now);
   const times = [toPlantIso(since), until < Infinity ? toPlantIso(until) : "", status, duration === null ? "" : duration / 1_000, seen ? toPlantIso(seen.at) : ""];
-  return [...[priority, machine, text, by, service].map(csvCell), value, ...times, csvCell(seen?.user ?? "")].join();
+  return [...[priority, machine, text, by, service].map(csvCell), value, ...times, csvCell(seen?.user ?? ""), limit, limitType].join();
 }

@@ -115,7 +115,18 @@ it("writes an alarm's texts to CSV as text", () => {
   // A leading apostrophe keeps a spreadsheet from evaluating a cell that starts with =, - or @.
   const texts = { text: '=HYPERLINK("x"),\nnow', priority: "high" };
   const rows = toPastAlarms([alarmEvent("-a", "raised", 0, 0, texts), alarmEvent("-a", "seen", 0, 1_000, { user: "@kim" }), alarmEvent("-a", "cleared", 0, 2_500)]).map((alarm) => alarmCsvRow(alarm, 9_000));
-  expect(rows).toEqual([`"high","'-a","'=HYPERLINK(""x""),\nnow","'-a","hot",,${toPlantIso(0)},${toPlantIso(2_500)},cleared,2.5,${toPlantIso(1_000)},"'@kim"`]);
+  expect(rows).toEqual([`"high","'-a","'=HYPERLINK(""x""),\nnow","'-a","hot",,${toPlantIso(0)},${toPlantIso(2_500)},cleared,2.5,${toPlantIso(1_000)},"'@kim",,`]);
+});
+
+it("takes an alarm's value and limit from the log rather than from the list of raised alarms", () => {
+  const cause = (value: string, limit: string) => ({ limit, trend: { service: "fridge", by: "", thing: "a", field: "temp", raised: 0, value } });
+  const alarms = toPastAlarms([alarmEvent("a", "raised", 0, 600, cause("-9.5", "H -18"))], [alarmEvent("a", "raised", 0, 0, cause("", ""))]);
+  expect(alarms.map((alarm) => alarmCsvRow(alarm, 9_000))).toEqual([expect.stringMatching(/"hot",-9\.5,.*,-18,H$/)]);
+});
+
+it("shows an alarm that rings again after its shelving as not yet seen", () => {
+  const events = (["raised", "seen", "shelved", "unshelved", "raised", "seen"] as const).map((state, at) => ({ ...alarmEvent("a", "raised", 0, at), state }));
+  expect([3, 5, 6].map((count) => toPastAlarms(events.slice(0, count))[0]?.seen?.at)).toEqual([1, undefined, 5]);
 });
 
 it("reads the range of the alarm history from both kinds of URL", () => {

@@ -71,11 +71,12 @@ export function zoomAndPan({ from, to }: TimeRange, factor: number, anchor: numb
 
 export const limitsOf = ({ limits }: TagFacts, side: "low" | "high") => [...new Set(limits.flatMap((limit) => limit[side] ?? []))].sort((a, b) => a - b);
 
-/** Returns the distinct limits with their usual names, such as `HH 95`, the highest first. */
-export function labelledLimitsOf({ limits }: TagFacts) {
+/** Returns the distinct limits with their usual names, such as `HH 95`, the highest first. `recorded` is such a name from a past alarm. */
+export function labelledLimitsOf({ limits }: TagFacts, recorded = "") {
   const labelled = limits.flatMap(({ low, high, level = "" }: TagFacts["limits"][number] & { level?: string }) =>
     ([["L", low], ["H", high]] as const).flatMap(([side, value]) => (value === null ? [] : { value, label: `${side.repeat(level.startsWith("trip") ? 2 : 1)} ${value}` })),
   );
+  if (recorded) labelled.push({ value: Number(recorded.split(" ")[1]), label: recorded });
   return [...new Map(labelled.map((limit) => [limit.label, limit])).values()].sort((a, b) => b.value - a.value);
 }
 

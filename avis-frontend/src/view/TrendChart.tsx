@@ -4,7 +4,7 @@ import { gapsOf } from "../model/curve";
 import type { PastAlarm } from "../model/pastAlarms";
 import { escapeHidden } from "../model/safeText";
 import { sharesOf } from "../model/states";
-import { labelledLimitsOf, type TimeRange } from "../model/trend";
+import { fieldOf, labelledLimitsOf, type TimeRange } from "../model/trend";
 import { endOf, hasStates, pointAt, runsOf, statisticsOf, type TrendLine } from "../model/trendLine";
 import { useWords } from "../words";
 import { StateLane, stateText } from "./States";
@@ -34,7 +34,10 @@ export function TrendChart(props: TrendChartProps) {
   const { format, screen } = words;
   const { measureRef, width, height } = useSize();
   const [firstLine] = lines;
-  const limits = firstLine && !hasStates(firstLine) ? labelledLimitsOf(firstLine) : [];
+  // An alarm's link puts the alarm in the middle. Its limit may have been edited since, or may come from a field.
+  const distanceOf = ({ since }: PastAlarm) => Math.abs(since - (range.from + range.to) / 2);
+  const [nearestAlarm] = alarms.filter(({ limit, trend }) => limit && fieldOf(trend?.field ?? "") === fieldOf(firstLine?.field ?? "")).sort((a, b) => distanceOf(a) - distanceOf(b));
+  const limits = firstLine && !hasStates(firstLine) ? labelledLimitsOf(firstLine, nearestAlarm?.limit) : [];
   // Tags with the same unit share a scale, and a tag without a unit gets its own.
   const series = lines.map((line, index) => ({ line, colourClass: `pen-${index}`, scale: line.unit || index, statistics: statisticsOf(line, range) }));
   const lanes = series.filter(({ line }) => hasStates(line));
@@ -66,7 +69,7 @@ export function TrendChart(props: TrendChartProps) {
   // The plot of the numbers takes at least half the window's height.
   const minHeight = `calc(50vh + ${TOP_MARGIN_PX + BOTTOM_MARGIN_PX + (axes.length > 0 ? lanes.length * LANE_HEIGHT_PX : 0)}px)`;
   return (
-    <div ref={measureRef} className="curve" style={{ minHeight }} role="img" aria-label={summaries.join("; ") || words.loading}>
+    <div ref={measureRef} className="curve" style={{ minHeight }} role="img" aria-label={(!isLoading && summaries.join("; ")) || words.loading}>
       <svg width={width} height={height}>
         <g transform={`translate(${plotArea.left} ${TOP_MARGIN_PX})`}>
           {ticks.map((at, index) => {

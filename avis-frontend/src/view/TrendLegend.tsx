@@ -16,6 +16,8 @@ interface TrendLegendProps {
   params: TrendParams;
   lines: readonly TrendLine[];
   range: TimeRange;
+  /** Whether a part of the range is still missing, so that statistics would be wrong. */
+  isLoading: boolean;
   calls: LogCalls;
   now: number;
   children: ReactNode;
@@ -40,7 +42,7 @@ async function fetchCurrentTags(calls: LogCalls, params: TrendParams) {
 }
 
 /** Lists the current value, minimum, mean and maximum of each tag, and lets the user add and remove tags. */
-export function TrendLegend({ params, lines, range, calls, now, children }: TrendLegendProps) {
+export function TrendLegend({ params, lines, range, isLoading, calls, now, children }: TrendLegendProps) {
   const words = useWords();
   const { trend: texts, format } = words;
   const fields = fieldsOf(params);
@@ -68,7 +70,7 @@ export function TrendLegend({ params, lines, range, calls, now, children }: Tren
                   {(typeof tag?.value === "number" && !Number.isInteger(tag.value) ? format.measurement(tag.value, statistics) : tag && formatValue(JSON.stringify(tag.value), undefined, words)) ?? "–"} {escapeHidden(line.unit)}{" "}
                   {tag && <small className="quiet">{now - tag.at > STALE_AFTER_MS ? words.screen.age(format.roughDuration(now - tag.at)) : tag.quality !== "good" && texts.quality[tag.quality]}</small>}
                 </td>
-                {hasStates(line) ? <td colSpan={3}><StateShares line={line} range={range} /></td> : (["min", "mean", "max"] as const).map((name, column) => <td key={name} data-label={texts.legend[column + 2]} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
+                {isLoading ? <td colSpan={3} className="quiet">{words.loading}</td> : hasStates(line) ? <td colSpan={3}><StateShares line={line} range={range} /></td> : (["min", "mean", "max"] as const).map((name, column) => <td key={name} data-label={texts.legend[column + 2]} className={statistics && violatesLimit(statistics[name]) ? "bad" : undefined}>{statistics ? format.measurement(statistics[name], statistics) : "–"}</td>)}
               </tr>
             );
           })}

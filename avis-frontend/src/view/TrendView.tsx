@@ -92,7 +92,7 @@ export default function TrendView({ params, calls, now, raisedAlarms, children }
           onZoom={zoom}
           onSelect={(start, end) => showRange({ from: range.from + start * span, to: range.from + end * span })}
         />
-        <TrendLegend params={params} lines={lines} range={range} calls={calls} now={now}>
+        <TrendLegend params={params} lines={lines} range={range} isLoading={isLoading} calls={calls} now={now}>
           <span className="quiet">
             {alarms.length === 0 && (history.failure || !history.complete || history.reached !== undefined && history.reached > (firstLine?.oldest ?? 0) ? <>{texts.alarmsInRange}: <HistoryStatus {...history} alarms={alarms} /></> : texts.noAlarmsInRange)}{" "}
             {firstLine && texts.logReachesBack(format.dateTime(firstLine.oldest))}

@@ -19,12 +19,6 @@ final class AlarmSettings {
     /** Matches {@code {field}}, or {@code {field?}} for an optional placeholder, as in the built-in connectors. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"\\n?]+)(\\??)}");
 
-    /**
-     * Matches a simple comparison such as {@code heat >= 80}. The groups are the field, the direction and the number.
-     */
-    private static final Pattern SIMPLE_COMPARISON =
-            Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
-
     final SeriesGrouping series;
     final RuleContext context;
     /** How long the condition must hold (the setting {@code for}), or how long the {@code silence} must last. */
@@ -199,22 +193,19 @@ final class AlarmSettings {
 
     /** Warns if {@code when} and {@code until} overlap, as {@code heat > 80} and {@code heat < 85} do. */
     private static void warnOfOverlap(RuleSettings settings) {
-        Matcher raiseMatcher = SIMPLE_COMPARISON.matcher(settings.text("when"));
-        Matcher clearMatcher = SIMPLE_COMPARISON.matcher(settings.text("until"));
-        if (!raiseMatcher.matches()
-                || !clearMatcher.matches()
-                || !raiseMatcher.group(1).equals(clearMatcher.group(1))) {
+        PlainComparison raise = PlainComparison.of(settings.text("when")).orElse(null);
+        PlainComparison clear = PlainComparison.of(settings.text("until")).orElse(null);
+        if (raise == null || clear == null || !raise.hasFixedLimit() || !clear.hasFixedLimit()) {
             return;
         }
-        boolean isUpperLimit = raiseMatcher.group(2).equals(">");
-        int clearVersusRaise = new BigDecimal(clearMatcher.group(3)).compareTo(new BigDecimal(raiseMatcher.group(3)));
+        int clearVersusRaise = new BigDecimal(clear.limit()).compareTo(new BigDecimal(raise.limit()));
         // They overlap if both compare in the same direction, or if the clear limit lies beyond the raise limit.
-        if (raiseMatcher.group(2).equals(clearMatcher.group(2))
-                || (isUpperLimit ? clearVersusRaise > 0 : clearVersusRaise < 0)) {
+        boolean isBeyond = raise.isUpper() ? clearVersusRaise > 0 : clearVersusRaise < 0;
+        if (raise.tag().equals(clear.tag()) && (raise.isUpper() == clear.isUpper() || isBeyond)) {
             settings.addWarning(
                     "overlaps with 'when'. A value that meets both conditions does not clear the alarm",
-                    "write " + raiseMatcher.group(1) + (isUpperLimit ? " < a limit below " : " > a limit above ")
-                            + raiseMatcher.group(3),
+                    "write " + raise.tag() + (raise.isUpper() ? " < a limit below " : " > a limit above ")
+                            + raise.limit(),
                     "until");
         }
     }

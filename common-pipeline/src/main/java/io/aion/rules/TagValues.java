@@ -6,8 +6,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * bit 3 of the word {@code faults}.
  */
 public final class TagValues {
-
-    private static final Pattern COMPARISON =
-            Pattern.compile("(?U)\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
 
     private TagValues() {}
 
@@ -125,21 +120,11 @@ public final class TagValues {
 
     /** Returns a limit for each plain comparison in a condition such as {@code bar > 180 or bar < 20}. */
     public static List<Limit> limitsInCondition(String condition) {
-        return Stream.of(condition.split("\\s(and|or)\\s"))
-                .map(COMPARISON::matcher)
-                .filter(Matcher::matches)
-                .map(match -> {
-                    BigDecimal limit = new BigDecimal(match.group(3));
-                    boolean isUpperLimit = match.group(2).equals(">");
-                    return Limit.of(
-                            match.group(1),
-                            isUpperLimit ? null : limit,
-                            isUpperLimit ? limit : null,
-                            BigDecimal.ZERO,
-                            0,
-                            "",
-                            "");
-                })
+        return PlainComparison.in(condition).stream()
+                .filter(PlainComparison::hasFixedLimit)
+                .map(test -> test.isUpper()
+                        ? Limit.of(test.tag(), null, new BigDecimal(test.limit()), BigDecimal.ZERO, 0, "", "")
+                        : Limit.of(test.tag(), new BigDecimal(test.limit()), null, BigDecimal.ZERO, 0, "", ""))
                 .toList();
     }
 }

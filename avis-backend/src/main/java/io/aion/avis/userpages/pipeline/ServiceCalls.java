@@ -149,6 +149,11 @@ public final class ServiceCalls {
                 .collect(Collectors.joining("&", "?", ""));
     }
 
+    /** Returns the alarm conditions of the current and earlier versions of services.yml. */
+    public PastConditions pastConditions() {
+        return PastConditions.read(dependencies.stateFolder());
+    }
+
     /** Returns the dead letters of a flow. */
     public JsonNode deadLetters(String flowId) throws InterruptedException {
         return get(SERVICE_BROKER, "/api/dead?flow=" + flowId);

@@ -1,16 +1,20 @@
 package io.aion.avis.userpages.show;
 
 import io.aion.avis.userpages.followed.Thing;
+import io.aion.avis.userpages.pipeline.PastConditions;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
 import io.aion.avis.userpages.pipeline.ServiceCalls;
 import io.aion.rules.Limit;
 import io.aion.rules.LimitTable;
 import io.aion.rules.MachineId;
+import io.aion.rules.PlainComparison;
 import io.aion.rules.TagValues;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.SourceGraph;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +23,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,22 +108,24 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
      */
     public Part read(ServiceCalls calls, String thing, String from, String to, BinaryOperator<String> shownUnit)
             throws InterruptedException {
+        PastConditions past = calls.pastConditions();
+        List<String> loggedRules = rules.stream().flatMap(this::namesOf).toList();
+        Stream<String> comparedFields = past.byRevision().values().stream()
+                .flatMap(conditions -> loggedRules.stream().map(rule -> conditions.getOrDefault(rule, "")))
+                .flatMap(when -> comparisons(when).flatMap(test -> Stream.of(test.tag(), test.limit())));
         String fields = Stream.of(
                         Stream.of("alarm", "tag", "level", "side", "low", "high", "bit", "value", "machine.source"),
                         alarmFields().values().stream().flatMap(List::stream),
                         rules.stream().map(this::thingField),
-                        rules.stream().flatMap(rule -> comparedTag(rule).stream()))
+                        comparedFields)
                 .flatMap(Function.identity())
                 .distinct()
                 .collect(Collectors.joining(","));
-        String loggedRules = rules.stream()
-                .flatMap(rule -> Stream.concat(Stream.of(rule), file.formerNames(rule).stream()))
-                .collect(Collectors.joining(","));
-        JsonNode response =
-                calls.queryLog("alarms", Map.of("rules", loggedRules, "fields", fields, "from", from, "to", to));
+        JsonNode response = calls.queryLog(
+                "alarms", Map.of("rules", String.join(",", loggedRules), "fields", fields, "from", from, "to", to));
         JsonNode listed = to.matches("0?") ? listedAlarms(calls) : null;
         Map<String, JsonNode> listedUnits = new HashMap<>();
-        return toPart(response, listed, thing, (service, field) -> {
+        return toPart(response, listed, past, thing, (service, field) -> {
             String unit = shownUnit.apply(service, field);
             return unit.isEmpty()
                     ? listedUnits
@@ -127,6 +134,10 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                             .asString("")
                     : unit;
         });
+    }
+
+    private Stream<String> namesOf(String rule) {
+        return Stream.concat(Stream.of(rule), file.formerNames(rule).stream());
     }
 
     /** Returns the units of a microservice's tag list by field, or none if status-kanban does not answer. */
@@ -151,11 +162,16 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     /** Converts the log's response and the list of current alarms. */
-    Part toPart(JsonNode response, @Nullable JsonNode listed, String thing, BinaryOperator<String> unitOf) {
+    Part toPart(
+            JsonNode response,
+            @Nullable JsonNode listed,
+            PastConditions past,
+            String thing,
+            BinaryOperator<String> unitOf) {
         Map<String, List<String>> alarmFields = alarmFields();
         Function<Stream<JsonNode>, List<Event>> toEvents = entries -> entries.map(this::withCurrentNames)
                 .filter(logged -> alarmFields.containsKey(logged.path("rule").asString()))
-                .flatMap(logged -> toEvent(logged, alarmFields, thing, unitOf).stream())
+                .flatMap(logged -> toEvent(logged, alarmFields, past, thing, unitOf).stream())
                 .toList();
         return new Part(
                 toEvents.apply(response.path("events").valueStream()),
@@ -220,7 +236,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         logged.putObject("fields")
                 .setAll(alarm.by().asObject())
                 .set("side", alarm.by().get("tag"))
-                .set(comparedTag(alarm.service()).orElse("value"), alarm.value())
+                .set(listedTag(alarm.service()), alarm.value())
                 .putObject("alarm")
                 .put("state", state)
                 .put("since", alarm.since())
@@ -235,6 +251,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     private Optional<Event> toEvent(
             JsonNode logged,
             Map<String, List<String>> alarmFields,
+            PastConditions past,
             String requestedThing,
             BinaryOperator<String> unitOf) {
         String rule = logged.path("rule").asString();
@@ -273,35 +290,43 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
                 .flatMap(Function.identity())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-        JsonNode value = fields.path(comparedTag(rule).orElse("value"));
-        Optional<Evidence> cause = evidence(rule, sender, fields, measuredAt > 0 ? measuredAt : raisedAt, value);
+        // The rule judged by the services.yml of the time at which it sent "raised", even if it worked off a backlog.
+        String state = asName(alarm.path("state"));
+        var conditions = past.at(state.equals("raised") ? logged.path("sent").asLong(raisedAt) : raisedAt);
+        Optional<String> when =
+                namesOf(rule).filter(conditions::containsKey).findFirst().map(conditions::get);
+        // Prefer the comparison that has raised the alarm.
+        ToDoubleFunction<String> numberOf =
+                field -> fields.path(field).isNumber() ? fields.path(field).asDouble() : Double.NaN;
+        Optional<PlainComparison> compared = comparisons(when.orElse(setting(rule, "when")))
+                .max(Comparator.comparing(test -> test.violatedLimit(numberOf).isPresent()));
+        String tag = compared.map(PlainComparison::tag).orElse(comparedTag(rule, fields));
+        JsonNode value = fields.path(compared.isPresent() ? tag : "value");
+        Optional<Evidence> cause = evidence(rule, sender, tag, fields, measuredAt > 0 ? measuredAt : raisedAt, value);
+        // A number in today's condition says nothing about an alarm of the past.
+        String limit = compared.filter(test -> when.isPresent() || !test.hasFixedLimit())
+                .flatMap(test ->
+                        test.violatedLimit(numberOf).map(bound -> limitLabel(test.isUpper() ? "H" : "L", bound)))
+                .orElse(compared.isEmpty() && value.isNumber() ? listedLimit(fields, value.asDouble()) : "");
         return Optional.of(new Event(
                 logged.path("id").asString(),
                 rule,
                 alarmKey,
                 raisedAt,
                 logged.path("at").asLong(),
-                asName(alarm.path("state")),
+                state,
                 alarm.path("text").asString(""),
                 asName(alarm.path("user")),
                 alarm.path("reason").asString(""),
                 cause.orElse(null),
                 thing,
                 alarm.path("priority").asString("normal"),
-                cause.isPresent() && value.isNumber() ? violatedLimit(rule, fields, value.asDouble()) : "",
-                cause.map(tag -> unitOf.apply(tag.service(), tag.field())).orElse("")));
+                cause.isPresent() ? limit : "",
+                cause.map(trend -> unitOf.apply(trend.service(), trend.field())).orElse("")));
     }
 
-    /** Names the limit that a value violates. The log has those of a limit list. Those of {@code when} are the present ones. */
-    private String violatedLimit(String rule, JsonNode fields, double value) {
-        if (!hasLimitsFile(rule)) {
-            return TagValues.limitsInCondition(setting(rule, "when")).stream()
-                    .filter(limit -> comparedTag(rule).orElse("").equals(limit.tag()))
-                    .filter(limit -> value > limit.high() || value < limit.low())
-                    .map(limit -> value > limit.high() ? limitLabel("H", limit.high()) : limitLabel("L", limit.low()))
-                    .findFirst()
-                    .orElse("");
-        }
+    /** Names the limit that a value violates, from the fields that a rule with a list of limits sends. */
+    private static String listedLimit(JsonNode fields, double value) {
         String side = asName(fields.path("side"));
         String level = asName(fields.path("level"));
         // A bit has no limit. A test with = or != logs its operand as the high limit.
@@ -320,14 +345,19 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         return name + " " + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString();
     }
 
-    /** Returns the trend that shows the cause of an alarm with these fields, if the caller may see it. */
+    /** Returns the trend that shows the cause of a current alarm with these fields, if the caller may see it. */
     Optional<Evidence> evidence(
             String rule, String sender, JsonNode fields, long measuredAt, @Nullable JsonNode value) {
+        JsonNode ownValue = listedTag(rule).isEmpty() ? null : value;
+        return evidence(rule, sender, comparedTag(rule, fields), fields, measuredAt, ownValue);
+    }
+
+    private Optional<Evidence> evidence(
+            String rule, String sender, String tag, JsonNode fields, long measuredAt, @Nullable JsonNode value) {
         String number = value != null && value.isNumber() ? value.toString() : "";
-        return (hasLimitsFile(rule) ? Optional.of(asName(fields.path("tag"))) : comparedTag(rule))
-                .filter(field -> !sender.isEmpty() && !field.isEmpty() && mayRead.test(sender, field))
-                .map(field -> new Evidence(
-                        sender, field, thingField(rule), asName(fields.path(thingField(rule))), measuredAt, number));
+        String by = thingField(rule);
+        return Optional.of(new Evidence(sender, tag, by, asName(fields.path(by)), measuredAt, number))
+                .filter(_ -> !sender.isEmpty() && !tag.isEmpty() && mayRead.test(sender, tag));
     }
 
     /**
@@ -345,10 +375,7 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
     }
 
     private List<String> sendersTo(String receiver) {
-        return file.microservices().values().stream()
-                .filter(service -> service.nextService().values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(next -> next.name().equals(receiver)))
+        return file.microservice(receiver).map(new SourceGraph(file)::senders).orElse(List.of()).stream()
                 .map(Microservice::name)
                 .toList();
     }
@@ -358,12 +385,32 @@ public record AlarmHistory(ServicesFile file, List<String> rules, BiPredicate<St
         return setting(rule, "by").isEmpty() ? LimitTable.MACHINE_FIELD : setting(rule, "by");
     }
 
-    /** Returns the first tag that the rule's {@code when} condition compares with a limit. */
-    private Optional<String> comparedTag(String rule) {
-        return TagValues.limitsInCondition(setting(rule, "when")).stream()
-                .map(Limit::tag)
-                .filter(TagValues::isTag)
-                .findFirst();
+    /**
+     * Returns the field of the value in the list of current alarms. It is empty if the rule's first limit is a field,
+     * because the list has only values that are compared with numbers.
+     */
+    private String listedTag(String rule) {
+        return comparisons(setting(rule, "when"))
+                .findFirst()
+                .map(first -> first.hasFixedLimit() ? first.tag() : "")
+                .orElse("value");
+    }
+
+    /** Returns the tag of an alarm from a list of limits, or else the first tag in today's condition. May be empty. */
+    private String comparedTag(String rule, JsonNode fields) {
+        return hasLimitsFile(rule)
+                ? asName(fields.path("tag"))
+                : comparisons(setting(rule, "when"))
+                        .map(PlainComparison::tag)
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** Returns the comparisons of tags in a condition. Omits one with a number on the left, which is not a tag. */
+    private static Stream<PlainComparison> comparisons(String when) {
+        return PlainComparison.in(when).stream()
+                .filter(test ->
+                        !test.tag().matches("[0-9.]+") && TagValues.isTag(test.tag()) && TagValues.isTag(test.limit()));
     }
 
     private boolean hasLimitsFile(String rule) {

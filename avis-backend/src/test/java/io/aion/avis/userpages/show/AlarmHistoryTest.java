@@ -2,12 +2,18 @@ package io.aion.avis.userpages.show;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.avis.userpages.pipeline.PastConditions;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
 import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * one rule, and "seen" means acknowledged.
  */
 class AlarmHistoryTest {
+
+    private static final PastConditions UNKNOWN = new PastConditions(new TreeMap<>());
 
     private static final String TWO_OVENS = """
             {'events': [
@@ -122,9 +130,54 @@ class AlarmHistoryTest {
         // A test for equality has no limit to show.
         assertThat(limitLabel(limits, "'side': 'high', 'level': '= 99', 'high': 99"))
                 .isEqualTo("°C");
-        assertThat(limitLabel("when: heat < 5 or heat > 80", "'heat': 99")).isEqualTo("H 80 °C");
-        // The limit has been raised since the alarm, so the current limit did not cause it.
-        assertThat(limitLabel("when: heat > 120", "'heat': 99")).isEqualTo("°C");
+    }
+
+    @Test
+    void anAlarmKeepsItsLimitThroughAnEditAndARename(@TempDir Path folder) {
+        store(folder, "20260301T000000000Z", "warm", "heat < 5 or heat >= 99");
+        store(folder, "20260302T090000000Z", "hot", "heat > 60");
+        PastConditions past = PastConditions.read(folder);
+
+        assertThat(causeOf("heat > 60", past, "08:00", "08:00", "'heat': 99")).isEqualTo("heat 99 H 99");
+        assertThat(causeOf("heat > 60", past, "10:00", "10:00", "'heat': 99")).isEqualTo("heat 99 H 60");
+        // The rule judged a backlog after the edit.
+        assertThat(causeOf("heat > 60", past, "08:00", "10:00", "'heat': 99")).isEqualTo("heat 99 H 60");
+        assertThat(causeOf("rpm > 1", past, "08:00", "08:00", "'heat': 2, 'rpm': 7"))
+                .isEqualTo("heat 2 L 5");
+    }
+
+    @Test
+    void anAlarmFromAnUnknownRevisionShowsOnlyALimitThatItsKanbanHas() {
+        assertThat(causeOf("heat > 60", UNKNOWN, "08:00", "08:00", "'heat': 99"))
+                .isEqualTo("heat 99");
+        String when = "most != null and heat > most and $not(door or defrost)";
+        assertThat(causeOf(when, UNKNOWN, "08:00", "08:00", "'heat': 9.5, 'most': -18"))
+                .isEqualTo("heat 9.5 H -18");
+        assertThat(causeOf(when, UNKNOWN, "08:00", "08:00", "'heat': 9.5, 'most': null"))
+                .isEqualTo("heat 9.5");
+        assertThat(causeOf("rpm > 9 or heat > most", UNKNOWN, "08:00", "08:00", "'rpm': 1, 'heat': 9, 'most': 7"))
+                .isEqualTo("heat 9 H 7");
+    }
+
+    private static void store(Path folder, String time, String rule, String when) {
+        String text = "microservices: {%s: {readyMade: {alarm: {when: %s}}}}".formatted(rule, when);
+        var parsed = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "services.yml");
+        PastConditions.store(folder, time + "-0123456789ab.yml", parsed.file().orElseThrow());
+    }
+
+    /** Returns the "tag value limit" of an alarm that began at one time of March 2, and was logged at another. */
+    private static String causeOf(String when, PastConditions past, String since, String sent, String fields) {
+        JsonNode logged =
+                json("""
+                {'events': [{'rule': 'hot', 'sent': %d, 'fields': {%s,
+                  'alarm': {'state': 'raised', 'since': '2026-03-02T%s:00Z'}}}]}
+                """.formatted(Instant.parse("2026-03-02T" + sent + ":00Z").toEpochMilli(), fields, since));
+        AlarmHistory.Event event = historyOf("always: yes", "when: " + when)
+                .toPart(logged, null, past, "", (_, _) -> "")
+                .events()
+                .getFirst();
+        AlarmHistory.Evidence trend = Objects.requireNonNull(event.trend());
+        return (trend.field() + " " + trend.value() + " " + event.limit()).strip();
     }
 
     /** Returns the "limit unit" label of an event with the value 99 and these fields, under the given rule settings. */
@@ -160,18 +213,23 @@ class AlarmHistoryTest {
      */
     private static AlarmHistory.Part readHistory(
             String sender, String settings, JsonNode logged, @Nullable JsonNode listed, String thing) {
+        return historyOf(sender, settings)
+                .toPart(
+                        logged,
+                        listed,
+                        UNKNOWN,
+                        thing,
+                        (service, field) -> (service + "." + field).equals("ovens.heat") ? "°C" : "");
+    }
+
+    private static AlarmHistory historyOf(String sender, String settings) {
         String file = """
                 microservices:
                   ovens: {%s, nextService: {default: [{name: hot}]}}
                   hot: {renamedFrom: warm, readyMade: {alarm: {%s}}}
                 """.formatted(sender, settings);
         var parsed = ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml");
-        return new AlarmHistory(parsed.file().orElseThrow(), List.of("hot"), (_, _) -> true)
-                .toPart(
-                        logged,
-                        listed,
-                        thing,
-                        (service, field) -> (service + "." + field).equals("ovens.heat") ? "°C" : "");
+        return new AlarmHistory(parsed.file().orElseThrow(), List.of("hot"), (_, _) -> true);
     }
 
     private static JsonNode json(String text) {
