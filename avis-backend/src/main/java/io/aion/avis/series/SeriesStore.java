@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,12 +57,20 @@ public final class SeriesStore {
     /**
      * Sets the fields to record. The file of any other field remains for 7 days after its last write, so that a mistake
      * in services.yml loses no history.
+     *
+     * @param formerNames returns the names that a field had before microservices were renamed. A newly recorded field
+     *     continues the newest file of any of its names
      */
-    public synchronized void recordOnly(Set<FieldPath> fields) {
+    public synchronized void recordOnly(Set<FieldPath> fields, Function<FieldPath, Stream<FieldPath>> formerNames) {
         seriesByField.keySet().retainAll(fields);
         changedFields.retainAll(fields);
         appendableFields.retainAll(fields);
-        fields.forEach(field -> seriesByField.computeIfAbsent(field, this::load));
+        fields.forEach(field -> seriesByField.computeIfAbsent(field, _ -> {
+            FieldPath newest = Stream.concat(Stream.of(field), formerNames.apply(field))
+                    .max(Comparator.comparingLong(name -> fileOf(name).toFile().lastModified()))
+                    .orElseThrow();
+            return load(newest);
+        }));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.aion.avis.logs.lines.StandardStream;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.userpages.followed.ShownKanban;
 import io.aion.avis.userpages.pipeline.PageDependencies;
+import io.aion.avis.userpages.pipeline.PastConditions;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.server.PageServer;
 import io.aion.avis.userpages.server.PageServlet;
@@ -72,6 +73,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         this.series = series;
         this.dependencies = dependencies;
         servicesView = new ServicesView(dependencies.home().servicesFile());
+        servicesView.onChange(file -> PastConditions.store(dependencies.stateFolder(), servicesView.revision(), file));
         secrets = new SecretFiles(dependencies.home().root().resolve("secrets"));
     }
 
@@ -202,7 +204,7 @@ public final class UserPages implements SmartLifecycle, LineCopyHolder {
         } else if (existing != null) {
             existing.close();
             pipeline = null;
-            series.recordOnly(Set.of());
+            series.recordOnly(Set.of(), Stream::of);
         }
     }
 

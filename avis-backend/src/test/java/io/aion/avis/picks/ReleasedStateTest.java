@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +55,7 @@ class ReleasedStateTest {
     void storedCurveIsUnchanged() {
         FieldPath bar = new FieldPath("gauge", "bar");
         SeriesStore series = new SeriesStore(unpacked.resolve("state/home/avis/pages/curves"), releaseClock);
-        series.recordOnly(Set.of(bar));
+        series.recordOnly(Set.of(bar), Stream::of);
 
         // The last hour, in milliseconds.
         assertThat(series.curve(bar, "3600000").points()).isNotEmpty().isEqualTo(curve.points());

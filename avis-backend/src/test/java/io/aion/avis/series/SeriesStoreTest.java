@@ -64,7 +64,7 @@ class SeriesStoreTest {
 
     private SeriesStore open() {
         SeriesStore store = new SeriesStore(folder, Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC));
-        store.recordOnly(Set.of(BAR));
+        store.recordOnly(Set.of(BAR), Stream::of);
         return store;
     }
 

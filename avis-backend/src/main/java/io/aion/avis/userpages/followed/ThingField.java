@@ -2,7 +2,11 @@ package io.aion.avis.userpages.followed;
 
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -48,5 +52,23 @@ public record ThingField(FieldPath field, String by) {
     /** Returns the key under which one thing's curve is stored, such as {@code reading.temp[fridge=f07]}. */
     public FieldPath curveKey(String thingName) {
         return new FieldPath(field.service(), field.path() + "[" + by + "=" + thingName + "]");
+    }
+
+    /**
+     * Returns the keys that a curve may have had before microservices were renamed. A machine may be named after its
+     * connector, as in {@code ovens/left}, so the name of a thing can change too.
+     *
+     * @param renames the current name for each former name
+     */
+    static Stream<FieldPath> formerCurveKeys(FieldPath key, Map<String, String> renames) {
+        List<String> services = new ArrayList<>(List.of(key.service()));
+        Set<String> paths = new HashSet<>(Set.of(key.path()));
+        renames.forEach((former, name) -> {
+            if (name.equals(key.service())) {
+                services.add(former);
+            }
+            paths.add(key.path().replaceFirst("(?<=\\[machine\\.(name|source)=)\\Q" + name + "\\E(?=[/\\]])", former));
+        });
+        return services.stream().flatMap(service -> paths.stream().map(path -> new FieldPath(service, path)));
     }
 }
