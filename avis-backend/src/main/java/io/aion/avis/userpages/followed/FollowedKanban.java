@@ -68,6 +68,9 @@ public final class FollowedKanban {
     /** The microservices of which pages need anything: whole kanban or single fields. */
     private Set<String> sourceServices = Set.of();
 
+    /** The current name for each former name of a microservice. */
+    private Map<String, String> renames = Map.of();
+
     private @Nullable LogPosition logPosition;
     private boolean hasUnsavedChanges;
 
@@ -104,6 +107,10 @@ public final class FollowedKanban {
 
     /** Adapts the retained data to the pages of a services.yml. Returns whether the pages need any data. */
     public synchronized boolean configure(ServicesFile servicesFile) {
+        if (!renames.equals(servicesFile.renames().latestNames())) {
+            renames = servicesFile.renames().latestNames();
+            save(); // A renamed curve continues from its file.
+        }
         followedServices = collect(servicesFile, UserPage::followedServices);
         fields = collect(
                 servicesFile,
@@ -123,7 +130,7 @@ public final class FollowedKanban {
     private void updateCurves() {
         Set<FieldPath> allCurves = new HashSet<>(curveFields);
         allCurves.addAll(latestData.things().curveKeys(thingCurveFields));
-        series.recordOnly(allCurves);
+        series.recordOnly(allCurves, key -> ThingField.formerCurveKeys(key, renames));
     }
 
     /** Returns the position of the last processed log entry, or null. */
