@@ -13,8 +13,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param json the value as JSON text, because a browser would round a large integer
  * @param at the kanban's event time, in epoch milliseconds
  * @param pause the update interval: the milliseconds since the previous value, or 0 for the first value
+ * @param previousPause the {@code pause} of the previous value; null if it is unknown
  */
-public record FieldValue(String json, long at, long pause) {
+public record FieldValue(
+        String json, long at, long pause, @Nullable Long previousPause) {
 
     private static final int MAX_JSON_LENGTH = 1_000;
     private static final long MIN_STALE_AGE_MILLIS = 5_000;
@@ -41,7 +43,9 @@ public record FieldValue(String json, long at, long pause) {
             json = JsonMapper.shared()
                     .writeValueAsString(text.substring(0, Math.min(text.length(), MAX_JSON_LENGTH / 2)) + "…");
         }
-        return new FieldValue(json, eventTime, previous == null ? 0 : Math.max(0, eventTime - previous.at));
+        return previous == null
+                ? new FieldValue(json, eventTime, 0, null)
+                : new FieldValue(json, eventTime, Math.max(0, eventTime - previous.at), previous.pause);
     }
 
     /**
@@ -103,7 +107,7 @@ public record FieldValue(String json, long at, long pause) {
      * a burst from a slow sensor, its next normal interval would look like an outage.
      */
     FieldValue withSmoothedPause(@Nullable FieldValue previous) {
-        return previous == null ? this : new FieldValue(json, at, Math.max(pause, previous.pause * 4 / 5));
+        return previous == null ? this : new FieldValue(json, at, Math.max(pause, previous.pause * 4 / 5), null);
     }
 
     /**
@@ -116,10 +120,12 @@ public record FieldValue(String json, long at, long pause) {
     }
 
     /**
-     * Returns whether the value is older than three update intervals. That age limit is at least 5 s and at most a
-     * minute. A time in the future counts like a time equally far in the past.
+     * Returns whether the value is older than three update intervals. That age limit is at least 5 s. It exceeds a
+     * minute only if the last two intervals were both long, because a single long pause may have been an outage. A first
+     * value is stale after a minute. A time in the future counts like a time equally far in the past.
      */
     public boolean isStale(long now) {
-        return Math.abs(now - at) > Math.clamp(3 * pause, MIN_STALE_AGE_MILLIS, MAX_STALE_AGE_MILLIS);
+        long cap = Math.max(MAX_STALE_AGE_MILLIS, previousPause == null ? 0 : 3 * previousPause);
+        return Math.abs(now - at) > (previousPause == null ? cap : Math.clamp(3 * pause, MIN_STALE_AGE_MILLIS, cap));
     }
 }

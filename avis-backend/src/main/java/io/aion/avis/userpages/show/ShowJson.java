@@ -8,6 +8,7 @@ import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
 import io.aion.avis.userpages.pipeline.SourceHealth;
 import io.aion.services.ShowItem;
+import io.aion.services.SourceGraph;
 import io.aion.services.UserPage;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,9 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
  * one tile or row for each "thing", such as a machine. The type {@code Show} in clients/web describes the format.
  *
  * <p>{@link SourceHealth} knows whether a value is {@code lost}, or holds at any age. Any other value is {@code old} if
- * the next one is late: after three update intervals, but not before 5 s. Outside tiles and rows, it is late after a
- * minute at most ({@link FieldValue#isStale}). Within a tile or row, that cap applies only while the interval is unknown
- * ({@link FieldValue#isOverdue}).
+ * the next one is late: after three update intervals, but not before 5 s. See {@link FieldValue#isStale} and, for
+ * tiles and rows, {@link FieldValue#isOverdue}. A window's result is never late before twice the window's length.
  */
 final class ShowJson {
 
@@ -38,6 +38,7 @@ final class ShowJson {
 
     private final SourceHealth sources;
     private final Map<String, SourceHealth.Validity> validityByService = new HashMap<>();
+    private final Map<String, Long> windowMillis = new HashMap<>();
     private final long now;
     /** The name of the thing that each alarm belongs to. It is filled while the things are serialized. */
     private final Map<PlantAlarm, String> thingNamesByAlarm = new HashMap<>();
@@ -213,11 +214,23 @@ final class ShowJson {
 
     private void putLatest(ObjectNode json, String service, FieldValue value, boolean isLate) {
         SourceHealth.Validity validity = validityByService.computeIfAbsent(service, sources::validityOf);
+        boolean isOld =
+                isLate && Math.abs(now - value.at()) > 2 * windowMillis.computeIfAbsent(service, this::windowOf);
         json.putObject("latest")
                 .put("json", value.json())
                 .put("at", value.at())
                 .put("lost", validity.isLost(value.at()))
-                .put("old", value.at() <= validity.lostUntil() || (isLate && value.at() < validity.holdsSince()));
+                .put("old", value.at() <= validity.lostUntil() || (isOld && value.at() < validity.holdsSince()));
+    }
+
+    /** Returns the length of the longest window that sets a microservice's pace, in milliseconds, or 0 without one. */
+    private long windowOf(String service) {
+        SourceGraph graph = sources.graph();
+        return graph.file().microservice(service).map(graph::timingSources).orElse(List.of()).stream()
+                .mapToLong(
+                        node -> node.isWindow() ? graph.file().createRule(node).maxDelayMillis() : 0)
+                .max()
+                .orElse(0);
     }
 
     private void putLastWrite(ObjectNode json, ShowControls.Control control) {

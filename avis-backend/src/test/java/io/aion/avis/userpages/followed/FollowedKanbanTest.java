@@ -10,6 +10,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.log.LogPosition;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ServicesFile;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
@@ -61,9 +62,7 @@ class FollowedKanbanTest {
         series = new SeriesStore(home.resolve("curves"), clock);
         DataLinks links = new DataLinks(ApiToken.readOrCreate(new AionHome(home)), clock);
         followed = new FollowedKanban(new AtomicFile(home.resolve("followed")), series, links, clock);
-        followed.configure(ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
-                .file()
-                .orElseThrow());
+        configure(FILE);
     }
 
     @Test
@@ -216,6 +215,52 @@ class FollowedKanbanTest {
                 followed.values(BAR_BY_TOOL).values().iterator().next().value();
         assertThat(value.isOverdue(clock.millis() + 310_000)).isFalse();
         assertThat(value.isOverdue(clock.millis() + 610_000)).isTrue();
+    }
+
+    @Test
+    void anHourlyValueStaysCurrentButASinglePauseProvesNoInterval() {
+        emit("press", "{'order':1}", Duration.ofHours(2));
+        assertThat(isOrderStaleAfter(Duration.ofSeconds(50))).isFalse();
+        emit("press", "{'order':2}", Duration.ofHours(1));
+        assertThat(isOrderStaleAfter(Duration.ofSeconds(70))).isTrue();
+        emit("press", "{'order':3}");
+        assertThat(isOrderStaleAfter(Duration.ofMinutes(70))).isFalse();
+        assertThat(isOrderStaleAfter(Duration.ofHours(4))).isTrue();
+    }
+
+    @Test
+    void curvesContinueThroughARenameAndARestart() throws IOException {
+        String before = """
+                microservices: {press: {}}
+                pages: {wall: {port: 1, show: [{curve: press.bar}, {rows: machine.name, show: [{curve: press.bar}]}]}}
+                """;
+        String after = before.replace("press", "stamp").replace("{}", "{renamedFrom: press}");
+        configure(before);
+        emit("press", "{'bar':1,'machine':{'source':'press','unit':'left'}}", Duration.ofMinutes(1));
+        configure(after);
+        emit("stamp", "{'bar':2,'machine':{'source':'stamp','unit':'left'}}");
+        followed.save();
+        start();
+        configure(after);
+        emit("stamp", "{'bar':2,'machine':{'source':'stamp','unit':'left'}}");
+        FieldPath bar = new FieldPath("stamp", "bar");
+        for (FieldPath curve : Set.of(bar, new ThingField(bar, "machine.name").curveKey("stamp/left"))) {
+            assertThat(series.curve(curve, "3600000").points())
+                    .extracting(Curve.Point::mean)
+                    .containsExactly(1.0, 2.0);
+        }
+    }
+
+    private void configure(String file) {
+        ServicesFile parsed = ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow();
+        followed.configure(parsed.withRenamesOf(ServicesFile.empty()));
+    }
+
+    private boolean isOrderStaleAfter(Duration age) {
+        FieldValue value = followed.value(ORDER).orElseThrow();
+        return value.isStale(value.at() + age.toMillis());
     }
 
     /** Returns the download URL of the first file in the latest kanban of "door". */
