@@ -43,12 +43,13 @@ export function styleOf(thing: ShowThing, isOnline: boolean): "raised" | "seen" 
 const nameCollator = new Intl.Collator("en", { numeric: true });
 export const byName = (a: string, b: string) => nameCollator.compare(a, b);
 
-/** Sorts tiles by name (m2 before m10), so that they keep their place. Sorts rows by their most urgent alarm first. */
-export function sortThings({ kind, things }: ShowRepeat, now: number) {
+/** Sorts tiles by name (m2 before m10), so that they keep their place. Sorts rows by their most urgent alarm, then the blind, then the silent. */
+export function sortThings({ kind, things }: ShowRepeat, now: number, coverage: Show["coverage"] = []) {
   // Ignore the most recent acknowledgements, so that no row moves under the user's finger.
   const frozenSince = acknowledgingSince(things.flatMap(({ alarms }) => alarms), now);
-  const rankOf = ({ alarms }: ShowThing) => Math.min(Number.MAX_SAFE_INTEGER, ...alarms.map((alarm) => urgencyOf(alarm, frozenSince)));
-  return [...things].sort((a, b) => (kind === "rows" && rankOf(a) - rankOf(b)) || byName(a.name, b.name));
+  const rankOf = (thing: ShowThing) => Math.min(Number.MAX_SAFE_INTEGER - (isBlind(thing, coverage) ? 2 : Number(silentSince(thing) !== null)), ...thing.alarms.map((alarm) => urgencyOf(alarm, frozenSince)));
+  const ranked = things.map((thing) => ({ thing, rank: kind === "rows" ? rankOf(thing) : 0 }));
+  return ranked.sort((a, b) => a.rank - b.rank || byName(a.thing.name, b.thing.name)).map(({ thing }) => thing);
 }
 
 /** Returns the most urgent alarm of a tile or row. */

@@ -128,8 +128,12 @@ export function Screen({ page }: { page: Page }) {
             {!showsHistory && backLinks}
             {!showsHistory && (thing || hasAlarms || !isOnline) && <b>{thing ? escapeHidden(thing.name) : title}</b>}{" "}
             {isOnline && !trend && <span className="quiet">{words.screen.live(words.format.timeOfDay(now))}</span>}
-            {isOnline && Boolean(show?.troubles?.length) && <span className="quiet troubles">{escapeHidden(`AION: ${show?.troubles?.join("; ")}`)}</span>}
           </p>
+          {isOnline && Boolean(show?.troubles?.length) && (
+            <details className="quiet troubles">
+              <summary>{escapeHidden(`AION: ${show?.troubles?.join("; ")}`)}</summary>
+            </details>
+          )}
           {idsToAcknowledge.length > 1 && (
             <CallButton call={() => page.show.seen(idsToAcknowledge)} onDone={() => undefined}>
               {words.alarms.acknowledgeAll(words.format.count(idsToAcknowledge.length))}

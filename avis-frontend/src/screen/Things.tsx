@@ -31,7 +31,7 @@ type ThingProps = ThingsProps & { thing: ShowThing };
 export function Things(props: ThingsProps) {
   const { alarms, format } = useWords();
   const { kind, field, label, items, full: isAtLimit } = props.repeat;
-  const things = sortThings(props.repeat, props.now);
+  const things = sortThings(props.repeat, props.now, props.coverage);
   const columns = items.filter(isReading);
   if (things.length === 0) return <p className="quiet">{alarms.noThings(escapeHidden(field))}</p>;
   return (
