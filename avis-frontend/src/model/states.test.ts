@@ -36,3 +36,8 @@ it("gives states different colours, which do not change when other states appear
   expect(all.indexOf(hashOf("m"))).toBe(first.indexOf(hashOf("m")));
   expect(all.filter((owner) => owner !== null)).toHaveLength(3);
 });
+
+it("gives two shown states different colours after earlier states have taken all colours", () => {
+  const full = withColours([], Array.from({ length: 12 }, (_, index) => `old ${index}`));
+  expect(withColours(full, ["a", "m", "old 3"])).toEqual(expect.arrayContaining(["a", "m", "old 3"].map(hashOf)));
+});

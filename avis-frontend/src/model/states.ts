@@ -70,14 +70,17 @@ export const STATE_COLOUR_COUNT = 12;
 export const hashOf = (state: string) => Array.from(state).reduce((hash, character) => (hash * 31 + (character.codePointAt(0) ?? 0)) >>> 0, 0);
 
 /**
- * Gives new states a colour while there are free ones. A state gets the colour that follows from its name, unless another state has it.
+ * Gives new states a colour. A state gets the colour that follows from its name, unless another state has it. If no colour is free, the
+ * state takes that of a state which is not shown.
  *
  * @param owners for each colour, the hash of the state that has it, or null
  */
 export function withColours(owners: readonly (number | null)[], states: readonly string[]) {
   const result = Array.from({ length: STATE_COLOUR_COUNT }, (_, colour) => owners[colour] ?? null);
-  for (const hash of [...states].sort().map(hashOf)) {
-    const free = result.map((_, offset) => (hash + offset) % STATE_COLOUR_COUNT).find((colour) => result[colour] === null);
+  const shown = new Set([...states].sort().map(hashOf));
+  for (const hash of shown) {
+    const colours = result.map((_, offset) => (hash + offset) % STATE_COLOUR_COUNT);
+    const free = colours.find((colour) => result[colour] === null) ?? colours.find((colour) => !shown.has(result[colour] ?? 0));
     if (free !== undefined && !result.includes(hash)) result[free] = hash;
   }
   return result;

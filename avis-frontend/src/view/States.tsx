@@ -4,8 +4,6 @@ import { isBooleanState, type TimeRange } from "../model/trend";
 import type { TrendLine } from "../model/trendLine";
 import { useWords, type Words } from "../words";
 
-/** There is no red, and all colours are muted, because a strong colour means an alarm. Each hue has two shades. */
-const HUES = [210, 35, 160, 255, 75, 300];
 const MARK_COLOUR = "var(--ink-2)";
 const [MIN_BAR_PX, CHAR_WIDTH_PX] = [3, 9];
 
@@ -21,7 +19,7 @@ function coloursOf({ field, points }: TrendLine) {
   return (state: string | null) => {
     if (state === null || isBooleanState(state)) return state === "true" ? "hsl(210 32% var(--shade-1))" : state === null ? "var(--line)" : "var(--rule)";
     const colour = owners.includes(hashOf(state)) ? owners.indexOf(hashOf(state)) : hashOf(state) % STATE_COLOUR_COUNT;
-    return `hsl(${HUES[colour % HUES.length]} 26% var(--shade-${Math.floor(colour / HUES.length)}))`;
+    return `var(--state-${colour})`;
   };
 }
 
