@@ -132,8 +132,12 @@ export function Screen({ page }: { page: Page }) {
             {!showsHistory && backLinks}
             {!showsHistory && (thing || hasAlarms || !isOnline) && <b>{thing ? escapeHidden(thing.name) : title}</b>}{" "}
             {isOnline && !trend && <span className="quiet">{words.screen.live(words.format.timeOfDay(now))}</span>}
-            {isOnline && Boolean(show?.troubles?.length) && <span className="quiet troubles">{escapeHidden(`AION: ${show?.health?.map(words.health.summary).join("; ")}`)}</span>}
           </p>
+          {isOnline && Boolean(show?.troubles?.length) && (
+            <details className="quiet troubles">
+              <summary>{escapeHidden(`AION: ${show?.health?.map(words.health.summary).join("; ")}`)}</summary>
+            </details>
+          )}
           {idsToAcknowledge.length + omittedCount > 1 && (
             <CallButton call={async () => page.show.seen(omittedCount ? unacknowledgedIds(await fullShow(page, words.noAnswer)) : idsToAcknowledge)} onDone={() => undefined}>
               {words.alarms.acknowledgeAll(words.format.count(idsToAcknowledge.length + omittedCount))}

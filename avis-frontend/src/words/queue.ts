@@ -72,7 +72,7 @@ export const queueInJapanese: typeof queueInEnglish = {
   dropped: (count) => `${count} 件を削除しました。`,
   dropProgress: (count, total) => `${total} 件中 ${count} 件を削除しました。`,
   share: (service, count) => `${service || "送信元不明"}: ${count} 件`,
-  unread: (count) => `ほか ${count} 件のデッドレターは、再送または削除で空きができると読み込まれます。`,
+  unread: (count) => `ほか ${count} 件の処理不能かんばんは、再送または削除で空きができると読み込まれます。`,
   byReason: "理由別",
   anyReason: "すべての理由",
   onlyOldest: (count) => `一覧と分類は、古い ${count} 件が対象です。`,

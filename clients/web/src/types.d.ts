@@ -344,6 +344,8 @@ export interface ShowWrite {
   reason: string;
   /** The `aion-dead-cause` of the refusal, such as `expired`, or empty. */
   cause: string;
+  /** Not empty if the control sends to an `mqtt` connector. `sent` then means that it waits for the broker, and `unknown` that it has expired. */
+  qos?: "" | "0" | "1";
 }
 
 export interface ShowAlarm {
