@@ -16,6 +16,7 @@ class Options(TypedDict):
     url: str
     publish: NotRequired[str]
     subscribe: NotRequired[list[str]]
+    onlyChanges: bool
     json: NotRequired[dict[str, str]]
     text: NotRequired[str]
     qos: int
