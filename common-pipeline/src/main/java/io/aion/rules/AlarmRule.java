@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
     final OriginResolver origins;
     final MixingDetector mixingDetector;
     private final AlarmSeries allSeries;
-    private final BlindFields blindFields;
+    private final AlarmBlindness blindness;
 
     AlarmRule(RuleSettings ruleSettings) {
         settings = new AlarmSettings(ruleSettings);
@@ -41,7 +42,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         sources = ruleSettings.context.sources();
         origins = new OriginResolver(sources, settings.comparedPaths.data());
         mixingDetector = ruleSettings.createMixingDetector(settings.comparedPaths.data());
-        blindFields = new BlindFields(sources);
+        blindness = new AlarmBlindness(settings, sources);
         allSeries = new AlarmSeries(
                 settings,
                 origins,
@@ -80,7 +81,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
         Predicate<String> isCurrent = name ->
                 series.by().isEmpty() && !allSeries.isPerOrigin() ? name.equals(prefix) : name.startsWith(prefix);
         Step step = allSeries.regroup(state, now);
-        step.merge(dropSeries(state, isCurrent.negate(), now, AlarmTransition.REMOVED_REASON));
+        Predicate<String> isObsolete = name -> !isCurrent.test(name) && !blindness.restore(state, name, now);
+        step.merge(dropSeries(state, isObsolete, now, AlarmTransition.REMOVED_REASON));
         Map<String, StateEntry> entries = new HashMap<>(state.entries());
         entries.keySet().removeAll(step.removed());
         entries.putAll(step.written());
@@ -112,8 +114,8 @@ sealed class AlarmRule implements Rule permits LimitRule {
         if (OperatorAction.of(input, series).orElse(null) instanceof OperatorAction action) {
             Predicate<Map<String, @Nullable Object>> isMeant = group -> OperatorAction.matches(match.group(), group);
             if (action.kind() == OperatorAction.Kind.FORGET) {
-                blindFields.record(subjectOf(match.group()), input, List.of(), _ -> true);
-                return forget(state, name -> name.equals(entryName) || isMeant.test(groupOfEntry(name)), action, input);
+                List<String> own = List.of(entryName, blindness.forget(match.group()));
+                return forget(state, name -> own.contains(name) || isMeant.test(groupOfEntry(name)), action, input);
             }
             // An operator need not name an alarm fully if only one matches.
             List<String> listed =
@@ -136,39 +138,24 @@ sealed class AlarmRule implements Rule permits LimitRule {
                         .toList(),
                 received);
         AlarmReading reading = new AlarmReading(settings, state, entryName, input);
-        Step step = null;
+        // Neither a late reading nor a reset button says whether the sensor works now.
+        BooleanSupplier testsSensor =
+                () -> !reading.isLate && (settings.hasConditionField(input.metadata()) || !settings.isReset(input));
+        Step step;
         try {
             step = reading.evaluateCondition(match.group(), now);
-            return step;
-        } finally {
-            // Neither a late reading nor a reset button says whether the sensor works now.
-            if (!reading.isLate && (settings.hasConditionField(input.metadata()) || !settings.isReset(input))) {
-                recordBlindness(match.group(), input, step == null);
-            }
+        } catch (RuleRefusalException e) {
+            Step change = e.stateChange();
+            throw testsSensor.getAsBoolean()
+                    ? new RuleRefusalException(e.reason(), blindness.record(change, state, match, true, now))
+                    : e;
         }
-    }
-
-    private void recordBlindness(Map<String, Object> group, RuleInput input, boolean isRejected) {
-        Map<String, @Nullable Object> metadata = input.metadata();
-        if (isRejected || !blindFields.isEmpty() || !BadValues.all(metadata).isEmpty()) {
-            List<String> bad = settings.neededPaths.stream()
-                    .filter(path -> BadValues.reasonOf(metadata, path) != null)
-                    .toList();
-            blindFields.record(
-                    subjectOf(group),
-                    input,
-                    isRejected && bad.isEmpty() ? List.of(BlindFields.WHOLE_READING) : bad,
-                    path -> path.equals(BlindFields.WHOLE_READING) || Metadata.has(metadata, path));
-        }
-    }
-
-    private static String subjectOf(Map<String, Object> group) {
-        return group.values().stream().map(Metadata::toText).collect(Collectors.joining(", "));
+        return testsSensor.getAsBoolean() ? blindness.record(step, state, match, false, now) : step;
     }
 
     @Override
     public List<Coverage.BlindSpot> blindFields(long now) {
-        return blindFields.list(now);
+        return blindness.findings.list(now);
     }
 
     /**
@@ -245,12 +232,13 @@ sealed class AlarmRule implements Rule permits LimitRule {
      */
     @Override
     public Step erase(RuleState state, ErasureFilter erasure) {
-        blindFields.clear();
+        blindness.findings.clear();
         return state.planRewrite((name, entry) -> {
             AlarmEntry alarm = new AlarmEntry(entry);
             Map<String, @Nullable Object> group = Metadata.nest(groupOfEntry(AlarmTransition.seriesNameOf(name)));
-            if (!group.isEmpty()
-                    && erasure.sentBy(alarm.latestSender).matches(group, Math.max(0, alarm.latestEventTime))) {
+            if (entry.containsKey(BlindFields.KEY)
+                    || (!group.isEmpty()
+                            && erasure.sentBy(alarm.latestSender).matches(group, Math.max(0, alarm.latestEventTime)))) {
                 return Map.of();
             }
             if (alarm.clearingKanban != null

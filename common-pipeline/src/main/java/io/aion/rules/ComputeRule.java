@@ -114,7 +114,8 @@ final class ComputeRule implements Rule {
             }
         }
         if (!outputs.isEmpty() && !(blind.isEmpty() && blindFields.isEmpty())) {
-            blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), input, blind, _ -> true);
+            long expiresAt = blindFields.expiryOf(input, new Expiry(0));
+            blindFields.record(OriginResolver.PLAIN.nameOf(input.metadata(), ""), expiresAt, blind, false, _ -> true);
         }
         return outputs;
     }

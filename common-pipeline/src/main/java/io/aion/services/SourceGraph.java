@@ -137,6 +137,15 @@ public record SourceGraph(ServicesFile file) {
                 .toList();
     }
 
+    /** Returns the names of the {@code sparkplug} connectors that need to know when a connector's machine is gone. */
+    public List<String> outageReaders(Microservice connector) {
+        return file.microservices().values().stream()
+                .filter(node -> connector.has(Trait.REACHES_MACHINE) && isKind(node, "sparkplug"))
+                .filter(node -> upstream(node, sender -> !sender.isWindow()).contains(connector))
+                .map(Microservice::name)
+                .toList();
+    }
+
     /** Returns whether a microservice is a connector that sends only changes, or a rule that passes on every kanban. */
     public boolean sendsEachChange(Microservice node) {
         return isOrigin(node) ? node.setting("onlyChanges").equals("true") : maxIntervalMillis(node) == 0;
@@ -203,23 +212,22 @@ public record SourceGraph(ServicesFile file) {
             return RuleSources.NONE;
         }
         for (Microservice sender : senders(rule)) {
+            List<Microservice> path = pathTo(sender.name());
             List<Microservice> senderOrigins = isOrigin(sender) ? List.of(sender) : origins(sender);
             if (senderOrigins.size() == 1) {
                 originBySender.put(sender.name(), senderOrigins.getFirst().name());
             }
-            List<Microservice> path = isOrigin(sender) ? new ArrayList<>() : upstream(sender, _ -> true);
-            path.add(sender);
             long[] intervals = path.stream()
                     .mapToLong(SourceGraph::maxIntervalMillis)
                     .sorted()
                     .toArray();
             // An unknown interval (-1) sorts first. If all intervals are known and none of the sender's origins is a
-            // rule, a machine counts as silent after twice the longest interval plus the grace time. Only a rule that
-            // has limits or holds values needs this time.
-            if ((hasLimits || holdsValues)
-                    && intervals[0] >= 0
-                    && senderOrigins.stream().noneMatch(Microservice::isRule)) {
+            // rule, a machine counts as silent after twice the longest interval plus the grace time.
+            if (intervals[0] >= 0 && senderOrigins.stream().noneMatch(Microservice::isRule)) {
                 maxGapMillisBySender.put(sender.name(), RuleSources.maxGapOf(intervals[intervals.length - 1]));
+            } else if (!hasLimits && !holdsValues && path.stream().allMatch(this::sendsEachChange)) {
+                // A broken value is sent only once, so an alarm must stay blind until the next one.
+                maxGapMillisBySender.put(sender.name(), Long.MAX_VALUE / 2);
             }
             if (rule.isWindow()) {
                 intervalBySender.put(sender.name(), new ReadingIntervals(this).between(sender, rule));
@@ -322,7 +330,7 @@ public record SourceGraph(ServicesFile file) {
      * Returns the maximum time between two kanban of a service for one machine. Returns 0 if the service forwards each
      * input, and -1 if the interval is unknown.
      */
-    static long maxIntervalMillis(Microservice service) {
+    public static long maxIntervalMillis(Microservice service) {
         Map<String, Object> settings = settings(service);
         if (service.has(Trait.REACHES_MACHINE)) {
             // The fallbacks are the connectors' defaults. With 'onlyChanges', only a deadband guarantees periodic full
