@@ -123,6 +123,8 @@ class Camera:
         return cv2.imencode(".jpg", picture, [cv2.IMWRITE_JPEG_QUALITY, JPEG_QUALITY])[1].tobytes()
 
     def _report(self, problem: str) -> None:
+        here = self._service.here
+        self._service.outage_log.is_unreachable[here.instance if here.scale > 1 else here.service] = bool(problem or self._frame_check.fault)
         if problem:
             self._backoff.record_failure(TryLater(f"{self._subject}: {problem}"))
         else:

@@ -22,6 +22,7 @@ from aion import ids
 from aion.unconfirmed import IN_FLIGHT
 
 from readymade import incoming
+from readymade.identity import MachineId
 from readymade.machine_connection import InconclusiveTimeoutError, NoResponseError, SharedConnection, Unit
 from readymade.reporting import Reporting
 from readymade.retry import MAX_RETRY_AFTER_SECONDS, Backoff, TryLater, log, one_line
@@ -42,6 +43,7 @@ class _UnitPollState:
     """The polling state of one unit."""
 
     unit: Unit
+    identity: str  # as `MachineId.text` returns it
     reporting: Reporting
     backoff: Backoff
     # Slows the polling while the unit's values don't fit into a kanban.
@@ -93,6 +95,7 @@ class MachineReader:
         self._states = [
             _UnitPollState(
                 unit,
+                unit.name if unit.name_field == "name" else MachineId("", service.here.service, unit.name).text(),
                 reporting,
                 Backoff(f"reading {unit.subject}", service.stopping) if unit.name else self._backoff,
                 Backoff(f"sending the values of {unit.subject}", service.stopping),
@@ -154,6 +157,7 @@ class MachineReader:
         else:
             self._backoff.record_success()
             state.backoff.record_success()
+            self._service.outage_log.is_unreachable[state.identity] = False
             # Continue at once while the machine returns history, the values that it stored during an outage. Skip missed cycles.
             unit.due_at = (
                 time.monotonic() if readings and readings[-1].history else max(self._schedule.next_cycle_after(unit.due_at), time.monotonic())
@@ -203,6 +207,7 @@ class MachineReader:
 
     def _mark_offline(self, state: _UnitPollState, reason: str) -> None:
         previous_outage, state.unit.outage = state.unit.outage, reason
+        self._service.outage_log.is_unreachable[state.identity] = True
         # If only changed values are sent, the first reading after the outage must be complete.
         if state.reporting.by_exception:
             state.reporting.restart()
@@ -229,6 +234,7 @@ class MachineReader:
                 continue
             if metadata["machine"]["faults"]:
                 _log_faults(state, reading)
+            self._service.outage_log.last_reading[state.identity] = state.requested_at // 1000
             # Date the flow from the request, so that a downstream `maxAge` also accounts for a delayed response.
             self._unsent.setdefault(state, []).append((incoming.first_kanban(self._service.here, metadata), ids.first_id(state.requested_at)))
 

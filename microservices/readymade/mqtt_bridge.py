@@ -73,6 +73,7 @@ class MqttBridge(ABC):
                 self._serve(connection := self.ensure_connected(), backoff)
                 stopping.wait(FIRST_PAUSE_SECONDS)  # a normal return means that the publishing thread noticed the loss first, and logs it
             except TryLater as failure:
+                self.service.outage_log.is_unreachable[self.service.here.service] = True
                 self._pause(backoff.record_failure(failure), connection)
         self._unconfirmed.join()
         if self._connection and not self._connection.ended.is_set():
@@ -95,6 +96,7 @@ class MqttBridge(ABC):
     def _serve(self, connection: Connection, backoff: Backoff) -> None:
         started = time.monotonic()
         self.subscribe(connection)
+        self.service.outage_log.is_unreachable[self.service.here.service] = False
         while not connection.ended.is_set() and not self.service.stopping.is_set():
             self.run_deferred(connection)
             if time.monotonic() - started > STABLE_AFTER_SECONDS:

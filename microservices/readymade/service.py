@@ -22,6 +22,7 @@ from aion.receiver import Sink
 from readymade.batch_sender import BatchSender
 from readymade.batches import Batch, BatchDispatcher
 from readymade.heartbeat import Heartbeat
+from readymade.outage_log import OutageLog
 from readymade.periodic_frames import FrameSkipper
 from readymade.pod_guard import POD_VARIABLE, guard_pod
 from readymade.retry import MAX_PAUSE_SECONDS, Backoff
@@ -50,6 +51,8 @@ class Service:
         self.heartbeat = Heartbeat()
         self.outage: Callable[[], str] = Backoff.current_outage
         """Returns why the connector is waiting for its remote system. AION displays the text."""
+        self.outage_log = OutageLog(self.here)
+        """Records the outages of the machines, the camera or the broker that the connector reads."""
         self.is_restarting = False
         """Whether `restart` has ended the run."""
         self._has_source_failed = False
@@ -179,6 +182,7 @@ class Service:
             if reason != reported or (reason and second % OUTAGE_REPEAT_SECONDS == 0):
                 await self._client.report_outage(reason)
                 reported = reason
+            await self.outage_log.flush(self._client._sender)
 
     def _run_source(self, source: Callable[[], None]) -> None:
         try:

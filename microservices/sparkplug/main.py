@@ -22,7 +22,7 @@ from metrics import MetricMapping, timestamp_of
 from options import Options
 from paho.mqtt.client import MQTTMessage
 from payload import Metric, decode
-from readymade import template, tls
+from readymade import outage_log, template, tls
 from readymade.batches import Batch
 from readymade.identity import MachineId, machine_of
 from readymade.mqtt_bridge import MqttBridge
@@ -34,6 +34,7 @@ from session import NAMESPACE, NODE, REBIRTH, DeviceValues, Session, now_ms, top
 
 MAX_DEVICES = 1_000  # each device keeps its values in memory, and sends a birth message in every session
 MAX_DEVICE_ID_CHARS = 256
+MAX_MACHINES = 10_000  # bounds the memory if `machine.name` holds something else, such as a serial number
 
 log = logging.getLogger("readymade")
 
@@ -53,6 +54,8 @@ class EdgeNode(MqttBridge):
         self._publish_lock = threading.Lock()
         self._session: Session
         self._senders: dict[str, tuple[str, MachineId | None]] = {}  # the origin of each device's last kanban
+        self._last_readings: dict[str, dict[str, dict[str, Metric]]] = {}  # by machine, device and name
+        self._absent_since: dict[str, int] = {}  # the start of each machine's outage, in epoch milliseconds
         self._state_topic = f"{NAMESPACE}/STATE/{settings['primaryHost']}" if "primaryHost" in settings else ""
         self._host_online_since = 0.0
         # bdSeq numbers the sessions, so that a host can match a death message (the MQTT will) to its birth message. Persist it, because
@@ -78,7 +81,7 @@ class EdgeNode(MqttBridge):
         window = list(itertools.islice(batch, session.window))
         if not session.advance(self._values):
             raise session.host_offline_error()
-        confirmed, sent, refused = (dict(self._values), dict(self._senders)), [], []
+        confirmed, sent, refused = (dict(self._values), dict(self._senders), dict(self._absent_since)), [], []
         try:
             for work in window:
                 try:
@@ -89,7 +92,7 @@ class EdgeNode(MqttBridge):
             session.confirm()
         except TryLater:
             # Roll back, so that the next birth messages contain only confirmed values. These kanban are then sent again.
-            self._values, self._senders = confirmed
+            self._values, self._senders, self._absent_since = confirmed
             raise
         self._backlog.record_delivery(timestamp_of(window[-1]), len(batch), now_ms())
         for work in sent:
@@ -99,23 +102,54 @@ class EdgeNode(MqttBridge):
         session.advance(self._values)  # `run_deferred` may never find a pause between kanban
 
     def _publish_kanban(self, session: Session, work: aion.Work) -> None:
-        # The connection key "offline" reports that a machine is offline. Any other kanban carries values.
-        if work.kanban.connection_key != "offline":
+        # AION sends the records of outages, and "offline" is a route of the user's. Any other kanban carries values.
+        if work.kanban.connection_key == outage_log.KEY:
+            self._publish_outage(session, work)
+        elif work.kanban.connection_key != "offline":
             if metrics := self._metrics.of_kanban(work):
-                self._publish(session, self._device(work), metrics, work)
+                self._publish_reading(session, self._device(work), metrics, work)
         elif "device" not in self._settings:
             # Publish nulls instead of a node death, which would take all the node's machines offline.
-            self._publish(session, NODE, self._metrics.of_offline(work), work)
+            self._publish(session, NODE, self._metrics.of_offline(work))
         else:
             for device in self._offline_devices(work):
-                self._values.pop(device, None)
                 self._senders.pop(device, None)
-                session.publish_death(device)
+                self._publish_death(session, device)
 
-    def _publish(self, session: Session, device: str, metrics: list[Metric], work: aion.Work) -> None:
+    def _publish_reading(self, session: Session, device: str, metrics: list[Metric], work: aion.Work) -> None:
+        self._publish(session, device, metrics)
+        self._senders[device] = work.sender, (machine := machine_of(work))
+        if machine and (machine.text() in self._last_readings or len(self._last_readings) < MAX_MACHINES):
+            self._last_readings.setdefault(machine.text(), {}).setdefault(device, {}).update((metric.name, metric) for metric in metrics)
+            # The record of an outage may overtake the last readings, which pass through other microservices.
+            if metrics[0].timestamp <= self._absent_since.get(machine.text(), 0):
+                self._withdraw(session, machine.text(), now_ms())
+
+    def _publish_outage(self, session: Session, work: aion.Work) -> None:
+        entry, at = work.kanban.metadata[outage_log.KEY], timestamp_of(work)
+        if entry["open"]:
+            self._absent_since[entry["machine"]] = at
+            self._withdraw(session, entry["machine"], at)
+        # A machine that has returned with the same values may send no reading. Otherwise its new reading revives the device.
+        elif self._absent_since.pop(entry["machine"], 0) >= entry["lastReading"] > 0:
+            for device, metrics in self._last_readings.get(entry["machine"], {}).items():
+                self._publish(session, device, [metric._replace(timestamp=at) for metric in metrics.values()])
+
+    def _withdraw(self, session: Session, machine: str, timestamp: int) -> None:
+        """Publishes the death of a machine's devices. Where other machines supply metrics too, only its own become null."""
+        for device, metrics in self._last_readings.get(machine, {}).items():
+            if device != NODE and all(name in metrics or metric.value is None for name, metric in self._values.get(device, {}).items()):
+                self._publish_death(session, device)
+            else:
+                self._publish(session, device, [metric._replace(value=None, timestamp=timestamp) for metric in metrics.values()])
+
+    def _publish_death(self, session: Session, device: str) -> None:
+        self._values.pop(device, None)
+        session.publish_death(device)
+
+    def _publish(self, session: Session, device: str, metrics: list[Metric]) -> None:
         if device not in self._values and len(self._values) > MAX_DEVICES:
             raise aion.GiveUp(f"'{device}' would exceed the limit of {MAX_DEVICES} devices; check the setting 'device'")
-        self._senders[device] = work.sender, machine_of(work)
         timestamp = metrics[0].timestamp
         if (current := self._values.get(device)) is None:
             self._values[device] = self._metrics.without_values(timestamp) | {metric.name: metric for metric in metrics}

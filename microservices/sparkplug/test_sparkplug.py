@@ -213,6 +213,52 @@ def test_birth_after_a_reconnect_gives_unchanged_values_the_current_time(device,
     assert_current(host.expect("DBIRTH", {"n": 1}, "p1"), stale_since)
 
 
+def put_outage(device, timestamp, machine, is_open, last_reading=0):
+    """Sends the record that a machine's connector writes at each end of an outage."""
+    return put_at(device, timestamp, {"aion-outage": {"machine": machine, "open": is_open, "lastReading": last_reading}}, connectionKey="aion-outage")
+
+
+def test_the_device_of_an_unreachable_machine_dies_and_is_left_out_of_the_next_birth(device, host, start):
+    start(device="{machine.name}")
+    host.expect("NBIRTH")
+    for name in "ab":
+        device.put({"n": 1, "machine": {"name": name}})
+        host.expect("DBIRTH", {"n": 1}, name)
+    device.await_handled(put_outage(device, since := now_ms(), "a", True))
+    host.expect("DDEATH", device="a")
+    host.proxy.cut()
+    host.expect("NDEATH")
+    host.expect("NBIRTH")
+    assert_current(host.expect("DBIRTH", {"n": 1}, "b"), since)
+    # The machine returns with another value, and the record overtakes that reading.
+    put_outage(device, now_ms(), "a", False, last_reading=since + 1)
+    device.put({"n": 2, "machine": {"name": "a"}})
+    host.expect("DBIRTH", {"n": 2}, "a")
+
+
+def test_a_machine_that_returns_unchanged_is_born_again_although_its_last_reading_was_overtaken(device, host, start):
+    start(device="press")
+    host.expect("NBIRTH")
+    read_at = now_ms() + 5
+    put_outage(device, read_at + 1, "a", True)
+    put_at(device, read_at, {"n": 1, "machine": {"name": "a"}})
+    host.expect("DBIRTH", {"n": 1}, "press")
+    host.expect("DDEATH", device="press")
+    put_outage(device, back_at := now_ms() + 5, "a", False, last_reading=read_at)
+    assert_current(host.expect("DBIRTH", {"n": 1}, "press"), back_at)
+
+
+@pytest.mark.parametrize("name", ["", "line"])
+def test_an_outage_clears_only_the_metrics_of_its_machine_where_several_share_them(device, host, start, name):
+    start({"name": "n"}, {"name": "m"}, **({"device": name} if name else {}))
+    host.expect("NBIRTH")
+    for field, machine in (("n", "a"), ("m", "b")):
+        put_at(device, now_ms() + 5, {field: 1, "machine": {"name": machine}})
+        host.next()
+    put_outage(device, now_ms() + 10, "a", True)
+    host.expect("DDATA" if name else "NDATA", {"n": None}, name)
+
+
 def test_a_birth_before_a_backlog_does_not_pass_old_values_as_current(device, host, start):
     host.state(True, 1)
     start({"name": "n"}, {"name": "steady"}, primaryHost="scada")

@@ -1,5 +1,6 @@
 """Contract tests for PLC connectors. They write at most once, so a dropped connection dead-letters a kanban instead of repeating it."""
 
+import json
 import re
 import time
 from collections.abc import Callable
@@ -15,6 +16,19 @@ EXTREMES = {f"{size}INT": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for size, bi
 EXTREMES |= {f"U{kind}": (0, most - least) for kind, (least, most) in EXTREMES.items()}
 EXTREMES |= {"REAL": (-3.4028235e38, 3.4028235e38), "LREAL": (-1.7976931348623157e308, 1.7976931348623157e308)}
 """The least and the greatest value of each type."""
+
+
+def bind_log(device):
+    """Creates the queue `log`, which gets what only the kanban log would get."""
+    device.channel.queue_declare("log", durable=True)
+    device.channel.queue_bind("log", "after.a", "kanban.batch.1")
+
+
+def take_outage(device):
+    """Returns the source of the next recorded outage, and whether the outage starts."""
+    body = until(lambda: device.channel.basic_get("log", auto_ack=True)[2], "a recorded outage")
+    entry = json.loads(body.splitlines()[1])["metadata"]["aion-outage"]
+    return entry["machine"], entry["open"]
 
 
 class Machine(NamedTuple):
@@ -95,6 +109,26 @@ class MachineContract:
         assert machine.stored()["whole"] == 7 and device.count("dead") == 0
         assert len(warnings(device)) == len(set(warnings(device)))
 
+    def test_an_outage_costs_one_log_entry_at_each_end_even_across_a_restart(self, device, machine, monkeypatch):
+        bind_log(device)
+        monkeypatch.setenv("AION_OUTAGE_READERS", "scada")
+        device.channel.exchange_declare("before.scada", "direct", durable=True)
+        device.channel.queue_declare("scada", durable=True)
+        device.channel.queue_bind("scada", "before.scada", "1")
+        start(device, machine)
+        device.take()
+        with machine.proxy.refusing():
+            assert take_outage(device) == ("a", True)
+            device.await_outage_report("127.0.0.1")
+            until((device.data / ".outages").exists)
+            device.stop()
+            device.channel.queue_purge("progress")
+            start(device, machine)
+            device.await_outage_report("127.0.0.1")
+        assert take_outage(device) == ("a", False)
+        assert [device.take("scada")["metadata"]["aion-outage"]["open"] for _ in range(2)] == [True, False]
+        assert device.count("log") == 0
+
     def test_online_is_sent_once_after_the_start_and_once_after_each_outage(self, device, machine, monkeypatch):
         device.channel.queue_declare("states", durable=True)
         for key in ("online", "offline"):
@@ -112,6 +146,7 @@ class MachineContract:
     def test_unreachable_machine_does_not_block_other_machines(self, device, machine, monkeypatch, tmp_path):
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")
         device.channel.queue_bind("out", "after.a", "offline.1")
+        bind_log(device)
         settings, ports = dict(machine.settings), {"away": free_port(), "Süd/1": machine.proxy.port}
         if settings.pop("url", ""):
             rows = ["Name;Endpoint", *(f"{name};opc.tcp://127.0.0.1:{port}" for name, port in ports.items())]
@@ -127,6 +162,7 @@ class MachineContract:
         device.put({"whole": 8, "machine": {"name": "Süd/1"}})
         assert device.take_where(lambda values: values["whole"] == 8)["machine"]["name"] == "Süd/1"
         device.await_outage_report("away")
+        assert take_outage(device) == ("away", True)
         device.stop()
         assert machine.stored()["whole"] == 8 and device.count("dead") == 0
 

@@ -2,6 +2,7 @@ package io.aion.routes;
 
 import io.aion.kanban.Kanban;
 import io.aion.programs.ContentHash;
+import io.aion.rules.SourceOutage;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.Next;
 import io.aion.services.Microservice.Pattern;
@@ -87,11 +88,11 @@ public final class InstanceRoutes {
     /**
      * Returns the entry that applies to a key, or empty if there is neither an entry for it nor a {@code default}. Some
      * keys, such as an alarm's {@code seen}, never fall back to {@code default}. Without their own entry, they have no
-     * targets.
+     * targets. The record of an outage never has any.
      */
     private static Optional<List<Next>> matchingEntry(Microservice source, String key) {
         List<Next> exactEntry = source.nextService().get(key.isEmpty() ? Kanban.DEFAULT_KEY : key);
-        if (exactEntry == null && source.optInKeys().contains(key)) {
+        if (exactEntry == null && (source.optInKeys().contains(key) || key.equals(SourceOutage.KEY))) {
             return Optional.of(List.of());
         }
         return Optional.ofNullable(exactEntry == null ? source.nextService().get(Kanban.DEFAULT_KEY) : exactEntry);

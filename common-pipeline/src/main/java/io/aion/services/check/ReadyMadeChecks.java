@@ -70,9 +70,9 @@ public final class ReadyMadeChecks implements ServicesCheck {
     }
 
     /**
-     * Warns if a machine connector feeds Sparkplug or an OPC UA server without an {@code offline} route. That route
-     * reports that the machine is unreachable. Without it, Sparkplug and OPC UA clients keep showing the last values as
-     * current.
+     * Warns if a machine connector feeds an OPC UA server, or Sparkplug on another node, without an {@code offline}
+     * route. That route reports that the machine is unreachable. Without it, their clients keep showing the last values
+     * as current.
      */
     private static void checkOfflineRoute(ServicesDraft draft, Microservice connector, Faults faults) {
         if (connector.nextService().containsKey("offline") || !draft.isValid(connector, "nextService")) {
@@ -80,17 +80,17 @@ public final class ReadyMadeChecks implements ServicesCheck {
         }
         connector.nextService().getOrDefault("default", List.of()).stream()
                 .flatMap(next -> draft.file().microservice(next.name()).stream())
-                .filter(next -> Set.of("sparkplug", "opcua-server").contains(readyMadeName(next)))
+                .filter(next -> switch (next.readyMade().map(ReadyMade::name).orElse("")) {
+                    case "opcua-server" -> true;
+                    case "sparkplug" -> !next.targetNode().equals(connector.targetNode());
+                    default -> false;
+                })
                 .findFirst()
                 .ifPresent(server -> faults.warning(
                         draft.keyPositionOf(connector, "nextService"),
                         "while the machine of '" + connector.name() + "' is unreachable, clients of '" + server.name()
                                 + "' show the machine's last values as current",
                         "add to 'nextService': offline: [{name: " + server.name() + "}]"));
-    }
-
-    private static String readyMadeName(Microservice service) {
-        return service.readyMade().map(ReadyMade::name).orElse("");
     }
 
     private static void reportEmpty(FilePosition position, Faults faults) {

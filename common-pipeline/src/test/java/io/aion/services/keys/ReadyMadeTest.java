@@ -225,15 +225,18 @@ class ReadyMadeTest {
 
     /** Without that route, clients would show an unreachable PLC's last values as current. */
     @Test
-    void plcThatFeedsSparkplugWithoutAnOfflineRouteGetsAWarning() {
+    void plcThatFeedsSparkplugOnAnotherNodeWithoutAnOfflineRouteGetsAWarning() {
         String file = file("s7: {host: plc, read: {n: MW0}}") + """
                     nextService: {default: [{name: scada}]%s}
                   scada:
+                    targetNode: office
                     readyMade:
                       sparkplug: {url: 'mqtt://h', group: g, node: line, metrics: [{name: count, type: Int32}]}
                 """;
-        assertThat(faults(file.formatted(""))).singleElement().asString().contains("offline: [{name: scada}]");
-        assertThat(faults(file.formatted(", offline: [{name: scada}]"))).isEmpty();
+        assertThat(faults(file.formatted("").replace("    targetNode: office\n", "")))
+                .isEmpty();
+        assertThat(faults(file.formatted(""))).anyMatch(fault -> fault.contains("offline: [{name: scada}]"));
+        assertThat(faults(file.formatted(", offline: [{name: scada}]"))).noneMatch(fault -> fault.contains("offline"));
     }
 
     @Test

@@ -160,16 +160,15 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
         if (isConnectorWithRoute(service, "offline")) {
             env.put("AION_SEND_OFFLINE", "true");
         }
+        List<String> outageReaders = new SourceGraph(file).outageReaders(service);
+        if (!outageReaders.isEmpty()) {
+            env.put("AION_OUTAGE_READERS", String.join(" ", outageReaders));
+        }
         // A deadband makes a connector suppress small changes of a value. An alarm downstream needs those changes too.
-        if (service.readyMade()
-                        .filter(connector -> connector.settings().containsKey("deadband"))
-                        .isPresent()
-                && new SourceGraph(file).feedsAlarm(service)) {
+        if (!service.setting("deadband").isEmpty() && new SourceGraph(file).feedsAlarm(service)) {
             env.put("AION_SEND_MINOR", "true");
         }
-        if (service.readyMade()
-                .filter(connector -> connector.name().equals("opcua-server"))
-                .isPresent()) {
+        if (service.readyMade().map(ReadyMade::name).orElse("").equals("opcua-server")) {
             env.put("AION_ALARMS_BY", JsonMapper.shared().writeValueAsString(alarmKeyFields(file, service)));
         }
         SecretFiles secretFiles = new SecretFiles(shared.secretsFolder());
@@ -211,13 +210,9 @@ public record Variables(Map<String, String> values, Set<String> confidentialName
      */
     private static Map<String, Object> alarmKeyFields(ServicesFile file, Microservice receiver) {
         Map<String, Object> fields = new TreeMap<>();
-        for (Microservice sender : file.microservices().values()) {
-            if (sender.has(Trait.RAISES_ALARMS)
-                    && sender.readyMade().orElseThrow().settings().get("by") instanceof String keyField
-                    && sender.nextService().values().stream()
-                            .flatMap(List::stream)
-                            .anyMatch(next -> next.name().equals(receiver.name()))) {
-                fields.put(sender.name(), keyField);
+        for (Microservice sender : new SourceGraph(file).senders(receiver)) {
+            if (sender.has(Trait.RAISES_ALARMS) && !sender.setting("by").isEmpty()) {
+                fields.put(sender.name(), sender.setting("by"));
             }
         }
         return fields;
